@@ -14,7 +14,19 @@ api_port=${SETKEEPER_CLUSTER_PORT:-16443}
 # The cgroup of all pods, below each of cgroup_roots. It has its own name, because the machine may run another kubelet.
 cgroup=setkeeper-e2e-$api_port
 
-kubernetes=1.20.2
+# The version of Kubernetes. A cluster keeps the one that it was made with. Debian has the source of an old one, and all others
+# come from conda-forge.
+from_source=1.20.2
+micromamba=$(command -v micromamba || true)
+if [ -e "$state/version" ]; then
+  kubernetes=$(cat "$state/version")
+elif [ -e "$state/var/lib/etcd" ]; then
+  kubernetes=$from_source
+else
+  kubernetes=${SETKEEPER_KUBERNETES_VERSION:-${micromamba:+1.34.3}}
+  kubernetes=${kubernetes:-$from_source}
+fi
+programs=(kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl)
 bin=$cache/$kubernetes/bin
 tools=$cache/tools
 log=$state/var/log
