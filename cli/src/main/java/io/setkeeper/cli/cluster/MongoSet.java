@@ -11,6 +11,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.sandbox.kinds.Kinds;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -32,6 +33,7 @@ public record MongoSet(
     String name,
     String setName,
     int replicas,
+    int firstOrdinal,
     String service,
     String domain,
     String container,
@@ -73,6 +75,7 @@ public record MongoSet(
         scope.statefulSet(),
         member.setName().orElse(scope.statefulSet()),
         Fields.number(statefulSet, 1, "spec", "replicas"),
+        Fields.number(statefulSet, 0, "spec", "ordinals", "start"),
         scope.service(),
         scope.domain(),
         member.container().name(),
@@ -182,6 +185,19 @@ public record MongoSet(
 
   /** The host of a pod's member in the replica set's config, as {@code host:port}. */
   public String host(String pod) {
-    return "%s.%s.%s.svc.%s:%d".formatted(pod, service, namespace, domain, port);
+    return hostName(pod) + ":" + port;
+  }
+
+  /**
+   * The names that a certificate must cover. A set that is scaled to 0 has that of its first pod.
+   */
+  public List<String> hostNames() {
+    return IntStream.range(0, Math.max(1, replicas))
+        .mapToObj(index -> hostName(name + "-" + (firstOrdinal + index)))
+        .toList();
+  }
+
+  private String hostName(String pod) {
+    return "%s.%s.%s.svc.%s".formatted(pod, service, namespace, domain);
   }
 }

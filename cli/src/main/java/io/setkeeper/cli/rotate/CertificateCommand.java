@@ -8,7 +8,6 @@ import io.setkeeper.cli.change.RunningSet;
 import io.setkeeper.cli.explain.Access;
 import io.setkeeper.core.plan.CertificateState;
 import io.setkeeper.core.plan.CertificateStep;
-import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.mongodb.CertificateView;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -59,7 +57,8 @@ public record CertificateCommand(RotationTarget target, Duration patience, Consu
             .certificate()
             .map(file -> new NewCertificate(NewCertificate.read(file, given.key()), ca));
     certificate.ifPresent(
-        it -> it.check(read.certificate().view(read.ca()), hosts(), Instant.now()));
+        it ->
+            it.check(read.certificate().view(read.ca()), target.set().hostNames(), Instant.now()));
     MongodAccess own = Access.at(target.place(), target.set());
     Optional<KeyFileEntry> keyFile =
         template
@@ -187,14 +186,6 @@ public record CertificateCommand(RotationTarget target, Duration patience, Consu
         .map(
             pod ->
                 members.now().observer().send(pod, (mongods, at) -> mongods.servedCertificate(at)))
-        .toList();
-  }
-
-  /** The names of the members. */
-  private List<String> hosts() {
-    return IntStream.range(0, target.set().replicas())
-        .mapToObj(ordinal -> target.set().host(target.set().name() + "-" + ordinal))
-        .map(host -> HostPort.parse(host).host())
         .toList();
   }
 

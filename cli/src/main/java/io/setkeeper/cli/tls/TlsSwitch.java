@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * The switch for TLS in a set. It finds out what the set has and what is wanted, and leaves the
@@ -144,11 +143,8 @@ public record TlsSwitch(
   }
 
   private List<String> faults(SecretContent files) {
-    List<String> members =
-        IntStream.range(0, Math.max(1, set.replicas()))
-            .mapToObj(ordinal -> set.host(set.name() + "-" + ordinal).replaceFirst(":[0-9]+$", ""))
-            .toList();
-    return MemberCertificate.faults(files.certificate(), files.ca(), members, Instant.now());
+    return MemberCertificate.faults(
+        files.certificate(), files.ca(), set.hostNames(), Instant.now());
   }
 
   /** The files of the Secret are those of the members, so they are the first choice. */

@@ -2,6 +2,7 @@ package io.setkeeper.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.manifests.json.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +13,7 @@ class MongoSetTest {
           "mongo",
           "rs0",
           3,
+          0,
           "mongo",
           "cluster.local",
           "mongo",
@@ -19,6 +21,20 @@ class MongoSetTest {
           false,
           false,
           List.of("data"));
+
+  @Test
+  void theHostNamesBeginAtTheFirstOrdinal() {
+    String statefulSet =
+        """
+        {"metadata": {"name": "db", "namespace": "shop"},
+         "spec": {"replicas": 2, "ordinals": {"start": 5}, "serviceName": "all",
+           "template": {"spec": {"containers": [
+             {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"]}]}}}}
+        """;
+
+    assertThat(MongoSet.of(Json.parse(statefulSet)).orElseThrow().hostNames())
+        .containsExactly("db-5.all.shop.svc.cluster.local", "db-6.all.shop.svc.cluster.local");
+  }
 
   @Test
   void aClaimBelongsToTheSetOfItsPod() {

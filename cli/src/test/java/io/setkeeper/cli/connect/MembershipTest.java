@@ -23,6 +23,7 @@ class MembershipTest {
           "mongo",
           "rs0",
           3,
+          0,
           "db",
           "cluster.local",
           "mongo",

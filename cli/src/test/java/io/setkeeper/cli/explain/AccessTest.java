@@ -65,7 +65,18 @@ class AccessTest {
 
   private static MongoSet set(boolean demandsLogin) {
     return new MongoSet(
-        "shop", "db", "rs0", 3, "db", "cluster.local", "db", 27017, false, demandsLogin, List.of());
+        "shop",
+        "db",
+        "rs0",
+        3,
+        0,
+        "db",
+        "cluster.local",
+        "db",
+        27017,
+        false,
+        demandsLogin,
+        List.of());
   }
 
   @Test

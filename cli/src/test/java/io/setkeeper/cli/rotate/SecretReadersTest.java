@@ -22,6 +22,7 @@ class SecretReadersTest {
               "db",
               "rs0",
               1,
+              0,
               "db",
               "cluster.local",
               "mongo",

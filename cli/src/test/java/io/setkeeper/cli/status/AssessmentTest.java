@@ -36,7 +36,18 @@ class AssessmentTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
   private static final MongoSet SET =
       new MongoSet(
-          "shop", "db", "rs0", 3, "db", "cluster.local", "mongo", 27017, false, false, List.of());
+          "shop",
+          "db",
+          "rs0",
+          3,
+          0,
+          "db",
+          "cluster.local",
+          "mongo",
+          27017,
+          false,
+          false,
+          List.of());
   private static final AnnotationSpec NO_WISHES =
       new AnnotationSpec(
           false,

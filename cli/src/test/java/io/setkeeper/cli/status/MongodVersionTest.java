@@ -14,7 +14,18 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 class MongodVersionTest {
   private static final MongoSet SET =
       new MongoSet(
-          "default", "tea", "rs0", 1, "tea", "cluster.local", "db", 27017, false, false, List.of());
+          "default",
+          "tea",
+          "rs0",
+          1,
+          0,
+          "tea",
+          "cluster.local",
+          "db",
+          27017,
+          false,
+          false,
+          List.of());
 
   private static JsonNode pod(String image, String id) {
     return new YAMLMapper()

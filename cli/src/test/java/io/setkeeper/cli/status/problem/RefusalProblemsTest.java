@@ -17,7 +17,8 @@ class RefusalProblemsTest {
       String service, String domain, String decision, boolean formed) {
     MongoSet mongo =
         new MongoSet(
-            "default", "tea", "rs0", 1, service, domain, "mongod", 27017, false, false, List.of());
+            "default", "tea", "rs0", 1, 0, service, domain, "mongod", 27017, false, false,
+            List.of());
     SetObjects set = Objects.set(List.of(), Objects.event("tea", "InitiateOnce", REFUSED));
     return new RefusalProblems(set, mongo, Optional.of("cluster.local")).of(decision, formed);
   }
