@@ -9,6 +9,10 @@ import java.util.Optional;
  * it can be ended at any time: the set finishes the step that was begun, and the next call goes on.
  */
 public interface Change {
+  /** What a person can do if a member does not come back. */
+  String RUN_AGAIN =
+      "The other members go on. When the cause is mended, run the same command again";
+
   /**
    * Makes at most one step.
    *

@@ -2,15 +2,19 @@ package io.setkeeper.cli.change;
 
 import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.cluster.ApiRefusal;
+import io.setkeeper.cli.view.LastingProblems;
+import io.setkeeper.cli.view.ProblemText;
 import java.net.HttpURLConnection;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * The loop that makes a {@link Change}: it reads the set, lets the change make a step, and begins
- * again.
+ * again. While it waits, it names what keeps a pod from starting.
  *
  * @param look reads the set
  * @param out receives a line for each event
@@ -26,6 +30,7 @@ public record Rounds(Supplier<RunningSet> look, Pace pace, Consumer<String> out)
   public void run(Change change) throws InterruptedException {
     String said = "";
     Instant since = Instant.now();
+    LastingProblems problems = new LastingProblems();
     while (true) {
       RunningSet set = look.get();
       Optional<String> what = proceed(change, set);
@@ -37,13 +42,22 @@ public record Rounds(Supplier<RunningSet> look, Pace pace, Consumer<String> out)
         since = Instant.now();
         out.accept(said);
       } else if (Instant.now().isAfter(since.plus(pace.patience()))) {
-        throw Refusal.notHealthy(
-            "The set does not get on. For %d s: %s"
-                .formatted(pace.patience().toSeconds(), said.strip()),
-            change.remedy(set));
+        throw Refusal.notHealthy(standstill(set, said), change.remedy(set));
       }
+      problems
+          .report(set.status().problems(), Instant.now())
+          .forEach(line -> out.accept("  " + line));
       Thread.sleep(pace.pause());
     }
+  }
+
+  private String standstill(RunningSet set, String awaited) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "The set does not get on. For %d s: %s"
+            .formatted(pace.patience().toSeconds(), awaited.strip()));
+    ProblemText.of(set.status().problems()).forEach(problem -> lines.addAll(problem.lines()));
+    return String.join("\n  ", lines);
   }
 
   /** Another client may change an object between a look and a step. Then the step is not made. */

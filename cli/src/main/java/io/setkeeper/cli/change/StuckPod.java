@@ -3,12 +3,14 @@ package io.setkeeper.cli.change;
 import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.cluster.Kube;
 import io.setkeeper.cli.cluster.Ref;
+import io.setkeeper.core.plan.SetState;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.kinds.Kinds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
@@ -48,16 +50,37 @@ public record StuckPod(Kube kube, Ref statefulSet, Duration patience) {
   }
 
   /**
+   * Replaces the pod if it has a problem, and the StatefulSet was mended since.
+   *
+   * @return what the change waits for; empty if there is no such pod
+   */
+  public Optional<String> replaceIfMended(RunningSet set) {
+    boolean isMended = !set.status().problems().isEmpty() && (isHalted(set) || isGivenUp(set));
+    return isMended && delete(set)
+        ? Optional.of("  The pod that could not start is replaced")
+        : Optional.empty();
+  }
+
+  private static boolean isHalted(RunningSet set) {
+    return set.forPlan().rollOut().flatMap(SetState.RollOut::halted).isPresent();
+  }
+
+  private boolean isGivenUp(RunningSet set) {
+    return unready(set).stream().anyMatch(pod -> isGivenUp(pod, set));
+  }
+
+  private static boolean isGivenUp(JsonNode pod, RunningSet set) {
+    return isOutdated(pod, set) && !revision(pod).equals(set.revision("currentRevision"));
+  }
+
+  /**
    * Deletes the pod if its template was given up: it is neither the present one nor the one from
    * which the replacement began. Returns when the pod is gone.
    *
    * @return whether there was such a pod
    */
   public boolean deleteGivenUp(RunningSet set) throws InterruptedException {
-    return set.isSeenByController()
-        && replace(
-            set,
-            pod -> isOutdated(pod, set) && !revision(pod).equals(set.revision("currentRevision")));
+    return set.isSeenByController() && replace(set, pod -> isGivenUp(pod, set));
   }
 
   /**

@@ -131,6 +131,6 @@ record Resizer(ChangedSet changed, WantedVolume wanted, boolean anew, Duration p
   public String remedy(RunningSet set) {
     SetStatus status = set.status();
     String cause = status.healthy() ? "" : "Read more: setkeeper status. ";
-    return cause + "The other members go on. When the cause is mended, run the same command again";
+    return cause + RUN_AGAIN;
   }
 }

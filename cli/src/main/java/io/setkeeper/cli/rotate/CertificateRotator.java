@@ -93,13 +93,13 @@ record CertificateRotator(
 
   @Override
   public Optional<String> proceed(RunningSet set) throws InterruptedException {
-    Optional<String> stuck = pods.replaceStuck(set);
+    Optional<String> stuck = pods.stuck().replaceIfMended(set);
     return stuck.isPresent() ? stuck : new Round(this, look(set)).proceed(set);
   }
 
   @Override
   public String remedy(RunningSet set) {
-    return set.forPlan().rollOut().isPresent() ? Replacer.REMEDY : REMEDY;
+    return set.forPlan().rollOut().isPresent() ? RUN_AGAIN : REMEDY;
   }
 
   /** The step that follows from a look. */

@@ -42,13 +42,13 @@ final class KeyRotator implements Change {
 
   @Override
   public Optional<String> proceed(RunningSet set) throws InterruptedException {
-    Optional<String> stuck = pods.replaceStuck(set);
+    Optional<String> stuck = pods.stuck().replaceIfMended(set);
     return stuck.isPresent() ? stuck : new Round(file.read()).proceed(set);
   }
 
   @Override
   public String remedy(RunningSet set) {
-    return Replacer.REMEDY;
+    return RUN_AGAIN;
   }
 
   /** One look at the key file, and the step that follows from it. */

@@ -56,13 +56,13 @@ final class PasswordRotator implements Change {
 
   @Override
   public Optional<String> proceed(RunningSet set) throws InterruptedException {
-    Optional<String> stuck = pods.replaceStuck(set);
+    Optional<String> stuck = pods.stuck().replaceIfMended(set);
     return stuck.isPresent() ? stuck : new Round(password.read()).proceed(set);
   }
 
   @Override
   public String remedy(RunningSet set) {
-    return Replacer.REMEDY;
+    return RUN_AGAIN;
   }
 
   /** One look at the Secret, and the step that follows from it. */

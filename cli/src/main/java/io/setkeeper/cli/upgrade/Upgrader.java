@@ -4,6 +4,7 @@ import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.change.PlannedChange;
 import io.setkeeper.cli.change.RunningSet;
 import io.setkeeper.cli.change.StatefulSetPatches;
+import io.setkeeper.cli.change.StuckPod;
 import io.setkeeper.core.plan.Upgrade;
 import io.setkeeper.core.plan.UpgradeStep;
 import io.setkeeper.core.state.Annotations;
@@ -35,6 +36,13 @@ record Upgrader(
     String back,
     Consumer<String> out)
     implements PlannedChange<UpgradeStep> {
+
+  @Override
+  public Optional<String> proceed(RunningSet set) throws InterruptedException {
+    Optional<String> stuck =
+        new StuckPod(patches.kube(), patches.statefulSet()).replaceIfMended(set);
+    return stuck.isPresent() ? stuck : PlannedChange.super.proceed(set);
+  }
 
   @Override
   public List<UpgradeStep> left(RunningSet set) {
@@ -80,7 +88,8 @@ record Upgrader(
                   by),
           "Name an image of this release: --image IMAGE");
     }
-    List<String> obstacles = preconditions.apply(set).obstacles(by);
+    Preconditions checked = preconditions.apply(set);
+    List<String> obstacles = checked.obstacles(by);
     if (!obstacles.isEmpty()) {
       throw new Refusal(
           "The pods can't be replaced by those of MongoDB %s yet: %s"
@@ -89,7 +98,7 @@ record Upgrader(
               ? "The set stays as it is. Then run the same command again"
               : String.join("\n  ", obstacles.subList(1, obstacles.size())));
     }
-    preconditions.apply(set).warnings(by).forEach(it -> out.accept("Note: " + it));
+    checked.warnings(by).forEach(it -> out.accept("Note: " + it));
     provide.accept(by, target);
     patches.replacePods(set, MongodImage.patch(set, image), FormerRelease.of(set));
     return "Replacing the pods, one by one, by pods with " + image;
@@ -110,7 +119,6 @@ record Upgrader(
       return "The primary's sidecar sets it. If that sidecar is older than this command, it does not know the annotation %s: update its image"
           .formatted(Annotations.COMPATIBILITY);
     }
-    String again = "The other members go on. When the cause is mended, run the same command again";
-    return FormerRelease.image(set).isPresent() ? again + "; or return: " + back : again;
+    return FormerRelease.image(set).isPresent() ? RUN_AGAIN + "; or return: " + back : RUN_AGAIN;
   }
 }

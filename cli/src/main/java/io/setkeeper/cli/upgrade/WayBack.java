@@ -5,7 +5,6 @@ import io.setkeeper.cli.change.Change;
 import io.setkeeper.cli.change.RunningSet;
 import io.setkeeper.cli.change.StatefulSetPatches;
 import io.setkeeper.cli.change.StuckPod;
-import io.setkeeper.cli.view.ProblemText;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.Upgrade;
 import io.setkeeper.core.state.Annotations;
@@ -84,9 +83,6 @@ record WayBack(Optional<String> named, StatefulSetPatches patches, StuckPod stuc
 
   @Override
   public String remedy(RunningSet set) {
-    return ProblemText.of(set.status().problems()).stream()
-        .map(ProblemText::remedy)
-        .findFirst()
-        .orElse("Read more: setkeeper status");
+    return RUN_AGAIN;
   }
 }
