@@ -102,7 +102,7 @@ class AdoptionIT {
                 () ->
                     set.pods().size() == 3
                         && set.pods().stream()
-                            .allMatch(pod -> pod.getSpec().getContainers().size() == 1));
+                            .allMatch(pod -> Containers.of(pod.getSpec()).count() == 1));
         set.awaitWhole(3, 3);
         writer.awaitMore(20);
         assertThat(writer.finish().missing()).isEmpty();

@@ -25,7 +25,7 @@ record Authority(Path store) {
 
   static Authority in(Path folder) {
     Authority authority = new Authority(folder.resolve("authority.p12"));
-    authority.generate(ITSELF, "-ext", "bc=ca:true");
+    authority.generate(ITSELF, "authority " + UUID.randomUUID(), "-ext", "bc=ca:true");
     return authority;
   }
 
@@ -41,7 +41,7 @@ record Authority(Path store) {
   /** Returns a key and a certificate for a host name, in the form that mongod reads. */
   String issue(String name) {
     String alias = UUID.randomUUID().toString();
-    generate(alias, "-signer", ITSELF, "-ext", "san=dns:" + name);
+    generate(alias, "member", "-signer", ITSELF, "-ext", "san=dns:" + name);
     try {
       KeyStore keys = keys();
       return pem("PRIVATE KEY", keys.getKey(alias, PASSWORD).getEncoded())
@@ -51,7 +51,7 @@ record Authority(Path store) {
     }
   }
 
-  private void generate(String alias, String... more) {
+  private void generate(String alias, String subject, String... more) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -62,7 +62,7 @@ record Authority(Path store) {
                 "-keyalg",
                 "RSA",
                 "-dname",
-                "CN=" + alias,
+                "CN=" + subject,
                 "-storetype",
                 "PKCS12",
                 "-keystore",

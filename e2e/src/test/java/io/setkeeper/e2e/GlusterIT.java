@@ -25,9 +25,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The tests of the recipe's three files with a GlusterFS pool behind the StorageClass. Kubernetes'
- * own plugin serves the class here. One test uses a class that it does not know, as it knows none
- * from 1.26 on.
+ * The tests of the recipe's three files with a GlusterFS pool behind the StorageClass. Up to 1.25,
+ * Kubernetes' own plugin serves the class, and later Setkeeper's provisioner. One test uses a class
+ * that the plugin never serves.
  */
 @Needs(Needs.Thing.STORAGE)
 @Order(1)
@@ -47,6 +47,7 @@ class GlusterIT {
       // Their parameters can't be changed.
       client.storage().v1().storageClasses().withName("glusterfs").delete();
       client.storage().v1().storageClasses().withName("glusterfs-without-plugin").delete();
+      install(client, target.checkout());
     }
     pool = StoragePool.start(target, folder);
     set = Recipe.onGlusterfs("gluster", folder, pool.url().orElseThrow(), PLUGIN);
@@ -67,6 +68,9 @@ class GlusterIT {
       assertThat(pool.on(machine, "find", "/srv", "-type", "f")).isEmpty();
     }
     pool.close();
+    try (KubernetesClient client = set.target().client()) {
+      client.namespaces().withName(OURS).delete();
+    }
   }
 
   @Test
@@ -123,7 +127,6 @@ class GlusterIT {
   @Test
   void withoutThePluginTheProvisionerAndTheNodeDriverServeTheClass(@TempDir Path folder)
       throws Exception {
-    install();
     try (MongoSet other =
         Recipe.onGlusterfs("gluster-csi", folder, pool.url().orElseThrow(), NO_PLUGIN)) {
       other.awaitWhole(3, 3);
@@ -139,7 +142,6 @@ class GlusterIT {
       aDeletedClaimTakesItsFilesWithItAndTheNewOneIsOnAMachineOfItsOwn(other);
     }
     MongoSet.patiently("the volumes are deleted").until(() -> pool.volumes().size() == 3);
-    set.client().namespaces().withName(OURS).delete();
   }
 
   private void aDeletedClaimTakesItsFilesWithItAndTheNewOneIsOnAMachineOfItsOwn(MongoSet other) {
@@ -163,11 +165,10 @@ class GlusterIT {
         .doesNotHaveDuplicates();
   }
 
-  /** Does what {@code kubectl apply -k deploy/glusterfs} does, with another provisioner name. */
-  private void install() {
-    KubernetesClient client = set.client();
+  /** Does what {@code kubectl apply -k deploy/glusterfs} does, with a second provisioner name. */
+  private static void install(KubernetesClient client, Path checkout) {
     for (String file : List.of("namespace", "csi-driver", "access", "provisioner", "node")) {
-      Path path = set.target().checkout().resolve("deploy/glusterfs/" + file + ".yaml");
+      Path path = checkout.resolve("deploy/glusterfs/" + file + ".yaml");
       for (HasMetadata object : Manifests.read(client, path)) {
         if (object instanceof Deployment provisioner) {
           provisioner
@@ -179,7 +180,7 @@ class GlusterIT {
               .setEnv(
                   List.of(
                       new io.fabric8.kubernetes.api.model.EnvVar(
-                          "SETKEEPER_PROVISIONERS", NO_PLUGIN, null)));
+                          "SETKEEPER_PROVISIONERS", PLUGIN + "," + NO_PLUGIN, null)));
         }
         HasMetadata ignored = client.resource(object).createOr(NonDeletingOperation::update);
       }

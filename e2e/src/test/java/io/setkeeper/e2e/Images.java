@@ -24,8 +24,7 @@ final class Images {
    * @throws IllegalStateException an image is missing; the message has the kubelet's reason
    */
   static Pod there(Pod pod) {
-    Stream.of(pod.getStatus().getContainerStatuses(), pod.getStatus().getInitContainerStatuses())
-        .flatMap(List::stream)
+    Containers.statuses(pod)
         .filter(container -> container.getState() != null)
         .filter(container -> container.getState().getWaiting() != null)
         .forEach(container -> there(pod, container));

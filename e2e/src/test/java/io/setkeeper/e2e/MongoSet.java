@@ -152,7 +152,7 @@ final class MongoSet implements AutoCloseable {
 
   /** Returns how often the kubelet restarted a container. */
   int restarts(String podName, String container) {
-    return pod(podName).getStatus().getContainerStatuses().stream()
+    return Containers.statuses(pod(podName))
         .filter(status -> status.getName().equals(container))
         .mapToInt(ContainerStatus::getRestartCount)
         .sum();

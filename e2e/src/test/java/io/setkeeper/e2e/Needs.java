@@ -31,6 +31,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
   enum Thing {
     /** A real mongod. The stand-in has no logins, no TLS and no oplog. */
     MONGOD,
+    /** Images of at least two major releases of MongoDB. */
+    RELEASES,
     /**
      * Access to the machine that the cluster runs on, to stop parts of it and to read its audit
      * log.
@@ -56,13 +58,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
             ? Optional.of("needs a real mongod on a real cluster: .ci/e2e --mongod FILE")
             : Optional.empty();
       }
+      if (this == RELEASES && target.releaseImages().size() < 2) {
+        return Optional.of("needs images of two major releases of MongoDB: -De2e.releaseImages=");
+      }
       if (target.node().isPresent()) {
         return this == STORAGE && !Files.exists(Path.of("/dev/fuse"))
             ? Optional.of("mounts GlusterFS volumes: needs /dev/fuse, which 'modprobe fuse' adds")
             : Optional.empty();
       }
       return switch (this) {
-        case MONGOD -> Optional.empty();
+        case MONGOD, RELEASES -> Optional.empty();
         case NODE ->
             Optional.of("stops parts of the node or reads its log: needs the node of e2e/cluster");
         case STORAGE ->

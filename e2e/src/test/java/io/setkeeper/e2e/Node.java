@@ -33,7 +33,7 @@ final class Node {
   /** Kills the processes of a container with SIGKILL. */
   void killContainer(Pod pod, String container) {
     String id =
-        pod.getStatus().getContainerStatuses().stream()
+        Containers.statuses(pod)
             .filter(status -> status.getName().equals(container))
             .map(status -> status.getContainerID().replaceFirst("^containerd://", ""))
             .findFirst()

@@ -40,6 +40,7 @@ class NodeIT {
   @BeforeEach
   void isWhole() {
     set.awaitWhole(3, 3);
+    set.awaitReady(3);
   }
 
   @AfterAll
@@ -116,6 +117,7 @@ class NodeIT {
       }
       set.awaitWhole(3, 3);
       Writer.Result result = writer.finish();
+      Figures.print("a drain", result);
       assertThat(result.missing()).isEmpty();
       assertThat(result.failed()).isEmpty();
     }

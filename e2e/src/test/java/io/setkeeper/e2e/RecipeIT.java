@@ -90,7 +90,9 @@ class RecipeIT {
               set.pods().forEach(pod -> set.delete(pod.getMetadata().getName()));
               awaitAllAnew(uids);
             });
+    Figures.print("all pods deleted at once", result);
     assertThat(result.missing()).isEmpty();
+    assertThat(result.failed()).isEmpty();
     assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(before.setId());
   }
 
@@ -135,6 +137,7 @@ class RecipeIT {
               goesOnUntilBack(needed, away);
               awaitAllAnew(uids);
             });
+    Figures.print("two secondaries deleted", result);
     assertThat(result.missing()).isEmpty();
     assertThat(result.failed()).isEmpty();
     assertThat(set.primary()).isEqualTo(before.self());

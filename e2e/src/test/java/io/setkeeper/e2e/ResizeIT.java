@@ -62,9 +62,7 @@ class ResizeIT {
       Story.underAWriter(
           set,
           "new volumes",
-          () ->
-              Setkeeper.of(set)
-                  .ok("resize", "--storage", SIZE, "--new-volumes", "--timeout", "20m"));
+          () -> new Interruptions(set).survivedBy("resize", "--storage", SIZE, "--new-volumes"));
       set.awaitWhole(3, 3);
       assertThat(set.ids()).isEqualTo(ids);
       assertThat(claims(set))

@@ -63,17 +63,13 @@ class RolloutIT {
   }
 
   private Container mongod() {
-    return mongod(set.statefulSet().get().getSpec().getTemplate().getSpec().getContainers());
-  }
-
-  private static Container mongod(List<Container> containers) {
-    return containers.stream().filter(it -> it.getName().equals("mongo")).findFirst().orElseThrow();
+    return Containers.named(set.statefulSet().get().getSpec().getTemplate().getSpec(), "mongo");
   }
 
   private void change(Consumer<Container> how) {
     set.edit(
         it -> {
-          how.accept(mongod(it.getSpec().getTemplate().getSpec().getContainers()));
+          how.accept(Containers.named(it.getSpec().getTemplate().getSpec(), "mongo"));
           return it;
         });
   }

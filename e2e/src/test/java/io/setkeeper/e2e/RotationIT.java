@@ -7,6 +7,7 @@ import java.util.List;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The tests of {@code setkeeper rotate}, in a set with a key file, a login and TLS. */
 @Needs(Needs.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(2)
 class RotationIT {
   private static final String USER = "app";
 
@@ -38,21 +40,17 @@ class RotationIT {
   }
 
   @Test
-  void theMembersGetAnotherKeyAlthoughTheCommandIsKilled() throws Exception {
+  void theMembersGetAnotherKeyInSpiteOfInterruptions() throws Exception {
     Story.underAWriter(
-        set,
-        "another key file",
-        () -> {
-          Setkeeper.of(set).killAt("Replacing the pods", "rotate", "key-file");
-          Setkeeper.of(set).ok("rotate", "key-file");
-        });
+        set, "another key file", () -> new Interruptions(set).survivedBy("rotate", "key-file"));
 
     set.awaitWhole(3, 3);
   }
 
   @Test
-  void theSidecarsGetAnotherPassword() throws Exception {
-    Story.underAWriter(set, "another password", () -> Setkeeper.of(set).ok("rotate", "password"));
+  void theSidecarsGetAnotherPasswordInSpiteOfInterruptions() throws Exception {
+    Story.underAWriter(
+        set, "another password", () -> new Interruptions(set).survivedBy("rotate", "password"));
 
     set.awaitWhole(3, 3);
   }

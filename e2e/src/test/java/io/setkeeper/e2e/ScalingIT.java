@@ -15,15 +15,14 @@ class ScalingIT {
     try (MongoSet set = Recipe.applied("scaling", folder)) {
       set.awaitWhole(3, 3);
       Map<String, Integer> ids = set.ids();
-      try (Writer writer = Writer.start(set, "scaling")) {
-        scale(set, 5);
-        scale(set, 7);
-        scale(set, 3);
-        writer.awaitMore(20);
-        Writer.Result result = writer.finish();
-        assertThat(result.missing()).isEmpty();
-        assertThat(result.failed()).isEmpty();
-      }
+      Story.underAWriter(
+          set,
+          "three to seven and back",
+          () -> {
+            scale(set, 5);
+            scale(set, 7);
+            scale(set, 3);
+          });
       assertThat(set.ids()).isEqualTo(ids);
       MongoSet.patiently("three pods").until(() -> set.pods().size() == 3);
     }

@@ -100,7 +100,7 @@ record Secured(MongoSet set, Authority authority) {
     PodSpec pod = statefulSet.getSpec().getTemplate().getSpec();
     pod.getVolumes().add(volume("mongod", 0400));
     pod.getVolumes().add(volume("keeper", 0444));
-    Container mongod = container(pod, "mongo");
+    Container mongod = Containers.named(pod, "mongo");
     mongod.setCommand(
         Stream.concat(
                 mongod.getCommand().stream(),
@@ -116,7 +116,7 @@ record Secured(MongoSet set, Authority authority) {
                     "--tlsAllowConnectionsWithoutCertificates"))
             .toList());
     mount(mongod, "mongod");
-    Container keeper = container(pod, "mongo-sidecar");
+    Container keeper = Containers.named(pod, "mongo-sidecar");
     List<EnvVar> environment = new ArrayList<>(keeper.getEnv());
     environment.add(fromSecret("MONGODB_USERNAME", "username"));
     environment.add(fromSecret("MONGODB_PASSWORD", "password"));
@@ -132,13 +132,6 @@ record Secured(MongoSet set, Authority authority) {
         .withNewSecretKeyRef(key, NAME, false)
         .endValueFrom()
         .build();
-  }
-
-  private static Container container(PodSpec pod, String name) {
-    return pod.getContainers().stream()
-        .filter(it -> it.getName().equals(name))
-        .findFirst()
-        .orElseThrow();
   }
 
   private static Volume volume(String name, int mode) {

@@ -1,6 +1,5 @@
 package io.setkeeper.e2e;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The tests of rollouts with mistakes in the Secrets, in a set with a key file and TLS. The new
  * mongods start but can't join.
  */
+@Needs(Needs.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(4)
 class SecuredRolloutIT {
@@ -22,9 +22,6 @@ class SecuredRolloutIT {
 
   @BeforeAll
   void apply(@TempDir Path folder) throws Exception {
-    assumeThat(Target.fromProperties().mongodImage())
-        .as("the stand-in has neither logins nor TLS: .ci/e2e --mongod FILE")
-        .doesNotContain("standin");
     secured = Secured.applied("secured", folder);
   }
 

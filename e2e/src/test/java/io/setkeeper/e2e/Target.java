@@ -6,8 +6,10 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.VersionInfo;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The cluster that the tests run on, as the system properties define it.
@@ -17,7 +19,8 @@ import java.util.Optional;
  * @param node the machine of {@code e2e/cluster}, where tests may stop parts of it; empty for a
  *     cluster that {@code -Dkubeconfig} names
  * @param mongodImage the image of the mongo container
- * @param formerMongodImage an image with the former release of MongoDB; empty if there is none
+ * @param releaseImages images of consecutive major releases of MongoDB, with the release as their
+ *     tag
  * @param keeperImage the image of the sidecar container
  * @param storageClass the storage class of the claims
  */
@@ -26,7 +29,7 @@ record Target(
     Path kubeconfig,
     Optional<Node> node,
     String mongodImage,
-    String formerMongodImage,
+    List<String> releaseImages,
     String keeperImage,
     String storageClass) {
 
@@ -42,9 +45,15 @@ record Target(
         node.map(Node::kubeconfig).orElseGet(() -> Path.of(given)),
         node,
         property("e2e.mongodImage", "setkeeper/standin:" + VERSION),
-        property("e2e.formerMongodImage", ""),
+        Stream.of(property("e2e.releaseImages", "").split(",", -1))
+            .filter(image -> !image.isEmpty())
+            .toList(),
         property("e2e.keeperImage", "setkeeper/keeper:" + VERSION),
         property("e2e.storageClass", "standard"));
+  }
+
+  Target withMongod(String image) {
+    return new Target(checkout, kubeconfig, node, image, releaseImages, keeperImage, storageClass);
   }
 
   private static String property(String name, String otherwise) {

@@ -1,9 +1,7 @@
 package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.bson.Document;
@@ -17,33 +15,28 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The tests of {@code setkeeper upgrade} between two major releases of MongoDB, while a client
- * writes. A new set has the features of the former release, so the former mongod can open its data.
+ * The tests of {@code setkeeper upgrade}, while a client writes. A set of the old sidecar with the
+ * first of several major releases is adopted, and taken to the last one.
  */
+@Needs(Needs.Thing.RELEASES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(5)
+@Order(1)
 class UpgradeIT {
   private static final String NO_IMAGE = "localhost/setkeeper/no-such-mongod:";
 
   private final Target target = Target.fromProperties();
+  private final List<String> releases =
+      target.releaseImages().stream().map(image -> image.replaceFirst(".*:", "")).toList();
   private MongoSet set;
-  private String release = "";
 
   @BeforeAll
-  void aSetWithTheFeaturesOfTheFormerRelease(@TempDir Path folder) throws IOException {
-    boolean isAlone = target.formerMongodImage().isEmpty();
-    if (isAlone) {
-      System.out.println(
-          "Left out: UpgradeIT needs an image with the former release (-De2e.formerMongodImage=)");
-    }
-    assumeFalse(isAlone, "an image with the former release");
-    set = Recipe.applied("upgrade", folder);
+  void anAdoptedSetOfTheFirstRelease(@TempDir Path folder) throws Exception {
+    set = MongoSet.in(target.withMongod(target.releaseImages().getFirst()), "upgrade", "mongo");
+    Legacy legacy = Legacy.start(set, 3, folder);
+    OldSidecar.byNames(set).form(List.of(0, 1, 2));
     set.awaitWhole(3, 3);
-    String version = run(new Document("buildInfo", 1)).getString("version");
-    release = version.replaceFirst("\\.\\d+$", "");
-    String former = target.formerMongodImage().replaceFirst(".*:", "");
-    run(new Document("setFeatureCompatibilityVersion", former));
+    legacy.adopt(Legacy.Swap.IN_PLACE, now -> now.isWhole(3) && now.voters() == 3);
   }
 
   @AfterAll
@@ -53,68 +46,75 @@ class UpgradeIT {
     }
   }
 
-  private Document run(Document command) {
-    return set.mongods().run(set.pod(set.primary()), command);
-  }
-
-  private String features() {
-    return run(new Document("getParameter", 1).append("featureCompatibilityVersion", 1))
-        .get("featureCompatibilityVersion", Document.class)
-        .getString("version");
-  }
-
-  private Setkeeper setkeeper() {
-    return Setkeeper.of(set);
-  }
-
   @Test
   @Order(1)
-  void theMembersGoBackToTheFormerRelease() throws Exception {
-    Story.underAWriter(
-        set,
-        "the way back",
-        () -> setkeeper().ok("upgrade", "--back", "--image", target.formerMongodImage()));
-
-    assertThat(run(new Document("buildInfo", 1)).getString("version"))
-        .startsWith(target.formerMongodImage().replaceFirst(".*:", ""));
-  }
-
-  @Test
-  @Order(2)
-  void anUpgradeStopsAtAPodThatDoesNotStartAndTheWayBackIsOpen() throws Exception {
+  void anUpgradeStopsAtAnImageThatDoesNotExistAndTheWayBackIsOpen() throws Exception {
+    String next = releases.get(1);
     Story.underAWriter(
         set,
         "an upgrade that stops",
         () -> {
           Run.Result stopped =
-              setkeeper().run(List.of("upgrade", "--to", release, "--image", NO_IMAGE + release));
+              Setkeeper.of(set).run(List.of("upgrade", "--to", next, "--image", NO_IMAGE + next));
           assertThat(stopped.exitCode()).isNotZero();
           assertThat(stopped.errors()).contains("has stopped", NO_IMAGE, "--back");
-          assertThat(setkeeper().ok("upgrade", "--back")).contains("again");
+          assertThat(Setkeeper.of(set).ok("upgrade", "--back")).contains("again");
         });
+
+    runs(releases.getFirst(), releases.getFirst());
+  }
+
+  @Test
+  @Order(2)
+  void anUpgradeThatWasInterruptedGoesOnAndKeepsTheFormerFeatures() throws Exception {
+    String next = releases.get(1);
+    Story.underAWriter(
+        set,
+        "an upgrade to " + next,
+        () ->
+            assertThat(new Interruptions(set).survivedBy("upgrade", "--to", next))
+                .contains("--finish"));
+
+    runs(next, releases.getFirst());
   }
 
   @Test
   @Order(3)
-  void anUpgradeThatWasKilledGoesOn() throws Exception {
-    String[] upgrade = {"upgrade", "--to", release, "--image", target.mongodImage()};
+  void theMembersGoBackToTheFormerReleaseInSpiteOfInterruptions() throws Exception {
     Story.underAWriter(
         set,
-        "an upgrade",
-        () -> {
-          setkeeper().killAt("Replacing the pods", upgrade);
-          assertThat(setkeeper().ok(upgrade)).contains("--finish");
-        });
+        "the way back to " + releases.getFirst(),
+        () -> new Interruptions(set).survivedBy("upgrade", "--back"));
 
-    assertThat(run(new Document("buildInfo", 1)).getString("version")).startsWith(release);
-    assertThat(features()).isEqualTo(target.formerMongodImage().replaceFirst(".*:", ""));
+    runs(releases.getFirst(), releases.getFirst());
   }
 
   @Test
   @Order(4)
-  void theEndOfTheUpgradeSetsTheFeaturesOfTheRelease() throws Exception {
-    Story.underAWriter(set, "the end of an upgrade", () -> setkeeper().ok("upgrade", "--finish"));
+  void oneCommandLeadsThroughAllReleasesAndThenThereIsNoWayBack() throws Exception {
+    String last = releases.getLast();
+    Story.underAWriter(
+        set,
+        "an upgrade through " + String.join(", ", releases),
+        () -> {
+          Setkeeper.of(set).ok("upgrade", "--to", last);
+          runs(last, releases.get(releases.size() - 2));
+          Setkeeper.of(set).ok("upgrade", "--finish");
+        });
 
-    assertThat(features()).isEqualTo(release);
+    runs(last, last);
+    assertThat(Setkeeper.of(set).run(List.of("upgrade", "--back")).errors())
+        .contains("no way back");
+  }
+
+  private void runs(String release, String features) {
+    assertThat(set.pods())
+        .extracting(
+            pod -> set.mongods().run(pod, new Document("buildInfo", 1)).getString("version"))
+        .hasSize(3)
+        .allMatch(version -> version.startsWith(release + "."));
+    Document question = new Document("getParameter", 1).append("featureCompatibilityVersion", 1);
+    assertThat(set.mongods().run(set.pod(set.primary()), question))
+        .containsEntry("featureCompatibilityVersion", new Document("version", features));
   }
 }

@@ -67,6 +67,9 @@ final class Writer implements AutoCloseable {
       List<String> java =
           List.of(
               Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+              // Many writers run beside the sets, so each must be frugal.
+              "-XX:TieredStopAtLevel=1",
+              "-XX:+UseSerialGC",
               "-cp",
               System.getProperty("java.class.path"),
               "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
