@@ -34,6 +34,9 @@ log=$state/var/log
 # The files in etc/, services/ and addons/ use these, too.
 node='node-1'
 node_ip=10.244.0.1
+# The pods' addresses exist only in the node. This route keeps a program of the machine that tries one from sending to the
+# machine's gateway. Its metric is the cluster's own, and so high that a real route to the same network wins.
+no_way_to_pods=(unreachable 10.244.0.0/16 metric "$api_port")
 
 # kubectl finds its plugins on the caller's PATH.
 callers_path=$PATH

@@ -76,9 +76,26 @@ public final class Forwards implements AddressResolver, AutoCloseable {
 
   /** The reason why a pod did not answer. */
   public String failure(String pod, String why) {
-    String cause =
-        Optional.ofNullable(open.get(pod)).flatMap(Forward::failure).map(this::message).orElse(why);
+    String cause = error(pod).map(this::message).orElse(why);
     return "through the API server's port-forward: " + cause;
+  }
+
+  /**
+   * The way to those pods to which the API server refuses to forward: their own addresses. It is
+   * not for a mongod that is only slow or down, because outside the cluster the address may be
+   * another machine's.
+   */
+  AddressResolver bypass() {
+    return pod -> error(pod.name()).filter(it -> code(it) != 0).flatMap(_ -> POD_ADDRESS.to(pod));
+  }
+
+  /** Whether connections to a pod were begun, and none has failed. */
+  boolean isOpen(String pod) {
+    return open.containsKey(pod) && error(pod).isEmpty();
+  }
+
+  private Optional<Throwable> error(String pod) {
+    return Optional.ofNullable(open.get(pod)).flatMap(Forward::failure);
   }
 
   /** The reason why port-forward is not allowed, if the API server has denied it. */

@@ -12,14 +12,16 @@ import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.Timeouts;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 
 /**
  * The reader of a replica set's state from outside its pods. In a cluster, it reaches the mongods
- * through the API server's port-forward, or else at their pods' addresses. In a sandbox, it uses
- * these addresses.
+ * through the API server's port-forward, or at their pods' addresses if it refuses that. In a
+ * sandbox, it uses these addresses.
  */
 public final class SetReader implements AutoCloseable {
+  private static final int REPETITIONS = 2;
   private static final AddressResolver TO_THE_SANDBOX =
       new AddressResolver() {
         @Override
@@ -36,6 +38,7 @@ public final class SetReader implements AutoCloseable {
   private final MongoSet set;
   private final RemoteSnapshotReader reader;
   private final Optional<Forwards> forwards;
+  private final AtomicBoolean isFirstRead = new AtomicBoolean(true);
 
   private SetReader(MongoSet set, RemoteSnapshotReader reader, Optional<Forwards> forwards) {
     this.set = set;
@@ -59,7 +62,7 @@ public final class SetReader implements AutoCloseable {
         Forwards forwards = new Forwards(kube, set.namespace());
         yield new SetReader(
             set,
-            reader(kube, set, access, List.of(forwards, AddressResolver.POD_ADDRESS)),
+            reader(kube, set, access, List.of(forwards, forwards.bypass())),
             Optional.of(forwards));
       }
     };
@@ -78,7 +81,19 @@ public final class SetReader implements AutoCloseable {
 
   /** Reads the present state. This takes seconds if a member does not answer. */
   public Snapshot snapshot() {
-    return reader.snapshot();
+    Snapshot snapshot = reader.snapshot();
+    // The first read also opens the connections, which takes long far away or on a busy machine.
+    int repetitions = isFirstRead.getAndSet(false) ? REPETITIONS : 0;
+    for (int i = 0; i < repetitions && mayStillConnect(snapshot); i++) {
+      snapshot = reader.snapshot();
+    }
+    return snapshot;
+  }
+
+  private boolean mayStillConnect(Snapshot snapshot) {
+    return snapshot.mongods().entrySet().stream()
+        .filter(answer -> answer.getValue() instanceof Mongod.Unknown)
+        .anyMatch(answer -> forwards.filter(it -> it.isOpen(answer.getKey())).isPresent());
   }
 
   /**
@@ -101,7 +116,7 @@ public final class SetReader implements AutoCloseable {
    * @throws Refusal if no member could be reached because port-forward is not allowed
    */
   public Snapshot tellingSnapshot() {
-    Snapshot snapshot = reader.snapshot();
+    Snapshot snapshot = snapshot();
     if (!snapshot.mongods().isEmpty()
         && snapshot.mongods().values().stream().allMatch(Mongod.Unknown.class::isInstance)) {
       forwards.flatMap(Forwards::denial).ifPresent(why -> denied(set, why));

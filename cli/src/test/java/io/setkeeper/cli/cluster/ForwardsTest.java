@@ -56,6 +56,18 @@ class ForwardsTest {
   }
 
   @Test
+  void thePodsAddressIsNotUsedWhileTheApiServerForwards() throws IOException {
+    try (ForwardingServer server = new ForwardingServer(Optional.empty());
+        Kube kube = kube(server);
+        Forwards forwards = new Forwards(kube, "shop")) {
+      send(forwards.to(pod(true)).orElseThrow(), "hello");
+
+      assertThat(forwards.isOpen("db-0")).isTrue();
+      assertThat(forwards.bypass().to(pod(true))).isEmpty();
+    }
+  }
+
+  @Test
   void theLocalPortIsClosedAtTheEnd() throws IOException {
     try (ForwardingServer server = new ForwardingServer(Optional.empty());
         Kube kube = kube(server)) {
@@ -77,7 +89,7 @@ class ForwardsTest {
   }
 
   @Test
-  void aMissingRightIsNamed() throws IOException {
+  void aMissingRightIsNamedAndThePodsAddressIsTheOtherWay() throws IOException {
     try (ForwardingServer server = new ForwardingServer(Optional.of("403 Forbidden"));
         Kube kube = kube(server);
         Forwards forwards = new Forwards(kube, "shop")) {
@@ -90,6 +102,8 @@ class ForwardsTest {
               () ->
                   assertThat(forwards.failure(pod(true), "no answer"))
                       .contains("may not create pods/portforward in namespace shop"));
+      assertThat(forwards.isOpen("db-0")).isFalse();
+      assertThat(forwards.bypass().to(pod(true))).contains(new HostPort("10.0.0.7", 27017));
     }
   }
 
