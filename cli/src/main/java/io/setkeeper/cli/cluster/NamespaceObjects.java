@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The objects around a replica set in a cluster, for the checks. */
@@ -27,8 +28,9 @@ public final class NamespaceObjects {
 
   /**
    * Reads the set's StatefulSet and the objects of its namespace that the checks look at. Of the
-   * ConfigMaps, these are the ones that the StatefulSet names. A kind that the caller may not list
-   * is left out, and then counts as not completely known.
+   * ConfigMaps and StorageClasses, these are the ones that the StatefulSet names, and the default
+   * class. A kind that the caller may not list is left out, and then counts as not completely
+   * known.
    */
   public static Scope of(Kube kube, MongoSet set, String place) {
     List<ObjectNode> objects = new ArrayList<>();
@@ -40,7 +42,7 @@ public final class NamespaceObjects {
     for (ResourceType type : KINDS) {
       try {
         kube.list(type, set.namespace()).stream()
-            .filter(o -> !type.equals(Kinds.CONFIG_MAP) || named.contains('"' + Json.name(o) + '"'))
+            .filter(object -> matters(type, object, named))
             .map(object -> described((ObjectNode) object.deepCopy(), type))
             .forEach(objects::add);
         complete.add(type.kind());
@@ -52,6 +54,14 @@ public final class NamespaceObjects {
         new Bundle(List.of(ParsedFile.ofLive(place, objects)), set.namespace()),
         complete,
         Optional.empty());
+  }
+
+  private static boolean matters(ResourceType type, JsonNode object, String statefulSet) {
+    return !List.of(Kinds.CONFIG_MAP, Kinds.STORAGE_CLASS).contains(type)
+        || statefulSet.contains('"' + Json.name(object) + '"')
+        || Json.text(
+                object, "metadata", "annotations", "storageclass.kubernetes.io/is-default-class")
+            .equals("true");
   }
 
   /** An item of a list has neither kind nor version. */
