@@ -47,8 +47,18 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
       case "CreateContainerError", "RunContainerError" ->
           Optional.of(cannotRun(pod, container, message, "Correct it in " + set.name()));
       case "CrashLoopBackOff" -> Optional.of(crash(pod, status, container));
-      default -> Optional.empty();
+      default ->
+          hasFailedAgain(pod, status)
+              ? Optional.of(crash(pod, status, container))
+              : Optional.empty();
     };
+  }
+
+  /** A kubelet may report a container as terminated for most of the pause before its restart. */
+  private static boolean hasFailedAgain(JsonNode pod, JsonNode status) {
+    return !Json.terminating(pod)
+        && Stream.of("state", "lastState")
+            .allMatch(state -> Fields.number(status, 0, state, "terminated", "exitCode") != 0);
   }
 
   private static Problem cannotRun(JsonNode pod, String container, String why, String remedy) {
@@ -61,7 +71,9 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
 
   private Problem crash(JsonNode pod, JsonNode status, String container) {
     Run run = new Run(Json.name(pod), container, Fields.number(status, 0, "restartCount"));
-    JsonNode ended = Json.at(status, "lastState", "terminated");
+    JsonNode ended =
+        Json.at(
+            status, Json.has(status, "state", "terminated") ? "state" : "lastState", "terminated");
     String log = logs.apply(run);
     ExitReason why =
         killingProbe(pod, container, ended)

@@ -77,6 +77,18 @@ class ProblemsTest {
   }
 
   @Test
+  void aCrashLoopIsNamedBeforeTheKubeletCallsItOne() {
+    String ended =
+        "containerStatuses: [{name: mongod, restartCount: 1, state: {terminated: {exitCode: 3}},"
+            + " lastState: {terminated: {exitCode: %d}}}]";
+
+    assertThat(containers(pod(ended.formatted(2)), ""))
+        .extracting(Problem::cause)
+        .containsExactly("the container mongod ends again and again, with exit code 3");
+    assertThat(containers(pod(ended.formatted(0)), "")).isEmpty();
+  }
+
+  @Test
   void aContainerThatEndsAgainAndAgainShowsItsLastWords() {
     Problem problem =
         containers(pod(CRASHED.formatted(1)), "begun\nno such flag\n").findAny().get();
