@@ -18,10 +18,9 @@ public final class Trial implements AutoCloseable {
   /** The path of the StatefulSet. */
   public static final String SET = "/apis/apps/v1/namespaces/shop/statefulsets/db";
 
-  private static final Pace QUICK = new Pace(Duration.ofMillis(1), Duration.ofSeconds(20));
-
   private final FakeApi api;
   private final List<String> said = new ArrayList<>();
+  private Duration patience = Duration.ofSeconds(20);
 
   /** A trial whose StatefulSet takes patches. */
   public Trial() {
@@ -30,6 +29,11 @@ public final class Trial implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Makes changes give up as soon as they would have to wait. */
+  public void withoutPatience() {
+    patience = Duration.ZERO;
   }
 
   /** The API server. */
@@ -52,7 +56,8 @@ public final class Trial implements AutoCloseable {
       throws IOException, InterruptedException {
     try (Kube kube = Kube.open(api.kubeconfig(folder))) {
       Ref ref = Ref.to(Kinds.STATEFUL_SET, "shop", "db");
-      new Rounds(look, QUICK, said::add).run(of.apply(new StatefulSetPatches(kube, ref)));
+      new Rounds(look, new Pace(Duration.ofMillis(1), patience), said::add)
+          .run(of.apply(new StatefulSetPatches(kube, ref)));
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.change.RunningSet;
 import io.setkeeper.cli.change.Trial;
+import io.setkeeper.cli.status.problem.Problem;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,9 +22,12 @@ import tools.jackson.databind.JsonNode;
 
 /** An upgrade of a set whose Kubernetes does at once what it is asked for. */
 class UpgraderTest {
+  private static final String PODS = "/api/v1/namespaces/shop/pods";
+
   @TempDir private Path folder = Path.of("");
   private final Trial trial = new Trial();
   private final ObedientSet set = new ObedientSet(trial.api());
+  private Supplier<RunningSet> look = set::look;
 
   @AfterEach
   void close() {
@@ -33,7 +38,7 @@ class UpgraderTest {
     Target target = new Target(MongoVersion.parse(to).orElseThrow(), to, Optional.empty());
     trial.run(
         folder,
-        set::look,
+        look,
         patches ->
             new Upgrader(
                 target,
@@ -93,6 +98,53 @@ class UpgraderTest {
         .isInstanceOf(Refusal.class)
         .hasMessageContaining("7.0 does not start with --journal");
     assertThat(set.history()).containsExactly("registry:5000/mongo:6.0", "features 6.0");
+  }
+
+  /** The pods are being replaced, from revision a to c. No node takes a pod of this revision. */
+  private void stopsAtAPodOf(String revision) {
+    String pods =
+        """
+        {"items": [{"metadata": {"name": "db-0", "ownerReferences": [{"uid": "u"}],
+                                 "labels": {"controller-revision-hash": "%s"}}}]}
+        """
+            .formatted(revision);
+    trial.api().with("GET " + PODS, pods).with("DELETE " + PODS + "/db-0", "{}");
+    RunningSet seen = set.look();
+    seen.statefulSet().withObject("/metadata").put("uid", "u");
+    seen.statefulSet().withObject("/status").put("updateRevision", "c");
+    Problem problem =
+        new Problem(
+            "pod/db-0", Optional.empty(), "no node takes it", "Add a node", List.of(), false);
+    RunningSet stuck =
+        new RunningSet(
+            seen.statefulSet(),
+            seen.container(),
+            seen.snapshot(),
+            seen.status().with(List.of(problem)));
+    look = () -> isDeleted() ? set.look() : stuck;
+  }
+
+  private boolean isDeleted() {
+    return trial.api().requests().stream().anyMatch(it -> it.startsWith("DELETE " + PODS));
+  }
+
+  @Test
+  void anUpgradeThatGivesUpSaysWhyThePodDoesNotStart() {
+    stopsAtAPodOf("c");
+    trial.withoutPatience();
+
+    assertThatThrownBy(() -> upgrade("6.0", false))
+        .hasMessageContainingAll("pod/db-0: no node takes it", "Add a node", "the same command");
+    assertThat(isDeleted()).isFalse();
+  }
+
+  @Test
+  void afterTheStatefulSetWasMendedThePodThatDidNotStartIsReplaced() throws Exception {
+    stopsAtAPodOf("b");
+
+    upgrade("6.0", false);
+
+    assertThat(isDeleted()).isTrue();
   }
 
   @Test
