@@ -49,7 +49,7 @@ final class SidecarFiles implements Rule.OfSet {
   private static Stream<Needed> needed(MongoSet set, Container keeper) {
     List<Needed> files = new ArrayList<>();
     Mongod member = set.member();
-    if (member.demandsLogin() && !Credentials.hasLogin(keeper)) {
+    if (member.demandsLogin()) {
       member
           .value("--keyFile")
           .ifPresent(
@@ -58,7 +58,7 @@ final class SidecarFiles implements Rule.OfSet {
                       new Needed(
                           "SETKEEPER_KEY_FILE",
                           path,
-                          "the members require a login, and accept it")));
+                          "the members require a login, and accept it also before they know a user")));
     }
     if (member.demandsTls()) {
       member

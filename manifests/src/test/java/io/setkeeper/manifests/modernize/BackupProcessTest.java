@@ -64,7 +64,8 @@ class BackupProcessTest {
             "SETKEEPER_BACKUP_OF",
             "SETKEEPER_BACKUP_PORT",
             "MONGODB_USERNAME",
-            "MONGODB_PASSWORD");
+            "MONGODB_PASSWORD",
+            "SETKEEPER_KEY_FILE");
     assertThat(backup.path("volumeMounts").get(0))
         .hasToString("{\"name\":\"data\",\"mountPath\":\"/data\",\"readOnly\":true}");
   }

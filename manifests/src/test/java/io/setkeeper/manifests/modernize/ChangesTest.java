@@ -58,6 +58,18 @@ class ChangesTest {
   }
 
   @Test
+  void aSidecarWithAUserGetsTheKeyFileTooBecauseNewMembersKnowNoUser() {
+    String withLogin =
+        with(
+                "rs0]",
+                "rs0, --keyFile, /keys/key]\n        volumeMounts: [{name: keys, mountPath: /keys}]")
+            + "        - {name: MONGODB_USERNAME, value: root}\n"
+            + "      volumes:\n      - {name: keys, secret: {secretName: keys}}\n";
+
+    assertThat(Runs.text(withLogin)).contains("SETKEEPER_KEY_FILE", "/etc/setkeeper/keys/key");
+  }
+
+  @Test
   void rolesAndClassesAndPoliciesOfOldVersionsAreReplaced() {
     String text =
         """
