@@ -110,6 +110,7 @@ older than the API server, whose version this is.
       path: /readyz
       port: 8427
     periodSeconds: 2
+    timeoutSeconds: 5
   livenessProbe:
     httpGet:
       path: /healthz

@@ -43,6 +43,7 @@ final class KeeperEndpoints implements Rule.OfSet {
             path: /readyz
             port: %d
           periodSeconds: 2
+          timeoutSeconds: 5
         """
             .formatted(set.keeperPort());
     return put(

@@ -220,6 +220,7 @@ spec:
               path: /readyz
               port: 8427
             periodSeconds: 2
+            timeoutSeconds: 5
           livenessProbe:
             httpGet:
               path: /healthz
