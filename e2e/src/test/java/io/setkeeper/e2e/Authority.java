@@ -40,8 +40,17 @@ record Authority(Path store) {
 
   /** Returns a key and a certificate for a host name, in the form that mongod reads. */
   String issue(String name) {
+    return issue(name, "-0d");
+  }
+
+  /** Returns the same with a certificate that has expired. */
+  String issueExpired(String name) {
+    return issue(name, "-1y");
+  }
+
+  private String issue(String name, String start) {
     String alias = UUID.randomUUID().toString();
-    generate(alias, "member", "-signer", ITSELF, "-ext", "san=dns:" + name);
+    generate(alias, "member", "-signer", ITSELF, "-startdate", start, "-ext", "san=dns:" + name);
     try {
       KeyStore keys = keys();
       return pem("PRIVATE KEY", keys.getKey(alias, PASSWORD).getEncoded())

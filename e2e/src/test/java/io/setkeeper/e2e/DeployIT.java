@@ -75,7 +75,7 @@ class DeployIT {
    * every node knows native sidecars since 1.32.
    */
   private static String overlay(Target target) {
-    int minor = Integer.parseInt(target.version().split("\\.", 2)[1]);
+    int minor = target.minorVersion();
     return minor < 21
         ? "overlays/legacy-1.20"
         : minor < 32 ? "manifests" : "overlays/native-sidecar";

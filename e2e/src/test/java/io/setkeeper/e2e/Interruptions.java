@@ -36,19 +36,23 @@ record Interruptions(MongoSet set) {
    */
   String survivedBy(String... words) throws IOException {
     Setkeeper setkeeper = Setkeeper.of(set);
+    set.awaitReady(3);
     List<String> before = set.uids();
     set.apply(TOO_MUCH_MEMORY);
-    setkeeper.killAt(WHY, words);
+    try {
+      setkeeper.killAt(WHY, words);
 
-    Run.Result stopped =
-        setkeeper.run(Stream.concat(Stream.of(words), Stream.of("--timeout", "2s")).toList());
-    assertThat(stopped.errors()).contains(WHY, "the same command");
-    assertThat(stopped.exitCode()).isNotZero();
+      Run.Result stopped =
+          setkeeper.run(Stream.concat(Stream.of(words), Stream.of("--timeout", "2s")).toList());
+      assertThat(stopped.errors()).contains(WHY, "the same command");
+      assertThat(stopped.exitCode()).isNotZero();
+    } finally {
+      set.client().resource(TOO_MUCH_MEMORY).inNamespace(set.namespace()).delete();
+    }
     List<Pod> replaced =
         set.pods().stream().filter(pod -> !before.contains(pod.getMetadata().getUid())).toList();
     assertThat(replaced).hasSize(1);
 
-    set.client().resource(TOO_MUCH_MEMORY).inNamespace(set.namespace()).delete();
     set.delete(replaced.getFirst().getMetadata().getName());
     return setkeeper.ok(words);
   }

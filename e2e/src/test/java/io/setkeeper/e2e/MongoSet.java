@@ -255,7 +255,7 @@ final class MongoSet implements AutoCloseable {
   static ConditionFactory patiently(String what) {
     return await(what)
         .atMost(PATIENCE)
-        .pollInterval(Duration.ofMillis(500))
+        .pollInterval(Duration.ofSeconds(1))
         .ignoreExceptionsInstanceOf(KubernetesClientException.class);
   }
 

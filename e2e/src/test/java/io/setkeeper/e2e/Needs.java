@@ -33,6 +33,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
     MONGOD,
     /** Images of at least two major releases of MongoDB. */
     RELEASES,
+    /** Volumes in memory whose size is limited. */
+    SMALL_VOLUMES,
     /**
      * Access to the machine that the cluster runs on, to stop parts of it and to read its audit
      * log.
@@ -61,13 +63,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
       if (this == RELEASES && target.releaseImages().size() < 2) {
         return Optional.of("needs images of two major releases of MongoDB: -De2e.releaseImages=");
       }
+      if (this == SMALL_VOLUMES && target.minorVersion() < 22) {
+        return Optional.of("fills a volume in memory: needs Kubernetes 1.22 or later");
+      }
       if (target.node().isPresent()) {
         return this == STORAGE && !Files.exists(Path.of("/dev/fuse"))
             ? Optional.of("mounts GlusterFS volumes: needs /dev/fuse, which 'modprobe fuse' adds")
             : Optional.empty();
       }
       return switch (this) {
-        case MONGOD, RELEASES -> Optional.empty();
+        case MONGOD, RELEASES, SMALL_VOLUMES -> Optional.empty();
         case NODE ->
             Optional.of("stops parts of the node or reads its log: needs the node of e2e/cluster");
         case STORAGE ->

@@ -6,9 +6,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The command {@code ./setkeeper}, run on a cluster as a user does.
@@ -52,12 +52,15 @@ record Setkeeper(Path checkout, Path kubeconfig, String namespace) {
   void killAt(String said, String... words) throws IOException {
     Process process = new ProcessBuilder(command(List.of(words))).redirectErrorStream(true).start();
     try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
-      String last =
-          MongoSet.patiently("the line '%s'".formatted(said))
-              .until(
-                  () -> Objects.requireNonNullElse(lines.readLine(), ""),
-                  line -> line.contains(said) || !process.isAlive());
-      assertThat(last).as(String.join(" ", words)).contains(said);
+      StringBuilder all = new StringBuilder();
+      MongoSet.patiently("the line '%s'".formatted(said))
+          .pollInterval(Duration.ofMillis(1))
+          .until(
+              () -> {
+                String line = lines.readLine();
+                return line == null || all.append(line).append('\n').indexOf(said) >= 0;
+              });
+      assertThat(all).as(String.join(" ", words)).contains(said);
     } finally {
       end(process);
     }

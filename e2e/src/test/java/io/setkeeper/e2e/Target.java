@@ -61,11 +61,11 @@ record Target(
     return value.isBlank() ? otherwise : value.strip();
   }
 
-  /** Returns the version of Kubernetes, such as 1.20. */
-  String version() {
+  /** Returns the minor version of Kubernetes: 20 for 1.20. */
+  int minorVersion() {
     try (KubernetesClient client = client()) {
       VersionInfo info = client.getKubernetesVersion();
-      return info.getMajor() + "." + info.getMinor().replaceAll("[^0-9].*", "");
+      return Integer.parseInt(info.getMinor().replaceAll("[^0-9].*", ""));
     }
   }
 

@@ -22,7 +22,7 @@ import org.bson.Document;
  */
 public final class WriterMain {
   private static final int SELECTION_SECONDS = 60;
-  private static final int PAUSE_MILLIS = 40;
+  private static final int PAUSE_MILLIS = 100;
 
   private WriterMain() {}
 
