@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -79,8 +80,8 @@ public final class Departures {
     harness.print();
   }
 
-  /** Measures each kind of departure once. */
-  void measure() throws Exception {
+  /** Measures the departure of the primary. */
+  void measurePrimary() throws Exception {
     underWrites(
         "the primary's pod is deleted",
         () -> {
@@ -90,6 +91,11 @@ public final class Departures {
               "the primary's pod is deleted → 3 healthy members (s)",
               (System.nanoTime() - start) / 1e9);
         });
+  }
+
+  /** Measures each kind of departure once. */
+  void measure() throws Exception {
+    measurePrimary();
     underWrites("all pods are deleted at once", () -> replaced(List.copyOf(uids().keySet()), 0));
     underWrites("two secondaries are deleted, 1 s apart", () -> replaced(secondaries(), 1));
     underWrites("two secondaries are deleted, 6 s apart", () -> replaced(secondaries(), 6));
@@ -106,6 +112,7 @@ public final class Departures {
 
   /** Runs an action while the client writes, and records what the client saw. */
   void underWrites(String what, Harness.Deed action) throws Exception {
+    harness.await("ready pods", () -> pods().stream().allMatch(Readiness::isPodReady));
     awaitMore();
     int before = writer.failures();
     long start = System.nanoTime();
@@ -158,10 +165,12 @@ public final class Departures {
     return kubernetes.apps().statefulSets().inNamespace(namespace).withName("mongo");
   }
 
+  private List<Pod> pods() {
+    return kubernetes.pods().inNamespace(namespace).withLabel("role", "mongo").list().getItems();
+  }
+
   private Map<String, String> uids() {
-    List<Pod> pods =
-        kubernetes.pods().inNamespace(namespace).withLabel("role", "mongo").list().getItems();
-    return pods.stream()
+    return pods().stream()
         .collect(
             Collectors.toMap(
                 pod -> pod.getMetadata().getName(), pod -> pod.getMetadata().getUid()));

@@ -42,6 +42,10 @@ final class Harness {
     return at < 0 ? otherwise : args[at + 1];
   }
 
+  long askMillis() {
+    return askMillis;
+  }
+
   static double seconds(Deed deed) throws Exception {
     long start = System.nanoTime();
     deed.run();
@@ -75,10 +79,27 @@ final class Harness {
               Locale.ROOT,
               "| %s | %.2f | %.2f | %.2f |%n",
               figure,
-              sorted.get(sorted.size() / 2),
+              median(values),
               sorted.getFirst(),
               sorted.getLast());
         });
+  }
+
+  /** Prints the medians beside those of another run, and their ratios. */
+  void printBeside(String name, Harness other) {
+    System.out.printf("%n| | Setkeeper | %s | ratio |%n|---|---|---|---|%n", name);
+    other.figures.forEach(
+        (figure, values) -> {
+          double ours = median(figures.get(figure));
+          double theirs = median(values);
+          String ratio = theirs == 0 ? "" : String.format(Locale.ROOT, "%.2f", ours / theirs);
+          System.out.printf(
+              Locale.ROOT, "| %s | %.2f | %.2f | %s |%n", figure, ours, theirs, ratio);
+        });
+  }
+
+  private static double median(List<Double> values) {
+    return values.stream().sorted().toList().get(values.size() / 2);
   }
 
   static void delete(Path folder) throws IOException {

@@ -18,8 +18,6 @@ final class Mongods implements AutoCloseable {
     Map<String, String> now() throws Exception;
   }
 
-  private static final long TRY_MILLIS = 20;
-
   private final Map<String, MongoClient> clients = new HashMap<>();
   private final Harness harness;
   private final Addresses pods;
@@ -30,20 +28,40 @@ final class Mongods implements AutoCloseable {
     this.pods = pods;
   }
 
+  /** The addresses by pod. Closes the clients of all others, which would try them for ever. */
+  private Map<String, String> addresses() throws Exception {
+    Map<String, String> now = pods.now();
+    for (String address : List.copyOf(clients.keySet())) {
+      if (!now.containsValue(address)) {
+        clients.remove(address).close();
+      }
+    }
+    return now;
+  }
+
   boolean answers(String pod) throws Exception {
-    String address = pods.now().get(pod);
+    String address = addresses().get(pod);
     return address != null && ask(address, new Document("hello", 1)).isPresent();
   }
 
   /** The primary's pod; empty if there is no primary. */
   String primary() throws Exception {
-    for (String address : pods.now().values()) {
+    for (String address : addresses().values()) {
       Optional<Document> hello = ask(address, new Document("hello", 1));
       if (hello.filter(h -> h.getBoolean("isWritablePrimary", false)).isPresent()) {
         return hello.orElseThrow().getString("me").split("\\.")[0];
       }
     }
     return "";
+  }
+
+  /** The primary's term; 0 if there is no primary. */
+  long term() throws Exception {
+    return config()
+        .flatMap(_ -> toPrimary(new Document("replSetGetStatus", 1)))
+        .map(status -> status.get("term", Number.class))
+        .map(Number::longValue)
+        .orElse(0L);
   }
 
   /** Waits until the config has this many members, whether they vote or not. */
@@ -71,7 +89,7 @@ final class Mongods implements AutoCloseable {
         members + " healthy members",
         () ->
             !primary().isEmpty()
-                && pods.now().values().stream()
+                && addresses().values().stream()
                         .map(address -> ask(address, new Document("hello", 1)))
                         .flatMap(Optional::stream)
                         .filter(Mongods::isHealthy)
@@ -85,7 +103,7 @@ final class Mongods implements AutoCloseable {
 
   /** The primary's reply to replSetGetConfig, if there is a primary. */
   Optional<Document> config() throws Exception {
-    for (String address : pods.now().values()) {
+    for (String address : addresses().values()) {
       Optional<Document> reply =
           ask(address, new Document("replSetGetConfig", 1).append("commitmentStatus", true));
       if (reply.isPresent()) {
@@ -109,6 +127,7 @@ final class Mongods implements AutoCloseable {
   }
 
   private Optional<Document> ask(String address, Document command) {
+    long tryMillis = Math.max(20, harness.askMillis());
     MongoClient client =
         clients.computeIfAbsent(
             address,
@@ -123,8 +142,8 @@ final class Mongods implements AutoCloseable {
                         .applyToServerSettings(
                             server ->
                                 server
-                                    .heartbeatFrequency(TRY_MILLIS, TimeUnit.MILLISECONDS)
-                                    .minHeartbeatFrequency(TRY_MILLIS, TimeUnit.MILLISECONDS))
+                                    .heartbeatFrequency(tryMillis, TimeUnit.MILLISECONDS)
+                                    .minHeartbeatFrequency(tryMillis, TimeUnit.MILLISECONDS))
                         .build()));
     try {
       return Optional.of(client.getDatabase("admin").runCommand(command));
@@ -136,5 +155,6 @@ final class Mongods implements AutoCloseable {
   @Override
   public void close() {
     clients.values().forEach(MongoClient::close);
+    clients.clear();
   }
 }

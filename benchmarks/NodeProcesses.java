@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 final class NodeProcesses {
   private NodeProcesses() {}
 
-  /** The ids of processes whose command line and environment contain these texts. */
-  static List<Long> find(String inCommandLine, String inEnvironment) throws IOException {
+  /** The ids of the processes of a container, by its ID in the status of its pod. */
+  static List<Long> of(String containerId) throws IOException {
+    String id = containerId.replaceFirst(".*://", "");
     List<Long> found = new ArrayList<>();
     try (Stream<Path> all = Files.list(Path.of("/proc"))) {
       for (Path process : all.filter(p -> p.getFileName().toString().matches("[0-9]+")).toList()) {
-        if (read(process.resolve("cmdline")).contains(inCommandLine)
-            && read(process.resolve("environ")).contains(inEnvironment)) {
+        if (read(process.resolve("cgroup")).contains(id)) {
           found.add(Long.parseLong(process.getFileName().toString()));
         }
       }
@@ -30,11 +30,6 @@ final class NodeProcesses {
     } catch (IOException ended) {
       return "";
     }
-  }
-
-  /** The process id of a pod's mongod. */
-  static long mongodOf(String pod) throws IOException {
-    return find("mongod\0--replSet", "HOSTNAME=" + pod + "\0").getFirst();
   }
 
   /** Sends SIGKILL. */

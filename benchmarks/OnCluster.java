@@ -30,18 +30,21 @@ import java.util.stream.Stream;
  *
  * <p>Run it from a built checkout, on a running cluster that has both images, with nothing else
  * running: {@code e2e/cluster enter java -cp 'cli/target/dist/lib/*' benchmarks/OnCluster.java
- * [--runs N] [--idle SECONDS] [--version IMAGES' TAG] [--mongod-image IMAGE] [--old-sidecar
- * IMAGE]}, with the java of JDK 25.
+ * [--runs N] [--departures N] [--idle SECONDS] [--version IMAGES' TAG] [--mongod-image IMAGE]
+ * [--old-sidecar IMAGE]}, with the java of JDK 25.
  *
  * <p>There are {@code N} rounds (5 by default), each in its own namespaces. Mongods are polled
  * every 100 ms, so that the figures can be compared with those of another sidecar and of changes by
  * hand. With {@code --old-sidecar}, each round runs a second time, with this image of
- * cvallance/mongo-k8s-sidecar instead of Setkeeper and without the readiness probe and the hook. A
- * stall is the longest time between two acknowledged majority writes of one client with retryable
- * writes. Prints the median, the lowest and the highest value.
+ * cvallance/mongo-k8s-sidecar instead of Setkeeper, and as the recipe has it: without probes and
+ * hook, and with a grace period of 10 s. Only the first round measures the idle set. At the end,
+ * {@link Departures} runs with Setkeeper alone (3 rounds by default). A stall is the longest time
+ * between two acknowledged majority writes of one client with retryable writes. Prints the median,
+ * the lowest and the highest value.
  */
 public final class OnCluster implements AutoCloseable {
   private static final long ASK_MILLIS = 100;
+  private static final long WRITE_PAUSE_MILLIS = 40;
   private static final Pattern AUDIT_ID = Pattern.compile("\"auditID\":\"([^\"]+)\"");
 
   private final KubernetesClient kubernetes = kubernetes();
@@ -76,7 +79,28 @@ public final class OnCluster implements AutoCloseable {
           others.measure("figures-old", run);
         }
       }
+      if (!old.isEmpty()) {
+        ours.harness.printBeside("the old sidecar", others.harness);
+      }
     }
+    int departures = Integer.parseInt(Harness.option(args, "--departures", "3"));
+    if (departures > 0) {
+      try (OnCluster ours = new OnCluster(args, "")) {
+        ours.inNamespace("figures-departures", () -> ours.measureDepartures(departures));
+      }
+    }
+  }
+
+  private void measureDepartures(int runs) throws Exception {
+    measureForming("OrderedReady");
+    try (Writer writer = new Writer(uri(), WRITE_PAUSE_MILLIS)) {
+      Departures departures = new Departures(harness, mongods, writer, kubernetes, namespace);
+      for (int run = 1; run <= runs; run++) {
+        departures.measure();
+      }
+      harness.note("acknowledged writes that are not there", writer.end().size());
+    }
+    harness.print();
   }
 
   private void measure(String name, int run) throws Exception {
@@ -85,8 +109,10 @@ public final class OnCluster implements AutoCloseable {
         name + "-" + run,
         () -> {
           measureForming("OrderedReady");
+          if (run == 1) {
+            measureIdle();
+          }
           measureChanges();
-          measureIdle();
         });
     System.out.printf("%n%s, %d rounds:%n", name, run);
     harness.print();
@@ -118,6 +144,7 @@ public final class OnCluster implements AutoCloseable {
     try {
       deed.run();
     } finally {
+      mongods.close();
       kubernetes.namespaces().withName(name).delete();
       harness.await(name + " is gone", () -> kubernetes.namespaces().withName(name).get() == null);
     }
@@ -191,6 +218,7 @@ public final class OnCluster implements AutoCloseable {
             .editSpec()
             .editTemplate()
             .editSpec()
+            .withTerminationGracePeriodSeconds(10L)
             .removeMatchingFromInitContainers(c -> c.getName().equals("mongo-sidecar"))
             .removeMatchingFromContainers(c -> c.getName().equals("mongo-sidecar"))
             .editMatchingContainer(c -> c.getName().equals("mongo"))
@@ -213,7 +241,7 @@ public final class OnCluster implements AutoCloseable {
 
   /** Scales the set, stops its primary and restarts it while a client writes. */
   private void measureChanges() throws Exception {
-    try (Writer writer = new Writer(uri(), 10)) {
+    try (Writer writer = new Writer(uri(), WRITE_PAUSE_MILLIS)) {
       harness.await("writes", () -> writer.done() > 0);
       statefulSet().scale(5);
       harness.await(
@@ -236,11 +264,12 @@ public final class OnCluster implements AutoCloseable {
           "kill -9 of the primary's mongod",
           () -> {
             String before = mongods.primary();
-            NodeProcesses.kill(NodeProcesses.mongodOf(before));
-            harness.await("another primary", () -> !Set.of("", before).contains(mongods.primary()));
+            long term = mongods.term();
+            processes(before, "mongo").forEach(NodeProcesses::kill);
+            harness.await("an election", () -> mongods.term() > term);
             mongods.awaitWhole(3);
           });
-      departures.measure();
+      departures.measurePrimary();
       List<Long> missing = writer.end();
       harness.note("acknowledged writes that are not there", missing.size());
     }
@@ -270,12 +299,24 @@ public final class OnCluster implements AutoCloseable {
       }
     }
     harness.note("requests a minute of three idle sidecars", requests.size() * 60.0 / seconds);
-    for (long keeper : NodeProcesses.find("setkeeper-keeper", "")) {
-      harness.note("RSS of a keeper (MiB)", NodeProcesses.rss(keeper));
-    }
     for (String pod : pods().keySet()) {
-      harness.note("RSS of a mongod (MiB)", NodeProcesses.rss(NodeProcesses.mongodOf(pod)));
+      for (String container : List.of("mongo-sidecar", "mongo")) {
+        harness.note(
+            "RSS of the container %s (MiB)".formatted(container),
+            processes(pod, container).stream().mapToDouble(NodeProcesses::rss).sum());
+      }
     }
+  }
+
+  private List<Long> processes(String pod, String container) throws Exception {
+    var status = kubernetes.pods().inNamespace(namespace).withName(pod).get().getStatus();
+    return NodeProcesses.of(
+        Stream.concat(
+                status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+            .filter(it -> it.getName().equals(container))
+            .findFirst()
+            .orElseThrow()
+            .getContainerID());
   }
 
   private RollableScalableResource<StatefulSet> statefulSet() {
