@@ -1,10 +1,13 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.backup.mongod.ReadOnlyMember;
 import io.setkeeper.cli.backup.Restore;
+import io.setkeeper.cli.backup.RestoreRequest;
 import io.setkeeper.cli.backup.RestoreTime;
 import io.setkeeper.cli.base.ChildProcess;
 import io.setkeeper.cli.base.Environment;
 import io.setkeeper.cli.base.ExitCode;
+import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.base.ShutdownSignal;
 import io.setkeeper.cli.cluster.MongoSet;
 import io.setkeeper.cli.connect.Connect;
@@ -12,12 +15,12 @@ import io.setkeeper.cli.connect.ConnectReporter;
 import io.setkeeper.cli.connect.Ports;
 import io.setkeeper.cli.explain.Access;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,8 +33,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "at",
     description = {
-      "Opens a copy of the data as it was at any second, and prints its connection string. Deletes"
-          + " the copy at the end.",
+      "Opens the data as it was at any second, read-only, and prints its connection string. Deletes"
+          + " this copy at the end.",
       "Runs until Ctrl-C. With -- COMMAND, it runs that command with the connection string in"
           + " MONGODB_URI, and exits with it.",
       "The replica set must have backups, as for restore."
@@ -55,6 +58,7 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
   private String time = "";
 
   @Mixin private SetOption set = new SetOption();
+  @Mixin private RestoreImageOption image = new RestoreImageOption();
 
   @Option(
       names = "--timeout",
@@ -89,7 +93,11 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
     RestoreRun run =
         new RestoreRun(
             opened.kube(),
-            new Restore(opened.kube(), opened.set(), second, OptionalInt.of(1), words));
+            new Restore(
+                opened.kube(),
+                opened.set(),
+                new RestoreRequest(second, true, image.value()),
+                words));
     MongoSet copy = run.run();
     try {
       return use(opened, copy, run, words);
@@ -102,17 +110,24 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
 
   private int use(SetOption.Opened opened, MongoSet copy, RestoreRun run, PrintWriter words)
       throws InterruptedException {
-    ConnectReporter reporter = new ConnectReporter(words, Optional.empty(), command.isEmpty());
+    // That the copy has no primary is no news.
+    ConnectReporter reporter =
+        new ConnectReporter(new PrintWriter(Writer.nullWriter()), Optional.empty(), false);
     try (Connect connect =
-        Connect.open(
-            opened.kube(), copy, Access.at(opened.place(), copy), new Ports(Optional.empty()))) {
+        Connect.open(opened.kube(), copy, RestoreRun.access(opened), new Ports(Optional.empty()))) {
       OpenProxies proxies = new OpenProxies(connect, reporter);
       String uri;
       try (ShutdownSignal.Action _ = ShutdownSignal.then("delete", run::delete)) {
-        uri = connect.untilReady(timeout, reporter);
-        reporter.ready();
+        ReadOnlyMember member = ReadOnlyMember.of(connect.untilReady(timeout, reporter));
+        if (!member.awaitSecondary(timeout)) {
+          throw new Refusal(
+              "The restored mongod can't be read after %d s".formatted(timeout.toSeconds()),
+              "Wait longer: --timeout TIME");
+        }
+        uri = member.uri();
         if (command.isEmpty()) {
-          words.println("It also deletes this copy of the data.");
+          words.println(uri);
+          words.println("This copy of the data is read-only. Ctrl-C deletes it.");
           words.flush();
           proxies.stay();
         }

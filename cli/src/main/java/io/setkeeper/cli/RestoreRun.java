@@ -5,7 +5,9 @@ import io.setkeeper.cli.base.ShutdownSignal;
 import io.setkeeper.cli.cluster.Kube;
 import io.setkeeper.cli.cluster.MongoSet;
 import io.setkeeper.cli.cluster.Ref;
+import io.setkeeper.cli.explain.Access;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.sandbox.kinds.Kinds;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,6 +23,14 @@ final class RestoreRun {
   RestoreRun(Kube kube, Restore restore) {
     this.kube = kube;
     this.restore = restore;
+  }
+
+  /**
+   * Login and TLS for the restored members. They have the certificates of the original's, whose
+   * host names differ.
+   */
+  static MongodAccess access(SetOption.Opened original) {
+    return Access.at(original.place(), original.set()).onLoopback();
   }
 
   /** Restores the data, and returns the restored set. */

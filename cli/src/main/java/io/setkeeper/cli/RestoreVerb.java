@@ -1,14 +1,18 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.cli.backup.Restore;
+import io.setkeeper.cli.backup.RestoreRequest;
 import io.setkeeper.cli.backup.RestoreTime;
 import io.setkeeper.cli.base.ExitCode;
+import io.setkeeper.cli.base.ShutdownSignal;
 import io.setkeeper.cli.cluster.MongoSet;
+import io.setkeeper.cli.cluster.PodInfo;
+import io.setkeeper.cli.view.Picture;
+import io.setkeeper.mongodb.MongodAccess;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,7 +23,7 @@ import picocli.CommandLine.Option;
     name = "restore",
     description = {
       "Restores the data of any second into a new replica set beside the old one, which stays as it"
-          + " is. In a sandbox, it prints the connection string of the new one last.",
+          + " is. It prints the connection string of the new one last.",
       "The replica set must have backups: setkeeper up --backup DIR; or on a cluster: setkeeper"
           + " modernize --backup REPOSITORY."
     },
@@ -33,6 +37,7 @@ import picocli.CommandLine.Option;
 final class RestoreVerb implements Callable<Integer> {
   private final PrintWriter out;
   @Mixin private SetOption set = new SetOption();
+  @Mixin private RestoreImageOption image = new RestoreImageOption();
 
   @Option(
       names = "--to",
@@ -61,10 +66,21 @@ final class RestoreVerb implements Callable<Integer> {
   }
 
   private Integer restore(SetOption.Opened opened, Instant second) throws InterruptedException {
-    Restore restore = new Restore(opened.kube(), opened.set(), second, OptionalInt.empty(), out);
-    MongoSet created = new RestoreRun(opened.kube(), restore).run();
-    try (Show show = Show.of(opened.kube(), opened.place(), created, false, out)) {
-      var _ = show.untilHealthy(timeout);
+    Restore restore =
+        new Restore(
+            opened.kube(), opened.set(), new RestoreRequest(second, false, image.value()), out);
+    RestoreRun run = new RestoreRun(opened.kube(), restore);
+    MongodAccess access = RestoreRun.access(opened);
+    MongoSet created = run.run();
+    try (ShutdownSignal.Action _ = ShutdownSignal.then("undo", run::delete);
+        Show show = Show.of(opened.kube(), opened.place(), created, access, false, out)) {
+      Picture healthy = show.untilHealthy(timeout);
+      if (healthy.connection().isEmpty()) {
+        out.println(
+            "For this machine: setkeeper connect -n %s. Inside the cluster:"
+                .formatted(created.namespace()));
+        out.println(UriVerb.inside(created, healthy.pods().stream().map(PodInfo::name).toList()));
+      }
     }
     return ExitCode.OK;
   }

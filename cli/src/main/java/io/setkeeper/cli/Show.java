@@ -14,6 +14,7 @@ import io.setkeeper.cli.view.Observer;
 import io.setkeeper.cli.view.Picture;
 import io.setkeeper.cli.view.PictureOutput;
 import io.setkeeper.cli.view.StartDisplay;
+import io.setkeeper.mongodb.MongodAccess;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,19 +36,25 @@ record Show(MongoSet set, Observer observer, PictureOutput display, Commands com
    * @param verbose whether to show every state that the set goes through
    */
   static Show of(Kube kube, Place place, MongoSet set, boolean verbose, PrintWriter out) {
+    return of(kube, place, set, Access.at(place, set), verbose, out);
+  }
+
+  /** Does the same with this login and TLS. */
+  static Show of(
+      Kube kube, Place place, MongoSet set, MongodAccess access, boolean verbose, PrintWriter out) {
     Environment environment = Environment.ofProcess();
     return new Show(
         set,
-        observer(kube, place, set),
+        observer(kube, place, set, access),
         verbose
             ? Display.of(set.setName(), environment, out)
             : StartDisplay.of(set.setName(), environment, out),
         new Commands(place, set.namespace()));
   }
 
-  private static Observer observer(Kube kube, Place place, MongoSet set) {
+  private static Observer observer(Kube kube, Place place, MongoSet set, MongodAccess access) {
     try {
-      return Observer.of(kube, place, set, Access.at(place, set));
+      return Observer.of(kube, place, set, access);
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
     }

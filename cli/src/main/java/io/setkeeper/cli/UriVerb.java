@@ -91,7 +91,7 @@ final class UriVerb implements Callable<Integer> {
     return ConnectionString.outside(set.setName(), proxies);
   }
 
-  private static String inside(MongoSet set, List<String> pods) {
+  static String inside(MongoSet set, List<String> pods) {
     List<MemberAddress> members =
         pods.stream().flatMap(pod -> MemberAddress.parse(set.host(pod)).stream()).toList();
     if (members.isEmpty()) {

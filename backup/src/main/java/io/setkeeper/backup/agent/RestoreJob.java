@@ -111,7 +111,7 @@ public final class RestoreJob {
     try (CloneMongod recovered =
         restoration.recover(plan.copy().at(), Fetched.oplog(oplog, plan))) {
       out.accept("Checking the collections");
-      restoration.settle(recovered, host);
+      restoration.settle(recovered, host, settings.isReadOnly());
     }
     var _ = DataFiles.empty(oplog);
     out.accept("Restored the data of " + text.words(Instant.ofEpochSecond(second)));

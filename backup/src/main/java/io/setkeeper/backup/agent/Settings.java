@@ -43,6 +43,9 @@ public record Settings(Map<String, String> environment) {
   /** The first member of the restored set, as {@code host:port}. */
   public static final String RESTORE_AS = "SETKEEPER_RESTORE_AS";
 
+  /** {@code true} if the restored member must refuse writes. */
+  public static final String READ_ONLY = "SETKEEPER_RESTORE_READ_ONLY";
+
   /**
    * A file that is there once the data was restored. It is not in the member's volume, so a new
    * volume does not get the old data again.
@@ -128,6 +131,10 @@ public record Settings(Map<String, String> environment) {
 
   long restoreTo() {
     return Long.parseLong(required(RESTORE_TO));
+  }
+
+  boolean isReadOnly() {
+    return Boolean.parseBoolean(value(READ_ONLY, "false"));
   }
 
   HostPort restoreAs() {

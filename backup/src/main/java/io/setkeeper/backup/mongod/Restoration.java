@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
@@ -46,7 +47,7 @@ public record Restoration(Path program, Path files) {
       last = later.read(copied, oplog::add);
       oplog.flush();
       new BackupLock(alone::run).deleteMark();
-      set = rename(alone, new HostPort("127.0.0.1", port));
+      set = reconfigure(alone, old -> SetOfOne.after(old, new HostPort("127.0.0.1", port)));
       alone.stop();
     } catch (MongoException e) {
       throw new BackupFailure("the copied files can't be changed: " + Reason.of(e), e);
@@ -71,12 +72,16 @@ public record Restoration(Path program, Path files) {
    * Ends the recovered mongod, whose files then belong to a replica set with one member.
    *
    * @param host the member's address
+   * @param readOnly whether the member must never become primary
    */
-  public void settle(CloneMongod recovered, HostPort host) throws InterruptedException {
+  public void settle(CloneMongod recovered, HostPort host, boolean readOnly)
+      throws InterruptedException {
     correctCounts(recovered);
     recovered.stop();
     try (CloneMongod alone = CloneMongod.start(program, files, freePort(), List.of())) {
-      var _ = rename(alone, host);
+      var _ =
+          reconfigure(
+              alone, old -> readOnly ? SetOfOne.readOnly(old, host) : SetOfOne.after(old, host));
       alone.stop();
     }
   }
@@ -95,15 +100,15 @@ public record Restoration(Path program, Path files) {
     }
   }
 
-  /** Makes the files those of a set with one member, and returns the set's name. */
-  private static String rename(CloneMongod alone, HostPort host) {
+  /** Changes the config in the files, and returns the set's name. */
+  private static String reconfigure(CloneMongod alone, UnaryOperator<BsonDocument> change) {
     MongoCollection<BsonDocument> configs =
         alone.client().getDatabase("local").getCollection("system.replset", BsonDocument.class);
     BsonDocument config = configs.find().first();
     if (config == null) {
       throw new BackupFailure("the copied files are those of no replica set");
     }
-    configs.replaceOne(new BsonDocument("_id", config.get("_id")), SetOfOne.after(config, host));
+    configs.replaceOne(new BsonDocument("_id", config.get("_id")), change.apply(config));
     return config.getString("_id").getValue();
   }
 

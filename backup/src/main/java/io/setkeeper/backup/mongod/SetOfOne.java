@@ -37,6 +37,22 @@ final class SetOfOne {
     return next;
   }
 
+  /**
+   * The same config with a second voter, which never answers: nothing listens on port 1 of the
+   * member's own host. Without its vote the member stays a secondary, which refuses writes and
+   * deletes no expired documents.
+   */
+  static BsonDocument readOnly(BsonDocument config, HostPort host) {
+    BsonDocument next = after(config, host);
+    next.getArray("members")
+        .add(
+            member(new HostPort(host.host(), 1))
+                .append("_id", new BsonInt32(1))
+                .append("hidden", BsonBoolean.TRUE)
+                .append("priority", new BsonDouble(0)));
+    return next;
+  }
+
   private static BsonDocument member(HostPort host) {
     return new BsonDocument("_id", new BsonInt32(0))
         .append("host", new BsonString(host.toString()))

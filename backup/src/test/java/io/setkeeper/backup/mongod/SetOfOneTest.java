@@ -28,4 +28,13 @@ class SetOfOneTest {
     assertThat(config.getDocument("settings").getNumber("electionTimeoutMillis").intValue())
         .isEqualTo(10000);
   }
+
+  @Test
+  void aReadOnlyMemberNeedsAVoteThatNeverComes() {
+    BsonDocument config =
+        SetOfOne.readOnly(BsonDocument.parse("{_id: 'rs0', version: 7}"), new HostPort("a", 27017));
+
+    assertThat(config.getArray("members").getLast().asDocument())
+        .containsAllEntriesOf(BsonDocument.parse("{_id: 1, host: 'a:1', votes: 1, hidden: true}"));
+  }
 }

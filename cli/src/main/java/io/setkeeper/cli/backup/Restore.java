@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,10 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
  * The restore of a replica set into a new one beside it.
  *
  * @param set the original, which stays as it is
- * @param to the second to restore
- * @param members the number of members; empty for that of the original
  */
-public record Restore(Kube kube, MongoSet set, Instant to, OptionalInt members, PrintWriter out) {
+public record Restore(Kube kube, MongoSet set, RestoreRequest request, PrintWriter out) {
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final int CONFLICT = 409;
 
@@ -45,7 +42,11 @@ public record Restore(Kube kube, MongoSet set, Instant to, OptionalInt members, 
 
   /** The namespace for the restored set. */
   public String namespace() {
-    return RestoredSet.namespace(set, to, ZoneId.systemDefault());
+    return request.namespace(set, ZoneId.systemDefault());
+  }
+
+  private Instant to() {
+    return request.to();
   }
 
   /**
@@ -64,22 +65,41 @@ public record Restore(Kube kube, MongoSet set, Instant to, OptionalInt members, 
           "Add them: setkeeper up --backup DIR; or on a cluster: setkeeper modernize --backup"
               + " REPOSITORY");
     }
-    if (kube.find(Ref.to(Kinds.NAMESPACE, "", namespace())).isPresent()) {
-      throw restoredBefore();
-    }
+    awaitNoNamespace();
     Surroundings around = new Surroundings(kube, set.namespace());
     around.namePullSecrets(original);
     awaitArchive(archive(original));
     RestoredSet restored =
-        RestoredSet.of(set, original, around.of(original), to, ZoneId.systemDefault());
-    members.ifPresent(number -> Json.with(restored.statefulSet(), "spec").put("replicas", number));
+        RestoredSet.of(set, original, around.of(original), request, ZoneId.systemDefault());
+    // Only a sidecar says what the domain of the cluster is.
+    ObjectNode withSidecar = restored.statefulSet().deepCopy();
+    request.applyTo(restored.statefulSet());
     created.accept(create(restored.inNamespace()));
     new Creation(kube, out::println).create(restored.manifests());
-    MongoSet copy = MongoSet.of(kube, restored.statefulSet()).orElseThrow();
+    MongoSet copy = MongoSet.of(kube, withSidecar).orElseThrow();
     int first = Fields.number(original, 0, "spec", "ordinals", "start");
     Ref pod = Ref.to(Kinds.POD, restored.namespace(), set.name() + "-" + first);
     new RestoreWatch(kube, pod, out).untilDone();
     return copy;
+  }
+
+  /** An earlier restore of the same second may have ended a moment ago. */
+  private void awaitNoNamespace() throws InterruptedException {
+    Ref ref = Ref.to(Kinds.NAMESPACE, "", namespace());
+    if (isBeingDeleted(ref)) {
+      out.println("Waiting until %s is deleted".formatted(ref));
+      out.flush();
+      while (isBeingDeleted(ref)) {
+        Thread.sleep(PAUSE);
+      }
+    }
+    if (kube.find(ref).isPresent()) {
+      throw restoredBefore();
+    }
+  }
+
+  private boolean isBeingDeleted(Ref ref) {
+    return kube.find(ref).filter(it -> Json.has(it, "metadata", "deletionTimestamp")).isPresent();
   }
 
   /** Creates the namespace before all else. Of two restores of a second, only one can do so. */
@@ -96,8 +116,12 @@ public record Restore(Kube kube, MongoSet set, Instant to, OptionalInt members, 
   private Refusal restoredBefore() {
     return new Refusal(
         "The namespace %s exists already: this second was restored before".formatted(namespace()),
-        "Use it: setkeeper uri -n %s; or delete it: kubectl delete namespace %s"
-            .formatted(namespace(), namespace()));
+        "%s; or delete it: kubectl delete namespace %s"
+            .formatted(
+                request.readOnly()
+                    ? "End the other setkeeper at"
+                    : "Use it: setkeeper uri -n " + namespace(),
+                namespace()));
   }
 
   /**
@@ -131,7 +155,7 @@ public record Restore(Kube kube, MongoSet set, Instant to, OptionalInt members, 
     boolean told = false;
     while (true) {
       List<Window> windows = archive.windows();
-      if (windows.stream().anyMatch(window -> window.has(to.getEpochSecond()))) {
+      if (windows.stream().anyMatch(window -> window.has(to().getEpochSecond()))) {
         return;
       }
       if (!isOnItsWay(windows)) {
@@ -150,15 +174,15 @@ public record Restore(Kube kube, MongoSet set, Instant to, OptionalInt members, 
   private boolean isOnItsWay(List<Window> windows) {
     Instant now = Instant.now();
     return !windows.isEmpty()
-        && to.getEpochSecond() > windows.getLast().to()
-        && to.isBefore(now)
-        && to.plus(ARCHIVED_WITHIN).isAfter(now);
+        && to().getEpochSecond() > windows.getLast().to()
+        && to().isBefore(now)
+        && to().plus(ARCHIVED_WITHIN).isAfter(now);
   }
 
   private Refusal refusal(List<Window> windows) {
     ReportText text = new ReportText(Instant.now(), ZoneId.systemDefault());
     return new Refusal(
-        "%s can't be restored to %s".formatted(set.setName(), text.words(to)),
+        "%s can't be restored to %s".formatted(set.setName(), text.words(to())),
         windows.isEmpty()
             ? "There is no complete backup yet. Look again in a minute: setkeeper status"
             : "It can be restored to any second "

@@ -12,9 +12,7 @@ import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.ResourceType;
-import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,15 +50,8 @@ public record RestoredSet(String namespace, ObjectNode statefulSet, List<Manifes
   private static final Set<String> OF_HEADLESS =
       Set.of("clusterIP", "selector", "ports", "publishNotReadyAddresses");
 
-  private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss");
-
   public RestoredSet {
     others = List.copyOf(others);
-  }
-
-  /** The name of the namespace for a set that is restored to a time. */
-  static String namespace(MongoSet set, Instant to, ZoneId zone) {
-    return set.name() + "-" + NAME.format(to.atZone(zone));
   }
 
   /**
@@ -102,14 +93,15 @@ public record RestoredSet(String namespace, ObjectNode statefulSet, List<Manifes
    * @throws Refusal if the restored pods would use the volumes of the original's
    */
   static RestoredSet of(
-      MongoSet set, JsonNode original, List<Manifest> around, Instant to, ZoneId zone) {
-    String namespace = namespace(set, to, zone);
+      MongoSet set, JsonNode original, List<Manifest> around, RestoreRequest request, ZoneId zone) {
+    String namespace = request.namespace(set, zone);
     ObjectNode statefulSet = copy(original, Kinds.STATEFUL_SET, namespace);
     Json.with(statefulSet, "metadata", "labels").put(LABEL, set.namespace());
     ObjectNode pod = Json.with(statefulSet, "spec", "template", "spec");
     Mongod member = new PodTemplate(pod, ConfigMaps.NONE).member().orElseThrow();
     checkVolumes(original, member);
-    pod.set("initContainers", initContainers(pod, restore(set, original, member, namespace, to)));
+    pod.set(
+        "initContainers", initContainers(pod, restore(set, original, member, namespace, request)));
     ArrayNode containers = Json.array();
     Fields.objects(pod, "containers").stream()
         .filter(container -> !BackupContainer.makesBackups(container))
@@ -148,7 +140,7 @@ public record RestoredSet(String namespace, ObjectNode statefulSet, List<Manifes
   }
 
   private static ObjectNode restore(
-      MongoSet set, JsonNode original, Mongod member, String namespace, Instant to) {
+      MongoSet set, JsonNode original, Mongod member, String namespace, RestoreRequest request) {
     int first = Fields.number(original, 0, "spec", "ordinals", "start");
     ObjectNode restore =
         BackupContainer.restoring(
@@ -159,7 +151,9 @@ public record RestoredSet(String namespace, ObjectNode statefulSet, List<Manifes
                 Settings.OF,
                 set.namespace() + "/" + set.name(),
                 Settings.RESTORE_TO,
-                Long.toString(to.getEpochSecond()),
+                Long.toString(request.to().getEpochSecond()),
+                Settings.READ_ONLY,
+                Boolean.toString(request.readOnly()),
                 Settings.RESTORE_AS,
                 "%s-%d.%s.%s.svc.%s:%d"
                     .formatted(

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -281,12 +282,25 @@ class BackupContainerTest {
     assertThat(BackupContainer.folder(original)).isEmpty();
   }
 
+  @Test
+  void thePastIsReadFromOneMemberWithoutASidecarAndWithTheImageThatWasAskedFor() {
+    ObjectNode original = statefulSet("");
+    var _ = add(original);
+    ((ObjectNode) container(original, "containers", "sidecar")).put("image", "setkeeper/keeper");
+    ObjectNode past = restored(original, List.of()).statefulSet();
+
+    new RestoreRequest(Instant.EPOCH, true, Optional.of("mongo:7.0")).applyTo(past);
+
+    assertThat(past.path("spec").path("replicas").asInt()).isOne();
+    assertThat(past.findValuesAsString("image")).containsExactly("mongo:7.0", "mongo:7.0");
+  }
+
   private static RestoredSet restored(ObjectNode original, List<Manifest> around) {
     return RestoredSet.of(
         MongoSet.of(original).orElseThrow(),
         original,
         around,
-        Instant.parse("2026-12-17T14:03:07Z"),
+        new RestoreRequest(Instant.parse("2026-12-17T14:03:07Z"), false, Optional.empty()),
         ZoneOffset.UTC);
   }
 }
