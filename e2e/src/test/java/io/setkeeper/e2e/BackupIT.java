@@ -1,75 +1,91 @@
 package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.client.utils.Serialization;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.model.IndexOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.bson.BsonDateTime;
+import org.bson.BsonTimestamp;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
-/** The test of the backups that {@code modernize --backup} adds, in a folder of the only node. */
-@Needs(Needs.Thing.TARBALLS)
+/**
+ * The test of backups: a shop writes through a failover, and then somebody drops its orders. {@code
+ * -De2e.backupSeconds=} says for how long it writes before that.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BackupIT {
-  private static final String REPOSITORY = "/repository";
+  private static final long WRITING_SECONDS = Long.getLong("e2e.backupSeconds", 30);
 
+  private final Set<JsonNode> proofs = ConcurrentHashMap.newKeySet();
   private MongoSet set;
   private Setkeeper setkeeper;
+  private Shop shop;
+  private Instant failover;
+  private Instant beforeTheAccident;
 
   @BeforeAll
-  void apply(@TempDir Path folder) throws IOException {
-    Target target = Target.fromProperties();
-    assumeThat(target.mongodImage())
-        .as("the stand-in has no oplog: .ci/e2e --mongod FILE")
-        .doesNotContain("standin");
-    assumeThat(target.checkout().resolve("deploy/image/target/setkeeper-backup.tar"))
-        .as("the build made no image of the backup process, because it found no restic")
-        .exists();
-    set = Recipe.backedUp("backup", folder, REPOSITORY, BackupIT::onTheNode);
+  void aShopHasAnAccident(@TempDir Path folder) throws IOException {
+    set = BackedUp.applied("backup", folder);
     setkeeper = Setkeeper.of(set);
+    set.awaitWhole(3, 3);
+    BackedUp.needRealMongods(set);
+    MongoSet.patiently("a copy").until(this::report, it -> !it.path("windows").isEmpty());
+    try (ProxiedClient live = ProxiedClient.of(setkeeper, "connect");
+        Shop open = Shop.open(live.client())) {
+      shop = open;
+      writeFor(WRITING_SECONDS / 2);
+      set.deleteAndAwaitAnew(set.primary());
+      failover = Instant.now();
+      writeFor(WRITING_SECONDS / 2);
+      addAnOfferThatExpires(live.client());
+      shop.awaitWritesAfter(Instant.now());
+      Document ping = live.client().getDatabase("admin").runCommand(new Document("ping", 1));
+      beforeTheAccident =
+          Instant.ofEpochSecond(ping.get("operationTime", BsonTimestamp.class).getTime() - 1L);
+      live.client().getDatabase("orders").drop();
+      shop.awaitWritesAfter(Instant.now());
+    }
+    System.out.println("Figures: steps before the accident: " + shop.stepsUntil(beforeTheAccident));
   }
 
-  /** Puts the repository where the pods of all namespaces find it. */
-  private static void onTheNode(StatefulSet statefulSet) {
-    PodSpec pod = statefulSet.getSpec().getTemplate().getSpec();
-    pod.getVolumes()
-        .add(
-            new VolumeBuilder()
-                .withName("repository")
-                .withNewHostPath()
-                .withPath("/tmp/setkeeper-e2e-backups/" + UUID.randomUUID())
-                .withType("DirectoryOrCreate")
-                .endHostPath()
-                .build());
-    Container backup =
-        pod.getContainers().stream()
-            .filter(container -> container.getName().equals("backup"))
-            .findFirst()
-            .orElseThrow();
-    backup
-        .getVolumeMounts()
-        .add(new VolumeMountBuilder().withName("repository").withMountPath(REPOSITORY).build());
-    List<EnvVar> variables = new ArrayList<>(backup.getEnv());
-    variables.add(new EnvVar("SETKEEPER_BACKUP_EVERY", "3m", null));
-    backup.setEnv(variables);
+  private void writeFor(long seconds) {
+    Instant end = Instant.now().plusSeconds(seconds);
+    MongoSet.patiently("the writers")
+        .forever()
+        .pollInterval(Duration.ofSeconds(3))
+        .until(this::report, _ -> Instant.now().isAfter(end));
+    shop.awaitWritesAfter(end);
+  }
+
+  private static void addAnOfferThatExpires(MongoClient client) {
+    offers(client)
+        .createIndex(new Document("made", 1), new IndexOptions().expireAfter(1L, TimeUnit.MINUTES));
+    offers(client).insertOne(new Document("made", new BsonDateTime(System.currentTimeMillis())));
+  }
+
+  private static MongoCollection<Document> offers(MongoClient client) {
+    return client.getDatabase("offers").getCollection("offers");
+  }
+
+  private JsonNode report() {
+    JsonNode report = BackedUp.report(set);
+    report.optional("proof").ifPresent(proofs::add);
+    return report;
   }
 
   @AfterAll
@@ -80,58 +96,54 @@ class BackupIT {
   }
 
   @Test
-  void aSecondIsRestoredAndTheBackupsAreProved() {
-    set.awaitWhole(3, 3);
-    awaitBackup("a copy", backup -> part(backup, "restorable").get("from") != null);
-    insert(1);
-    Instant between = Instant.now();
-    MongoSet.patiently("the next second")
-        .until(() -> Instant.now().getEpochSecond() > between.getEpochSecond());
-    insert(2);
+  void theSecondBeforeTheAccidentIsRestoredIntoANewSet() throws IOException {
+    String said = setkeeper.ok("restore", "--to", beforeTheAccident.toString());
 
-    String said = setkeeper.ok("restore", "--to", between.toString());
-
-    String namespace =
-        said.lines()
-            .filter(line -> line.startsWith("namespace/"))
-            .map(line -> line.replaceFirst("namespace/(\\S+) .*", "$1"))
-            .findFirst()
-            .orElseThrow();
-    try (MongoSet restored = MongoSet.existing(set.target(), namespace, set.name())) {
-      restored.awaitWhole(3, 3);
-      assertThat(orders(restored)).isEqualTo(1);
+    try (MongoSet restored = MongoSet.existing(set.target(), namespace(said), set.name());
+        ProxiedClient copy = ProxiedClient.of(Setkeeper.of(restored), "connect")) {
+      assertThat(restored.awaitWhole(3, 3).setId()).isNotEqualTo(set.seen().setId());
+      assertThat(shop.differences(copy.client(), beforeTheAccident)).isEmpty();
+      assertThat(said.strip().lines().toList().getLast()).startsWith("mongodb://");
     }
-    assertThat(orders(set)).isEqualTo(2);
-    Map<?, ?> proved = awaitBackup("a proof", backup -> part(backup, "proof").get("ended") != null);
-    assertThat(part(proved, "proof").get("fault")).isEqualTo("");
   }
 
-  private void insert(int order) {
-    Document done =
-        set.mongods()
-            .run(
-                set.pod(set.primary()),
-                new Document("insert", "orders")
-                    .append("documents", List.of(new Document("_id", order)))
-                    .append("writeConcern", new Document("w", "majority")));
-    assertThat(done.getInteger("n")).isEqualTo(1);
+  @Test
+  void thatSecondCanBeReadButNeitherClientsNorTtlIndexesChangeIt() throws IOException {
+    String namespace;
+    try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString());
+        ProxiedClient live = ProxiedClient.of(setkeeper, "connect")) {
+      namespace = namespace(past.said());
+      MongoSet.patiently("the end of the offer")
+          .until(() -> offers(live.client()).countDocuments() == 0);
+
+      assertThatThrownBy(() -> offers(past.client()).deleteMany(new Document()))
+          .hasMessageContaining("NotWritablePrimary");
+      assertThat(offers(past.client()).countDocuments()).isOne();
+      assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
+      assertThat(shop.differences(live.client(), beforeTheAccident)).isNotEmpty();
+    }
+    MongoSet.patiently("the end of the copy")
+        .until(() -> set.client().namespaces().withName(namespace).get() == null);
   }
 
-  private static long orders(MongoSet of) {
-    return Mongods.number(
-        of.mongods().run(of.pod(of.primary()), new Document("count", "orders")), "n");
+  @Test
+  void everyProofFindsIdenticalData() {
+    MongoSet.patiently("a proof that began after the failover")
+        .until(
+            () -> report().path("proof"),
+            it ->
+                it.path("ended").asLong(0) - it.path("seconds").asLong(0)
+                    > failover.getEpochSecond());
+
+    System.out.println("Figures: proofs: " + proofs);
+    assertThat(proofs).allSatisfy(proof -> assertThat(proof.path("fault").asString()).isEmpty());
   }
 
-  private Map<?, ?> awaitBackup(String what, Predicate<Map<?, ?>> wanted) {
-    return MongoSet.patiently(what).until(this::backup, wanted);
-  }
-
-  private Map<?, ?> backup() {
-    String status = setkeeper.run(List.of("status", "-o", "json")).output();
-    return status.isBlank() ? Map.of() : part(Serialization.unmarshal(status, Map.class), "backup");
-  }
-
-  private static Map<?, ?> part(Map<?, ?> of, String name) {
-    return of.get(name) instanceof Map<?, ?> part ? part : Map.of();
+  private static String namespace(String said) {
+    return said.lines()
+        .filter(line -> line.startsWith("namespace/"))
+        .map(line -> line.replaceFirst("namespace/(\\S+) .*", "$1"))
+        .findFirst()
+        .orElseThrow();
   }
 }
