@@ -4,6 +4,7 @@ import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.backup.Reason;
+import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.history.Stretch;
 import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.backup.oplog.StretchFiles;
@@ -100,7 +101,10 @@ final class Archiver {
 
   private void begin() throws InterruptedException {
     try {
-      catalogue.begin(repository.open());
+      // A repository that had backups a moment ago is away, and must not be replaced by an empty
+      // one.
+      catalogue.begin(
+          catalogue.backups().equals(Backups.NONE) ? repository.open() : repository.list());
     } catch (BackupFailure e) {
       catalogue.cantBegin(String.valueOf(e.getMessage()));
       throw e;

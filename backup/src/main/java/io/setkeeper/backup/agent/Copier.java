@@ -4,13 +4,16 @@ import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.backup.Reason;
+import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.history.Copy;
 import io.setkeeper.backup.history.DueCopy;
 import io.setkeeper.backup.history.Schedule;
 import io.setkeeper.backup.mongod.MongodOptions;
+import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.backup.repository.Repository;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +34,7 @@ final class Copier {
   private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
   private static final Duration PAUSE = Duration.ofSeconds(5);
   private static final Duration TIDY = Duration.ofHours(1);
+  private static final String UNFINISHED = "the last copy or its proof was not completed";
 
   /** The period of which every second can be restored. */
   private static final Duration KEPT = Duration.ofDays(14);
@@ -72,16 +76,21 @@ final class Copier {
     this.prover = prover;
     this.schedule = schedule;
     this.folder = folder;
-    this.retries = new Retries(schedule.every());
+    this.retries = new Retries(schedule.every(), folder.resolveSibling("failed-copies"));
   }
 
   /** Copies whenever a copy is due and that is this process's duty, until it is interrupted. */
   void run() throws InterruptedException {
+    boolean mustPause = retries.isUnfinished();
     while (true) {
       Thread.sleep(PAUSE);
       // A copy that is older than the archive could not be brought to a later time.
       Optional<String> set = archiver.active().filter(it -> role.duty().equals(Optional.of(it)));
-      if (set.isPresent()) {
+      if (set.isPresent() && mustPause) {
+        mustPause = false;
+        report(UNFINISHED);
+        Thread.sleep(retries.pause());
+      } else if (set.isPresent()) {
         try {
           copyIfDue(set.get());
         } catch (MongoException | BackupFailure e) {
@@ -108,7 +117,14 @@ final class Copier {
       // Data is pruned after each copy, and here only if no copy can be made.
       tidy(set, now, catalogue.backups().newest(set).isEmpty());
     }
-    Optional<String> why = DueCopy.why(catalogue.backups(), set, schedule, now);
+    Backups backups = catalogue.backups();
+    Optional<String> why =
+        DueCopy.why(backups, set, schedule, now)
+            .or(() -> Optional.of(UNFINISHED).filter(_ -> retries.isUnfinished()))
+            .or(
+                () ->
+                    Versions.features(mongod)
+                        .flatMap(it -> DueCopy.afterUpgrade(backups, set, it)));
     if (why.isPresent()) {
       copy(set, why.get());
       retries.succeeded();
@@ -136,12 +152,12 @@ final class Copier {
       Path files = DataFiles.empty(folder);
       // The proof needs as much as the copy.
       DataFiles.checkSpace(settings.data(), files, 2);
-      // This writes a lock into the repository, so it also shows that a copy can be saved.
-      var _ = repository.list();
+      repository.checkWritable();
       checkStable();
+      Optional<MongoVersion> features = Versions.features(mongod);
       OpTime at = copyLocked(files, primary);
       awaitMajority(at);
-      Copy copy = repository.save(files, set, at);
+      Copy copy = repository.save(files, set, at, features);
       LOG.info("Saved a copy of {}", at.words());
       prove(copy, files);
     } finally {

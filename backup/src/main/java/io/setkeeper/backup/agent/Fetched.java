@@ -1,6 +1,8 @@
 package io.setkeeper.backup.agent;
 
+import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.backup.history.Plan;
+import io.setkeeper.backup.history.Stretch;
 import io.setkeeper.backup.oplog.ArchivedOplog;
 import io.setkeeper.backup.repository.Repository;
 import java.nio.file.Path;
@@ -18,14 +20,29 @@ record Fetched(Repository repository, Path folder) {
   Path fetch(Plan plan) throws InterruptedException {
     fetchOplog(plan);
     Path files = folder.resolve(FILES);
-    repository.restore(plan.copy().id(), files);
+    fetchCopy(plan, files);
     return files;
+  }
+
+  /** Fetches the copy alone. */
+  void fetchCopy(Plan plan, Path files) throws InterruptedException {
+    restore(plan.copy().id(), files, "the copy of " + plan.copy().at().words());
+  }
+
+  private void restore(String id, Path to, String what) throws InterruptedException {
+    try {
+      repository.restore(id, to);
+    } catch (BackupFailure e) {
+      throw new BackupFailure("%s, snapshot %s: %s".formatted(what, id, e.getMessage()), e);
+    }
   }
 
   /** Fetches the oplog alone. */
   void fetchOplog(Plan plan) throws InterruptedException {
     for (int i = 0; i < plan.stretches().size(); i++) {
-      repository.restore(plan.stretches().get(i).id(), stretch(folder, i));
+      Stretch stretch = plan.stretches().get(i);
+      restore(
+          stretch.id(), stretch(folder, i), "the archived oplog since " + stretch.from().words());
     }
   }
 

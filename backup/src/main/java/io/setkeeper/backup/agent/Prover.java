@@ -10,6 +10,7 @@ import io.setkeeper.backup.history.Plan;
 import io.setkeeper.backup.history.Proof;
 import io.setkeeper.backup.mongod.CloneMongod;
 import io.setkeeper.backup.mongod.Restoration;
+import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.oplog.ArchivedOplog;
 import io.setkeeper.backup.proof.Fingerprint;
 import io.setkeeper.backup.repository.Repository;
@@ -74,6 +75,10 @@ final class Prover {
     if (plan.isEmpty()) {
       // That says nothing of the backups that are there. The next copy is compared with this one.
       LOG.warn("No proof: the archived oplog does not lead from an earlier copy to this one");
+      return;
+    }
+    if (Versions.release(program).flatMap(plan.get().copy()::needsInsteadOf).isPresent()) {
+      LOG.warn("No proof: this release of mongod can't open the copy before this one");
       return;
     }
     String fault = compare(plan.get(), expected, files);

@@ -3,17 +3,22 @@ package io.setkeeper.backup.agent;
 import com.mongodb.MongoException;
 import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.backup.Reason;
+import io.setkeeper.backup.history.Backups;
+import io.setkeeper.backup.history.Copy;
 import io.setkeeper.backup.history.Plan;
 import io.setkeeper.backup.mongod.CloneMongod;
 import io.setkeeper.backup.mongod.Restoration;
+import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.backup.repository.Repository;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.MongoVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -29,6 +34,9 @@ import java.util.stream.Stream;
  * primary.
  */
 public final class RestoreJob {
+  /** The message if this mongod can't open the copy. The release that can follows. */
+  public static final String OTHER_RELEASE = "the copy for that second needs MongoDB ";
+
   private static final String MARK = "setkeeper-restore";
 
   /** What a new volume can have. */
@@ -93,28 +101,40 @@ public final class RestoreJob {
         new Repository(settings.environment(), settings.of(), work.resolve("restic"));
     ReportText text = new ReportText(Instant.now(), ZoneId.systemDefault());
     long second = settings.restoreTo();
+    Backups backups = repository.list();
     Plan plan =
-        repository
-            .list()
+        backups
             .plan(second)
             .orElseThrow(
                 () ->
                     new BackupFailure(
                         text.words(Instant.ofEpochSecond(second)) + " can't be restored"));
-    Instant copied = Instant.ofEpochSecond(plan.copy().at().seconds());
-    out.accept("Fetching the copy of %s, and the oplog since".formatted(text.words(copied)));
-    Path oplog = DataFiles.empty(work.resolve("oplog"));
-    new Fetched(repository, oplog).fetchOplog(plan);
-    repository.restore(plan.copy().id(), data);
-    out.accept("Applying the oplog up to " + text.words(Instant.ofEpochSecond(second)));
-    Restoration restoration = new Restoration(settings.program(), data);
-    try (CloneMongod recovered =
-        restoration.recover(plan.copy().at(), Fetched.oplog(oplog, plan))) {
-      out.accept("Checking the collections");
-      restoration.settle(recovered, host, settings.isReadOnly());
+    checkRelease(plan.copy());
+    try (Progress _ = new Progress(backups.lastProof(), out)) {
+      Instant copied = Instant.ofEpochSecond(plan.copy().at().seconds());
+      out.accept("Fetching the copy of %s, and the oplog since".formatted(text.words(copied)));
+      Path oplog = DataFiles.empty(work.resolve("oplog"));
+      Fetched fetched = new Fetched(repository, oplog);
+      fetched.fetchOplog(plan);
+      fetched.fetchCopy(plan, data);
+      out.accept("Applying the oplog up to " + text.words(Instant.ofEpochSecond(second)));
+      Restoration restoration = new Restoration(settings.program(), data);
+      try (CloneMongod recovered =
+          restoration.recover(plan.copy().at(), Fetched.oplog(oplog, plan))) {
+        out.accept("Checking the collections");
+        restoration.settle(recovered, host, settings.isReadOnly());
+      }
+      var _ = DataFiles.empty(oplog);
     }
-    var _ = DataFiles.empty(oplog);
     out.accept("Restored the data of " + text.words(Instant.ofEpochSecond(second)));
+  }
+
+  private void checkRelease(Copy copy) {
+    Optional<MongoVersion> needed =
+        Versions.release(settings.program()).flatMap(copy::needsInsteadOf);
+    if (needed.isPresent()) {
+      throw new BackupFailure(OTHER_RELEASE + needed.get());
+    }
   }
 
   private static boolean isEmpty(Path data) throws IOException {

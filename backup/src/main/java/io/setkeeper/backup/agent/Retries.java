@@ -1,10 +1,15 @@
 package io.setkeeper.backup.agent;
 
+import io.setkeeper.backup.BackupFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /**
  * The pauses after copies that failed. Each copy locks the member, and one that always fails must
- * not lock it again and again. Used by one thread.
+ * not lock it again and again. An attempt counts as failed from its lock until its success, in a
+ * file, because the failure may be the end of this process. Used by one thread.
  */
 final class Retries {
   private static final Duration WITHOUT_LOCK = Duration.ofSeconds(30);
@@ -12,27 +17,31 @@ final class Retries {
   private static final Duration LATER = Duration.ofHours(1);
 
   private final Duration every;
+  private final Path file;
   private boolean isLocked;
   private int failures;
 
   /**
-   * The pauses before any failure.
+   * The pauses after the failures that a file has counted.
    *
    * @param every the period of the copies: no pause after a lock is longer
    */
-  Retries(Duration every) {
+  Retries(Duration every, Path file) {
+    this.file = file;
+    this.failures = read(file);
     this.every = every;
   }
 
   /** Takes note that the current attempt locks the member. */
   void locks() {
+    count(failures + 1);
     isLocked = true;
   }
 
   /** Takes note that the current attempt has succeeded. */
   void succeeded() {
     isLocked = false;
-    failures = 0;
+    count(0);
   }
 
   /** The pause after the current attempt, which has failed. */
@@ -41,8 +50,34 @@ final class Retries {
       return WITHOUT_LOCK;
     }
     isLocked = false;
-    failures++;
+    return pause();
+  }
+
+  /** Whether the last attempt that locked the member has not succeeded. */
+  boolean isUnfinished() {
+    return failures > 0;
+  }
+
+  /** The pause after such an attempt. */
+  Duration pause() {
     Duration pause = failures == 1 ? FIRST : LATER;
     return pause.compareTo(every) < 0 ? pause : every;
+  }
+
+  private void count(int now) {
+    try {
+      Files.writeString(file, Integer.toString(now));
+      failures = now;
+    } catch (IOException e) {
+      throw new BackupFailure("the file %s can't be written: %s".formatted(file, e), e);
+    }
+  }
+
+  private static int read(Path file) {
+    try {
+      return Integer.parseInt(Files.readString(file));
+    } catch (IOException | NumberFormatException none) {
+      return 0;
+    }
   }
 }

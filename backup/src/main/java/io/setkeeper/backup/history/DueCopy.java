@@ -1,5 +1,6 @@
 package io.setkeeper.backup.history;
 
+import io.setkeeper.core.state.MongoVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -41,5 +42,18 @@ public final class DueCopy {
     return backups.proofOf(copy).isEmpty() && !taken.plus(FIRST_PROOF).isAfter(now)
         ? Optional.of("the first proof needs a second one")
         : Optional.empty();
+  }
+
+  /**
+   * Why a copy is due after an upgrade; empty if none is. The next release could not open the last
+   * one.
+   *
+   * @param features the featureCompatibilityVersion that the set has now
+   */
+  public static Optional<String> afterUpgrade(Backups backups, String set, MongoVersion features) {
+    return backups
+        .newest(set)
+        .filter(copy -> copy.differsFrom(features))
+        .map(_ -> "the featureCompatibilityVersion is now " + features);
   }
 }

@@ -48,4 +48,12 @@ public final class Collections {
         .map(info -> new Collection(database, info))
         .into(new ArrayList<>());
   }
+
+  /** The collections of all databases that store documents themselves. */
+  static List<Collection> stored(MongoClient mongod) {
+    return databases(mongod).stream()
+        .flatMap(database -> in(mongod, database).stream())
+        .filter(Collection::isStored)
+        .toList();
+  }
 }

@@ -59,6 +59,7 @@ public record Restoration(Path program, Path files) {
       if (!member.log().reached(last)) {
         throw new BackupFailure("mongod did not apply the oplog up to " + last.words());
       }
+      IndexBuilds.finish(member);
       whole = true;
       return member;
     } finally {
@@ -88,14 +89,13 @@ public record Restoration(Path program, Path files) {
 
   /** Until a collection is validated, its count is that of the copy (measured). */
   private static void correctCounts(CloneMongod mongod) {
-    for (String database : Collections.databases(mongod.client())) {
-      for (Collections.Collection each : Collections.in(mongod.client(), database)) {
-        if (each.isStored()) {
-          BsonDocument validate = new BsonDocument("validate", new BsonString(each.name()));
-          if (!mongod.run(database, validate).getBoolean("valid", BsonBoolean.FALSE).getValue()) {
-            throw new BackupFailure(each + " is damaged");
-          }
-        }
+    for (Collections.Collection each : Collections.stored(mongod.client())) {
+      BsonDocument validate = new BsonDocument("validate", new BsonString(each.name()));
+      if (!mongod
+          .run(each.database(), validate)
+          .getBoolean("valid", BsonBoolean.FALSE)
+          .getValue()) {
+        throw new BackupFailure(each + " is damaged");
       }
     }
   }

@@ -35,6 +35,12 @@ public record Fingerprint(SortedMap<String, String> collections) {
                 .formatted(hashes.get(each.name()), each.info().toJson(), indexes(mongod, each)));
       }
     }
+    // Each member has a profile of its own, and deletes its notes on an index build a moment after
+    // it.
+    collections
+        .keySet()
+        .removeIf(
+            name -> name.endsWith(".system.profile") || name.equals("config.system.indexBuilds"));
     return new Fingerprint(collections);
   }
 

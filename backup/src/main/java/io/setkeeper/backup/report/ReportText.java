@@ -1,6 +1,7 @@
 package io.setkeeper.backup.report;
 
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,6 +10,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The sentences about a replica set's backups. Pure.
@@ -38,8 +40,8 @@ public record ReportText(Instant now, ZoneId zone) {
     }
     String trouble =
         report.trouble().isEmpty() ? "" : " No new copy: %s.".formatted(report.trouble());
-    return "%s can be restored to any second %s.%s%s"
-        .formatted(set, seconds(report.window().get()), proof(report), trouble);
+    return "%s can be restored to any second %s.%s%s%s"
+        .formatted(set, seconds(report.window().get()), proof(report), gap(report), trouble);
   }
 
   private String seconds(Window window) {
@@ -60,6 +62,37 @@ public record ReportText(Instant now, ZoneId zone) {
                         words(proof.took()),
                         proof.fault().isEmpty() ? "identical" : "FAILED: " + proof.fault()))
         .orElse(" No proof yet: it follows the second copy.");
+  }
+
+  /**
+   * For how long a restore will still run, judged by the last proof.
+   *
+   * @param passed the time since the restore began
+   */
+  public static String estimate(Optional<ProofResult> proof, Duration passed) {
+    String soFar = passed.isZero() ? "" : words(passed) + " so far. ";
+    return soFar
+        + proof
+            .filter(it -> it.fault().isEmpty())
+            .map(it -> it.took().minus(passed))
+            .map(
+                left ->
+                    left.isPositive()
+                        ? "About %s left, judging by the last proof".formatted(words(left))
+                        : "It takes longer than the last proof")
+            .orElse("No proof says how long a restore takes");
+  }
+
+  /** The end of the window before the last one. */
+  private String gap(BackupReport report) {
+    return report.windows().reversed().stream()
+        .skip(1)
+        .findFirst()
+        .map(
+            before ->
+                " The archive has a gap after %s."
+                    .formatted(words(Instant.ofEpochSecond(before.to()))))
+        .orElse("");
   }
 
   /** A window, from its first to its last second. */

@@ -6,6 +6,7 @@ import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.history.Copy;
 import io.setkeeper.backup.history.Proof;
 import io.setkeeper.backup.history.Stretch;
+import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.ProofResult;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.bson.BsonDocument;
 
 /**
@@ -67,13 +69,19 @@ public final class Repository {
 
   /** Everything that it has of the StatefulSet. */
   public Backups list() throws InterruptedException {
-    String json = run(folder, List.of("snapshots", "--json", "--tag", Snapshots.of(of)));
+    String json = restic.read(home(), List.of("snapshots", "--json", "--tag", Snapshots.of(of)));
     return Snapshots.parse(json.isBlank() ? "[]" : json);
   }
 
+  /** Checks that something can be saved: restic writes a lock for this command. */
+  public void checkWritable() throws InterruptedException {
+    var _ = run(folder, List.of("cat", "config"));
+  }
+
   /** Saves a copy of a member's files. */
-  public Copy save(Path files, String set, OpTime at) throws InterruptedException {
-    return new Copy(save(files, set, Snapshots.copy(at)), set, at);
+  public Copy save(Path files, String set, OpTime at, Optional<MongoVersion> features)
+      throws InterruptedException {
+    return new Copy(save(files, set, Snapshots.copy(at, features)), set, at, features);
   }
 
   /** Saves a stretch of the oplog. */
@@ -108,7 +116,7 @@ public final class Repository {
 
   /** Writes the files of a copy or a stretch into a folder, which is created. */
   public void restore(String id, Path to) throws InterruptedException {
-    var _ = run(folder, List.of("restore", id, "--target", to.toString()));
+    var _ = restic.read(home(), List.of("restore", id, "--target", to.toString()));
   }
 
   /** Deletes copies, stretches and proofs, and the data that nothing else needs. */
@@ -124,11 +132,15 @@ public final class Repository {
   }
 
   private String run(Path at, List<String> arguments) throws InterruptedException {
+    var _ = home();
+    return restic.run(at, arguments);
+  }
+
+  private Path home() {
     try {
-      Files.createDirectories(folder);
+      return Files.createDirectories(folder);
     } catch (IOException e) {
       throw new BackupFailure("the folder %s can't be created: %s".formatted(folder, e), e);
     }
-    return restic.run(at, arguments);
   }
 }

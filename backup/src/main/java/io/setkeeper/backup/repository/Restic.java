@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.BsonInvalidOperationException;
 import org.bson.json.JsonParseException;
@@ -41,7 +42,7 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
   /** What older versions say then, but also if the repository can't be reached (measured). */
   private static final String NOT_OPENED = "unable to open config file";
 
-  private static final int LONGEST_REASON = 500;
+  private static final String NO_LOCK = "unable to create lock";
 
   Restic {
     program = List.copyOf(program);
@@ -59,6 +60,22 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
    * @throws BackupFailure if restic fails, with its own reason
    */
   String run(Path folder, List<String> arguments) throws InterruptedException {
+    return output(patiently(folder, arguments));
+  }
+
+  /**
+   * Runs a command that only reads. A repository that is full or read-only takes no lock, and is
+   * read without one.
+   */
+  String read(Path folder, List<String> arguments) throws InterruptedException {
+    Result result = patiently(folder, arguments);
+    if (result.code != 0 && result.errors.contains(NO_LOCK)) {
+      result = once(folder, Stream.concat(arguments.stream(), Stream.of("--no-lock")).toList());
+    }
+    return output(result);
+  }
+
+  private Result patiently(Path folder, List<String> arguments) throws InterruptedException {
     Result result = once(folder, arguments);
     for (int i = 1; i < ATTEMPTS && result.errors.contains(LOCKED); i++) {
       if (seesAll || areLocksAbandoned(folder)) {
@@ -68,9 +85,13 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
       Thread.sleep(i == 1 ? Duration.ZERO : PAUSE);
       result = once(folder, arguments);
     }
+    return result;
+  }
+
+  private static String output(Result result) {
     if (result.code != 0) {
       throw new BackupFailure(
-          "the repository can't be used: " + reason(result.errors.strip(), result.code));
+          "the repository can't be used: " + ResticErrors.reason(result.errors, result.code));
     }
     return result.output;
   }
@@ -110,16 +131,6 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
     Result seen = once(folder, List.of("cat", "config"));
     return (seen.code == NO_REPOSITORY || seen.errors.contains(NOT_OPENED))
         && once(folder, List.of("init")).code == 0;
-  }
-
-  /** The last message that is one of restic's own, in a line. */
-  private static String reason(String errors, int code) {
-    int fatal = errors.lastIndexOf("Fatal: ");
-    String own = fatal < 0 ? errors : errors.substring(fatal + "Fatal: ".length());
-    String line = String.join(" ", own.lines().map(String::strip).toList());
-    return line.isEmpty()
-        ? "restic ended with exit code " + code
-        : line.substring(0, Math.min(line.length(), LONGEST_REASON));
   }
 
   private Result once(Path folder, List<String> arguments) throws InterruptedException {

@@ -4,6 +4,7 @@ import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.history.Copy;
 import io.setkeeper.backup.history.Proof;
 import io.setkeeper.backup.history.Stretch;
+import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.ProofResult;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
@@ -23,6 +25,7 @@ final class Snapshots {
   private static final String COPY = "copy=";
   private static final String OPLOG = "oplog=";
   private static final String PROOF = "proof=";
+  private static final String FEATURES = "fcv=";
 
   private Snapshots() {}
 
@@ -36,8 +39,8 @@ final class Snapshots {
     return String.join(",", of(statefulSet), SET + set, what);
   }
 
-  static String copy(OpTime at) {
-    return COPY + text(at);
+  static String copy(OpTime at, Optional<MongoVersion> features) {
+    return COPY + text(at) + features.map(it -> "," + FEATURES + it).orElse("");
   }
 
   static String oplog(OpTime from, OpTime to) {
@@ -71,7 +74,7 @@ final class Snapshots {
       String[] oplog = tag(tags, OPLOG).split("-", 2);
       String proof = tag(tags, PROOF);
       if (!copy.isEmpty()) {
-        copies.add(new Copy(id, set, position(copy)));
+        copies.add(new Copy(id, set, position(copy), MongoVersion.parse(tag(tags, FEATURES))));
       } else if (oplog.length == 2) {
         stretches.add(new Stretch(id, set, position(oplog[0]), position(oplog[1])));
       } else if (!proof.isEmpty()) {

@@ -2,11 +2,19 @@ package io.setkeeper.backup.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RetriesTest {
-  private final Retries retries = new Retries(Duration.ofDays(1));
+  private final Path file;
+  private final Retries retries;
+
+  RetriesTest(@TempDir Path folder) {
+    file = folder.resolve("failures");
+    retries = new Retries(Duration.ofDays(1), file);
+  }
 
   private Duration afterALock() {
     retries.locks();
@@ -26,5 +34,16 @@ class RetriesTest {
   @Test
   void withoutALockItIsTriedAgainSoon() {
     assertThat(retries.afterFailure()).hasSeconds(30);
+  }
+
+  @Test
+  void theNextProcessKnowsOfACopyThatKilledThisOne() {
+    var _ = afterALock();
+    retries.locks();
+
+    Retries next = new Retries(Duration.ofDays(1), file);
+
+    assertThat(next.isUnfinished()).isTrue();
+    assertThat(next.pause()).hasHours(1);
   }
 }

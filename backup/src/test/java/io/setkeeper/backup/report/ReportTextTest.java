@@ -76,4 +76,20 @@ class ReportTextTest {
     assertThat(TEXT.of("rs0", BackupReport.NONE))
         .isEqualTo("No process has reported on the backups of rs0 yet.");
   }
+
+  @Test
+  void aGapInTheArchiveIsTold() {
+    List<Window> windows = List.of(new Window(0, 7), PROVED.windows().getFirst());
+
+    assertThat(TEXT.of("rs0", new BackupReport(NOW, windows, PROVED.copied(), PROVED.proof(), "")))
+        .endsWith("identical. The archive has a gap after 1 January 1970 00:00:07.");
+  }
+
+  @Test
+  void aRestoreIsExpectedToTakeAsLongAsTheLastProof() {
+    assertThat(ReportText.estimate(PROVED.proof(), Duration.ofSeconds(30)))
+        .isEqualTo("30 s so far. About 3 min 42 s left, judging by the last proof");
+    assertThat(ReportText.estimate(PROVED.proof(), Duration.ofMinutes(5)))
+        .endsWith("longer than the last proof");
+  }
 }

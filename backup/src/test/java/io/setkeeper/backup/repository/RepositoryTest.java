@@ -9,6 +9,7 @@ import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.history.Copy;
 import io.setkeeper.backup.history.Proof;
 import io.setkeeper.backup.history.Stretch;
+import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.ProofResult;
 import java.io.File;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +57,7 @@ class RepositoryTest {
     Repository repository = repository("default/mongo", "secret");
     repository.create();
 
-    Copy copy = repository.save(folder.resolve("files"), SET, TO);
+    Copy copy = repository.save(folder.resolve("files"), SET, TO, MongoVersion.parse("8.0"));
     Stretch stretch = repository.save(folder.resolve("files"), SET, FROM, TO);
 
     assertThat(repository.list()).isEqualTo(new Backups(List.of(copy), List.of(stretch)));
@@ -111,7 +113,7 @@ class RepositoryTest {
     Files.writeString(files.resolve("data"), "hello");
     Repository repository = repository("default/mongo", "secret");
     repository.create();
-    Copy copy = repository.save(files, SET, TO);
+    Copy copy = repository.save(files, SET, TO, Optional.empty());
     try (Stream<Path> packs = Files.walk(folder.resolve("repository/data"))) {
       for (Path pack : packs.filter(Files::isRegularFile).toList()) {
         byte[] bytes = Files.readAllBytes(pack);

@@ -1,5 +1,6 @@
 package io.setkeeper.cli.backup;
 
+import io.setkeeper.backup.agent.RestoreJob;
 import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.cluster.Kube;
 import io.setkeeper.cli.cluster.Ref;
@@ -73,6 +74,11 @@ final class RestoreWatch {
   }
 
   private static void fail(String why) {
-    throw new Refusal("The restore failed: " + why, "Test the backups: setkeeper status");
+    throw new Refusal(
+        "The restore failed: " + why,
+        why.startsWith(RestoreJob.OTHER_RELEASE)
+            ? "Name an image of it: --image mongo:"
+                + why.substring(RestoreJob.OTHER_RELEASE.length())
+            : "Test the backups: setkeeper status");
   }
 }

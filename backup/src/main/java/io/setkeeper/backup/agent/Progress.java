@@ -1,0 +1,42 @@
+package io.setkeeper.backup.agent;
+
+import io.setkeeper.backup.report.ReportText;
+import io.setkeeper.mongodb.backup.ProofResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The lines that say twice a minute for how long a restore will still run. */
+final class Progress implements AutoCloseable {
+  private static final Duration EVERY = Duration.ofSeconds(30);
+
+  private final Thread thread;
+
+  /**
+   * Begins to tell.
+   *
+   * @param proof the last proof, which has restored about the same data
+   */
+  Progress(Optional<ProofResult> proof, Consumer<String> out) {
+    Instant begun = Instant.now();
+    out.accept(ReportText.estimate(proof, Duration.ZERO));
+    thread = Thread.ofVirtual().name("progress").start(() -> tell(proof, begun, out));
+  }
+
+  private static void tell(Optional<ProofResult> proof, Instant begun, Consumer<String> out) {
+    try {
+      while (true) {
+        Thread.sleep(EVERY);
+        out.accept(ReportText.estimate(proof, Duration.between(begun, Instant.now())));
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,29 @@
+package io.setkeeper.backup.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.OpTime;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CopyTest {
+  private static final Copy OF_SIX =
+      new Copy("copy", AnyHistory.SET, OpTime.NONE, MongoVersion.parse("6.0"));
+
+  @ParameterizedTest
+  @CsvSource({"5, 6.0", "6, none", "7, none", "8, 7.0"})
+  void aReleaseThatCantOpenACopyIsToldOneThatCan(int major, String needed) {
+    assertThat(OF_SIX.needsInsteadOf(new MongoVersion(major, 0)))
+        .isEqualTo(MongoVersion.parse(needed));
+  }
+
+  @Test
+  void theEndOfAnUpgradeIsFollowedByACopy() {
+    Backups backups = Backups.NONE.plus(OF_SIX);
+
+    assertThat(DueCopy.afterUpgrade(backups, OF_SIX.set(), new MongoVersion(6, 0))).isEmpty();
+    assertThat(DueCopy.afterUpgrade(backups, OF_SIX.set(), new MongoVersion(7, 0))).isPresent();
+  }
+}
