@@ -2,26 +2,18 @@ package io.setkeeper.cli.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoClients;
-import io.setkeeper.cli.base.ChildProcess;
-import io.setkeeper.cli.base.Environment;
-import java.io.BufferedReader;
+import com.mongodb.client.MongoCollection;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,164 +23,187 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
-/** Backups of a real mongod, from the first copy to a damaged repository. */
+/** Restores of a real mongod that are not easy, and a repository that fails in every way. */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
   @TempDir private static Path folder = Path.of("");
-  private static Command setkeeper = new Command(folder, folder);
+  private static BackedUpSet set = BackedUpSet.in(folder);
 
   @BeforeAll
   static void up() {
-    String lack =
-        Command.MONGOD.equals("standin")
-            ? "a real mongod: -Dstory.mongod=PATH"
-            : ChildProcess.isInstalled("restic", Environment.ofProcess())
-                ? ""
-                : "restic: apt-get install restic";
-    if (!lack.isEmpty()) {
-      System.out.println("Left out: BackupIT needs " + lack);
-    }
-    assumeTrue(lack.isEmpty(), "needs " + lack);
-    setkeeper = new Command(folder, folder.resolve("state"));
-    setkeeper.up("--backup", backups().toString(), "--backup-every", "3m");
+    set = BackedUpSet.in(folder);
+    BackedUpSet.isNeededBy(BackupIT.class);
+    set.up(Command.MONGOD);
   }
 
   @AfterAll
   static void down() {
-    if (Files.exists(folder.resolve("state"))) {
-      setkeeper.run("down", "--volumes");
-    }
-  }
-
-  private static String kubeconfig() {
-    return folder.resolve("state").resolve("kubeconfig").toString();
-  }
-
-  private static Path backups() {
-    return folder.resolve("backups");
+    set.down();
   }
 
   @Test
   @Order(1)
-  void theSecondBeforeAnAccidentIsRestoredWithEveryAcknowledgedWrite() throws Exception {
-    awaitBackup(backup -> backup.path("restorable").path("from").isNumber());
-    List<Long> acknowledged;
-    try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "orders")) {
-      writer.awaitMore(200);
-      var _ = writer.finish();
-      acknowledged = writer.acknowledged();
-    }
-    Instant before = Instant.now();
-    await().until(() -> Instant.now().getEpochSecond() > before.getEpochSecond());
-    try (MongoClient client = MongoClients.create(setkeeper.ok("uri"))) {
-      client.getDatabase("story").drop();
-    }
-
-    String said = setkeeper.ok("restore", "--to", before.toString());
-
-    assertThat(numbers(said.lines().toList().getLast()))
-        .containsExactlyInAnyOrderElementsOf(acknowledged);
-    assertThat(numbers(setkeeper.ok("uri"))).isEmpty();
-    assertThat(setkeeper.ok("status")).contains("rs0 can be restored to any second since today");
+  void aSecondThatCantBeHadIsRefusedWithThoseThatCan() {
+    assertThat(refused("2001-02-03 04:05:06"))
+        .contains("rs0 can't be restored to 3 February 2001 04:05:06")
+        .contains("It can be restored to any second from");
   }
 
   @Test
   @Order(2)
-  void thePastCanBeReadAndNothingOfItStays() throws Exception {
-    Instant past;
-    try (MongoClient client = MongoClients.create(setkeeper.ok("uri"))) {
-      var _ =
-          client.getDatabase("story").getCollection("orders").insertOne(new Document("_id", 7L));
-      past = Instant.now();
-      await().until(() -> Instant.now().getEpochSecond() > past.getEpochSecond());
-      client.getDatabase("story").drop();
-    }
-    List<String> said = new ArrayList<>();
-    // As on any other cluster: without the sandbox's own proxies.
-    Process at =
-        setkeeper
-            .asIs(List.of("at", past.toString(), "--kubeconfig", kubeconfig(), "-n", "default"))
-            .start();
-    try (BufferedReader lines = at.inputReader(StandardCharsets.UTF_8)) {
-      while (said.isEmpty() || !said.getLast().startsWith("mongodb://")) {
-        said.add(String.valueOf(lines.readLine()));
-        assertThat(said).doesNotContain("null");
-      }
-      assertThat(numbers(said.getLast())).containsExactly(7L);
-    } finally {
-      at.destroy();
+  void anIndexBuildThatWaitedForAllMembersIsFinishedAndTheLargestDocumentIsThere()
+      throws Exception {
+    Instant during;
+    try (MongoClient client = set.client();
+        MongoClient slow = set.client(1)) {
+      MongoCollection<Document> orders = BackedUpSet.orders(client);
+      orders.insertOne(
+          new Document("_id", "large").append("scan", new byte[16 * 1024 * 1024 - 64]));
+      slow.getDatabase("admin").runCommand(Document.parse("{fsync: 1, lock: true}"));
+      Document index =
+          Document.parse(
+              "{createIndexes: 'orders', indexes: [{key: {a: 1}, name: 'a'}], commitQuorum: 3}");
+      Future<?> build =
+          CompletableFuture.runAsync(() -> client.getDatabase("shop").runCommand(index));
+      await().atMost(PATIENCE).untilAsserted(() -> assertThat(orders.listIndexes()).hasSize(2));
+      during = BackedUpSet.thisSecond();
+      var _ = BackedUpSet.thisSecond();
+      slow.getDatabase("admin").runCommand(new Document("fsyncUnlock", 1));
+      build.get();
     }
 
-    assertThat(at.waitFor(1, TimeUnit.MINUTES)).isTrue();
-    String namespace =
-        said.stream()
-            .filter(line -> line.startsWith("namespace/"))
-            .map(line -> line.replaceFirst("namespace/(\\S+) created", "$1"))
-            .findFirst()
-            .orElseThrow();
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () ->
-                setkeeper.run("status", "-n", namespace).said().contains("There is no namespace"));
-  }
+    List<Document> found =
+        set.at(
+            during,
+            orders ->
+                orders
+                    .find()
+                    .hintString("a")
+                    .projection(new Document("_id", 1))
+                    .into(new ArrayList<>()));
 
-  private static Set<Long> numbers(String uri) {
-    Set<Long> numbers = new HashSet<>();
-    try (MongoClient client = MongoClients.create(uri)) {
-      client
-          .getDatabase("story")
-          .getCollection("orders")
-          .find()
-          .forEach((Document order) -> numbers.add(order.getLong("_id")));
-    }
-    return numbers;
+    assertThat(found).containsExactly(new Document("_id", "large"));
   }
 
   @Test
   @Order(3)
-  void aSecondThatCantBeHadIsRefusedWithThoseThatCan() {
-    Command.Result result = setkeeper.run("restore", "--to", "2001-02-03 04:05:06");
+  void aRestoreThatIsBrokenOffOrKilledLeavesNothingAndTheNextOneGoesOn() throws Exception {
+    String second = archived().toString();
+    Process stopped = set.setkeeper().builder("restore", "--to", second).start();
+    String namespace =
+        BackedUpSet.awaitLine(stopped, "namespace/").replaceFirst(".*/(\\S+) .*", "$1");
+    BackedUpSet.awaitLine(stopped, "Fetching");
+    stopped.destroy();
+    stopped.waitFor();
 
-    assertThat(result.code()).isEqualTo(2);
-    assertThat(result.said())
-        .contains("rs0 can't be restored to 3 February 2001 04:05:06")
-        .contains("It can be restored to any second from today");
+    Process killed = set.setkeeper().builder("restore", "--to", second).start();
+    BackedUpSet.awaitLine(killed, "Applying");
+    long sidecar = Command.pid(set.setkeeper().status(), "mongo-0", "mongo-sidecar");
+    ProcessHandle.of(sidecar)
+        .flatMap(ProcessHandle::parent)
+        .orElseThrow()
+        .children()
+        .filter(it -> it.info().commandLine().orElse("").endsWith(".jar restore"))
+        .forEach(ProcessHandle::destroyForcibly);
+
+    assertThat(BackedUpSet.awaitLine(killed, "setkeeper: "))
+        .contains("the container restore ended with exit code 137");
+    assertThat(killed.waitFor()).isEqualTo(2);
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                set.setkeeper()
+                    .run("status", "-n", namespace)
+                    .said()
+                    .contains("There is no namespace"));
   }
 
   @Test
   @Order(4)
-  void theNextCopyProvesTheOneBeforeIt() {
-    awaitBackup(backup -> backup.path("proof").path("ended").isNumber());
-
-    assertThat(setkeeper.status().path("backup").path("proof").path("fault").asString()).isEmpty();
-    assertThat(setkeeper.ok("status")).contains("Last proof: today").contains(", identical.");
+  void aWrongPasswordIsTold() throws IOException {
+    Path file = set.repository().resolve("password");
+    String password = Files.readString(file);
+    Files.writeString(file, "another");
+    try {
+      awaitTrouble("wrong password");
+      assertThat(refused(archived().toString())).contains("wrong password");
+    } finally {
+      Files.writeString(file, password);
+    }
   }
 
   @Test
   @Order(5)
-  void aDamagedRepositoryFailsTheNextProof() throws IOException {
-    try (Stream<Path> packs = Files.walk(backups().resolve("data"))) {
-      for (Path pack : packs.filter(Files::isRegularFile).toList()) {
-        byte[] bytes = Files.readAllBytes(pack);
-        bytes[bytes.length / 3] ^= 1;
-        assertThat(pack.toFile().setWritable(true)).isTrue();
-        Files.write(pack, bytes);
-      }
+  void whatIsWrittenWhileTheRepositoryIsAwayIsArchivedLater() throws IOException {
+    Path config = set.repository().resolve("config");
+    Path away = Files.move(config, folder.resolve("away"));
+    Instant meanwhile = set.order("meanwhile");
+    try {
+      awaitTrouble("Is there a repository");
+    } finally {
+      Files.move(away, config);
     }
 
-    awaitBackup(backup -> !backup.path("proof").path("fault").asString().isEmpty());
-    assertThat(setkeeper.ok("status")).contains("FAILED: ");
+    assertThat(set.ordersAt(meanwhile)).contains("meanwhile");
   }
 
-  private static void awaitBackup(Predicate<JsonNode> wanted) {
-    await()
-        .atMost(PATIENCE)
-        .pollInterval(Duration.ofSeconds(3))
-        .until(() -> wanted.test(setkeeper.status().path("backup")));
+  /** restic writes a lock before all else, so the folder of the locks stands for the whole disk. */
+  @Test
+  @Order(6)
+  void aFullRepositoryIsToldAndCanStillBeRestoredFrom() throws IOException {
+    String locks = set.repository().resolve("locks").toString();
+    BackedUpSet.need(
+        BackupIT.class,
+        "the right to mount a small disk",
+        BackedUpSet.run("mount", "-t", "tmpfs", "-o", "nr_inodes=1", "full", locks).code() == 0);
+    try {
+      assertThat(set.ordersAt(archived())).contains("meanwhile");
+      awaitTrouble("no space left on device");
+    } finally {
+      BackedUpSet.run("umount", "--lazy", locks);
+    }
+  }
+
+  @Test
+  @Order(7)
+  void afterAllThatTheNextCopyProvesTheOneBeforeIt() {
+    assertThat(set.nextProof()).isEmpty();
+    assertThat(set.setkeeper().ok("status"))
+        .contains("to any second since", ", identical.")
+        .doesNotContain("gap");
+  }
+
+  @Test
+  @Order(8)
+  void oneChangedByteOfTheArchiveFailsTheNextProof() {
+    // The repository may just be pruned.
+    String file =
+        await()
+            .atMost(PATIENCE)
+            .ignoreExceptions()
+            .until(new ArchiveDamage(set.repository())::changeOneByte, name -> !name.isEmpty());
+
+    assertThat(set.nextProof()).contains("the archived oplog", file);
+    assertThat(set.setkeeper().run("status").said()).contains("FAILED: the archived oplog");
+    assertThat(refused(archived().toString())).contains(file);
+  }
+
+  private static Instant archived() {
+    return Instant.ofEpochSecond(set.setkeeper().status().at("/backup/restorable/to").asLong());
+  }
+
+  private static String refused(String time) {
+    Command.Result result = set.setkeeper().run("restore", "--to", time);
+    assertThat(result.code()).as(result.said()).isEqualTo(2);
+    return result.said();
+  }
+
+  private static void awaitTrouble(String words) {
+    set.setkeeper()
+        .awaitHealthy(status -> status.at("/backup/trouble").asString("").contains(words));
   }
 }

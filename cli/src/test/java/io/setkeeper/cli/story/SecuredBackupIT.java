@@ -1,28 +1,26 @@
 package io.setkeeper.cli.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.setkeeper.cli.base.ChildProcess;
-import io.setkeeper.cli.base.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Backups of a real mongod as they are on a cluster: added by {@code modernize}, with a login. */
+/**
+ * Backups of a real mongod as they are on a cluster: added by {@code modernize}, with a login and
+ * TLS.
+ */
 @Tag("long")
 class SecuredBackupIT {
   private static final String OLD =
@@ -30,7 +28,7 @@ class SecuredBackupIT {
       apiVersion: v1
       kind: Secret
       metadata: {name: mongo-users}
-      stringData: {username: keeper, password: open-sesame, key: %s}
+      stringData: {username: keeper, password: open-sesame, key: %s, ca: %s, pem: %s}
       ---
       apiVersion: v1
       kind: Service
@@ -50,7 +48,8 @@ class SecuredBackupIT {
             containers:
             - name: mongo
               image: mongo
-              command: [mongod, --replSet, rs0, --bind_ip_all, --keyFile, /etc/mongo/key]
+              command: [mongod, --replSet, rs0, --bind_ip_all, --keyFile, /etc/mongo/key, --tlsMode, requireTLS,
+                --tlsCertificateKeyFile, /etc/mongo/pem, --tlsCAFile, /etc/mongo/ca, --tlsAllowConnectionsWithoutCertificates]
               volumeMounts:
               - {name: data, mountPath: /data/db}
               - {name: key, mountPath: /etc/mongo}
@@ -59,6 +58,8 @@ class SecuredBackupIT {
               env:
               - {name: MONGO_SIDECAR_POD_LABELS, value: role=mongo}
               - {name: SETKEEPER_KEY_FILE, value: /etc/setkeeper/key}
+              - {name: MONGO_SSL_ENABLED, value: "true"}
+              - {name: MONGO_TLS_CA, value: /etc/setkeeper/ca}
               - name: MONGODB_USERNAME
                 valueFrom: {secretKeyRef: {name: mongo-users, key: username}}
               - name: MONGODB_PASSWORD
@@ -67,22 +68,33 @@ class SecuredBackupIT {
               - {name: key, mountPath: /etc/setkeeper, readOnly: true}
             volumes:
             - name: key
-              secret: {secretName: mongo-users, defaultMode: 256, items: [{key: key, path: key}]}
+              secret: {secretName: mongo-users, defaultMode: 256}
         volumeClaimTemplates:
         - metadata: {name: data}
           spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-      """
-          .formatted("k".repeat(64));
+      """;
 
   @TempDir private Path folder = Path.of("");
   private Command setkeeper = new Command(folder, folder);
 
   @BeforeEach
   void up() throws IOException {
-    RealMongod.isNeededBy(SecuredBackupIT.class);
-    assumeTrue(ChildProcess.isInstalled("restic", Environment.ofProcess()), "needs restic");
-    setkeeper = new Command(folder, folder.resolve("state"));
-    Path old = Files.writeString(folder.resolve("old.yaml"), OLD);
+    BackedUpSet.isNeededBy(SecuredBackupIT.class);
+    setkeeper =
+        new Command(
+            folder,
+            folder.resolve("state"),
+            Map.of("MONGODB_USERNAME", "keeper", "MONGODB_PASSWORD", "open-sesame"));
+    Authority authority = Authority.in(folder, "authority");
+    Files.writeString(folder.resolve("ca"), authority.pem());
+    JsonMapper json = JsonMapper.shared();
+    Path old =
+        Files.writeString(
+            folder.resolve("old.yaml"),
+            OLD.formatted(
+                "k".repeat(64),
+                json.writeValueAsString(authority.pem()),
+                json.writeValueAsString(authority.issue("*.mongo.default.svc.cluster.local", 30))));
     String modern = folder.resolve("modern").toString();
     Command.Result modernized =
         setkeeper.runAsIs(
@@ -94,7 +106,7 @@ class SecuredBackupIT {
             modern);
     assertThat(modernized.code()).as(modernized.said()).isZero();
     assertThat(modernized.said()).contains("keep a copy outside the cluster");
-    var _ = ok("up", "-f", modern, "--detach", "--mongod", Command.MONGOD, "--timeout", "180");
+    setkeeper.up("-f", modern);
   }
 
   @AfterEach
@@ -104,38 +116,39 @@ class SecuredBackupIT {
     }
   }
 
-  /** Runs the command with the login that the mongods require. */
-  private String ok(String... args) {
-    ProcessBuilder command = setkeeper.builder(args);
-    command.environment().put("MONGODB_USERNAME", "keeper");
-    command.environment().put("MONGODB_PASSWORD", "open-sesame");
-    Command.Result result = Command.run(command);
-    assertThat(result.code()).as(result.said()).isZero();
-    return result.said().strip();
-  }
-
   @Test
-  void aSetWithALoginIsRestored() {
-    await()
-        .atMost(Duration.ofMinutes(4))
-        .pollInterval(Duration.ofSeconds(3))
-        .until(() -> backup().path("restorable").path("from").isNumber());
-    try (MongoClient client = client(ok("uri"))) {
-      client.getDatabase("shop").getCollection("orders").insertOne(new Document("_id", 7));
+  void aSetWithALoginAndTlsIsRestoredAndItsPastIsRead() throws IOException {
+    setkeeper.awaitStatus(status -> status.at("/backup/restorable/from").isNumber());
+    try (MongoClient client = client(setkeeper.ok("uri"))) {
+      BackedUpSet.orders(client).insertOne(new Document("_id", 7));
     }
-    Instant written = Instant.now();
-    await().until(() -> Instant.now().getEpochSecond() > written.getEpochSecond());
+    String written = BackedUpSet.thisSecond().toString();
 
-    String said = ok("restore", "--to", written.toString());
-
-    try (MongoClient client = client(said.lines().toList().getLast())) {
-      assertThat(client.getDatabase("shop").getCollection("orders").find())
-          .containsExactly(new Document("_id", 7));
+    Process at = asOnACluster("at", written).start();
+    try {
+      assertHasTheOrder(BackedUpSet.awaitLine(at, "mongodb://"));
+    } finally {
+      at.destroy();
+      at.onExit().join();
     }
+    assertHasTheOrder(
+        setkeeper.ok("restore", "--to", written, "--timeout=5m").lines().toList().getLast());
   }
 
-  private JsonNode backup() {
-    return JsonMapper.shared().readTree(ok("status", "-o", "json")).path("backup");
+  private ProcessBuilder asOnACluster(String verb, String time) {
+    ProcessBuilder command =
+        setkeeper.asIs(
+            List.of(
+                verb, time, "--kubeconfig=" + folder.resolve("state/kubeconfig"), "--timeout=3m"));
+    command.environment().put("MONGO_SSL_ENABLED", "true");
+    command.environment().put("MONGO_TLS_CA", folder.resolve("ca").toString());
+    return command;
+  }
+
+  private static void assertHasTheOrder(String uri) {
+    try (MongoClient client = client(uri)) {
+      assertThat(BackedUpSet.orders(client).find()).containsExactly(new Document("_id", 7));
+    }
   }
 
   private static MongoClient client(String uri) {

@@ -1,0 +1,72 @@
+package io.setkeeper.cli.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.MongoClient;
+import io.setkeeper.backup.mongod.Versions;
+import io.setkeeper.core.state.MongoVersion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Backups through an upgrade. {@code -Dstory.formerMongod=} names a mongod of the major release
+ * before, 6.0 or later.
+ */
+@Tag("long")
+class BackupUpgradeIT {
+  private static final String FORMER = System.getProperty("story.formerMongod", "");
+  @TempDir private static Path folder = Path.of("");
+  private static BackedUpSet set = BackedUpSet.in(folder);
+
+  @BeforeAll
+  static void up() {
+    set = BackedUpSet.in(folder);
+    BackedUpSet.isNeededBy(BackupUpgradeIT.class);
+    BackedUpSet.need(
+        BackupUpgradeIT.class, "a second mongod (-Dstory.formerMongod=)", !FORMER.isEmpty());
+    String manifests = folder.resolve("manifests").toString();
+    assertThat(set.setkeeper().runAsIs("modernize", "../examples/mongo", "-o", manifests).code())
+        .isZero();
+    set.up(FORMER, "-f", manifests);
+  }
+
+  @AfterAll
+  static void down() {
+    set.down();
+  }
+
+  @Test
+  void theSecondsBeforeAnUpgradeCanBeReadAfterIt() throws IOException {
+    MongoVersion former = Versions.release(Path.of(FORMER)).orElseThrow();
+    Instant oldest = orderWithFeatures(former, new MongoVersion(former.major() - 1, 0), "oldest");
+    Instant old = orderWithFeatures(former, former, "old");
+
+    set.setkeeper().ok("upgrade", "--to", (former.major() + 1) + ".0", "--mongod", Command.MONGOD);
+
+    assertThat(set.ordersAt(old)).containsExactlyInAnyOrder("oldest", "old");
+    Command.Result refused = set.setkeeper().run("restore", "--to", oldest.toString());
+    assertThat(refused.code()).as(refused.said()).isEqualTo(2);
+    assertThat(refused.said()).contains("--image mongo:" + former);
+    assertThat(set.ordersAt(oldest, "--image", "mongo:" + former)).containsExactly("oldest");
+    assertThat(set.nextProof()).isEmpty();
+  }
+
+  /** Writes an order once there is a copy with this featureCompatibilityVersion. */
+  private static Instant orderWithFeatures(MongoVersion release, MongoVersion features, String id) {
+    Document change = new Document("setFeatureCompatibilityVersion", features.toString());
+    try (MongoClient client = set.client()) {
+      client
+          .getDatabase("admin")
+          .runCommand(release.isSince(7, 0) ? change.append("confirm", true) : change);
+    }
+    assertThat(set.nextProof()).isEmpty();
+    return set.order(id);
+  }
+}
