@@ -23,8 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("long")
 class SecuredBackupIT {
-  private static final String OLD =
-      """
+  private static String old(Authority authority) {
+    JsonMapper json = JsonMapper.shared();
+    return """
       apiVersion: v1
       kind: Secret
       metadata: {name: mongo-users}
@@ -72,7 +73,12 @@ class SecuredBackupIT {
         volumeClaimTemplates:
         - metadata: {name: data}
           spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-      """;
+      """
+        .formatted(
+            "k".repeat(64),
+            json.writeValueAsString(authority.pem()),
+            json.writeValueAsString(authority.issue("*.mongo.default.svc.cluster.local", 30)));
+  }
 
   @TempDir private Path folder = Path.of("");
   private Command setkeeper = new Command(folder, folder);
@@ -87,14 +93,7 @@ class SecuredBackupIT {
             Map.of("MONGODB_USERNAME", "keeper", "MONGODB_PASSWORD", "open-sesame"));
     Authority authority = Authority.in(folder, "authority");
     Files.writeString(folder.resolve("ca"), authority.pem());
-    JsonMapper json = JsonMapper.shared();
-    Path old =
-        Files.writeString(
-            folder.resolve("old.yaml"),
-            OLD.formatted(
-                "k".repeat(64),
-                json.writeValueAsString(authority.pem()),
-                json.writeValueAsString(authority.issue("*.mongo.default.svc.cluster.local", 30))));
+    Path old = Files.writeString(folder.resolve("old.yaml"), old(authority));
     String modern = folder.resolve("modern").toString();
     Command.Result modernized =
         setkeeper.runAsIs(
