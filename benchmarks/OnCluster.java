@@ -145,6 +145,7 @@ public final class OnCluster implements AutoCloseable {
       deed.run();
     } finally {
       mongods.close();
+      statefulSet().delete();
       kubernetes.namespaces().withName(name).delete();
       harness.await(name + " is gone", () -> kubernetes.namespaces().withName(name).get() == null);
     }

@@ -264,7 +264,9 @@ final class MongoSet implements AutoCloseable {
     return Integer.parseInt(podName.substring(podName.lastIndexOf('-') + 1));
   }
 
+  /** Kubernetes deletes the pods first, and they wait for each other while their set exists. */
   private void removeNamespace() {
+    statefulSet().delete();
     client.namespaces().withName(namespace).delete();
   }
 
