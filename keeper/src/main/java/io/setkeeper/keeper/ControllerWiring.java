@@ -1,7 +1,6 @@
 package io.setkeeper.keeper;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.reconcile.Policy;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.ElectionHistory;
@@ -14,6 +13,7 @@ import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.keeper.loop.WakeupSignal;
 import io.setkeeper.keeper.metrics.SidecarMetrics;
 import io.setkeeper.keeper.prestop.ArbiterRule;
+import io.setkeeper.keeper.prestop.ExitPreparation;
 import io.setkeeper.keeper.prestop.PodTermination;
 import io.setkeeper.keeper.prestop.PreStopHook;
 import io.setkeeper.keeper.settings.Settings;
@@ -27,8 +27,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The wiring of the control loop of one replica set. It creates the loop's parts and runs it.
@@ -47,8 +45,6 @@ record ControllerWiring(
     EventRecorder podEvents,
     MongodEndReporter endReporter,
     BackupReports backups) {
-  private static final Logger log = LoggerFactory.getLogger(ControllerWiring.class);
-
   /**
    * Runs the control loop until the sidecar is asked to stop.
    *
@@ -73,7 +69,7 @@ record ControllerWiring(
     MemberHostnames names = new MemberHostnames(settings.ownMongod(), self.host());
     try (Mongods mongods = mongods(names);
         InformerCache cluster = new InformerCache(client, scope, wakeup::ring)) {
-      hook.beforeItEnds(() -> shortenQuiescing(mongods));
+      hook.beforeItEnds(new ExitPreparation(mongods, settings.ownMongod())::run);
       arbiterRule.learn(() -> mongods.isArbiter(settings.ownMongod()));
       SidecarClusterAccess clusterAccess =
           new SidecarClusterAccess(
@@ -129,13 +125,6 @@ record ControllerWiring(
   private void expectBackups(InformerCache cluster) {
     if (cluster.hasBackup(settings.pod())) {
       backups.expect();
-    }
-  }
-
-  private void shortenQuiescing(Mongods mongods) {
-    Outcome outcome = mongods.shortenQuiescing(settings.ownMongod());
-    if (!(outcome instanceof Outcome.Done)) {
-      log.info("Can't shorten the quiesce period of mongod: {}", outcome);
     }
   }
 

@@ -162,6 +162,14 @@ public final class Mongods implements AutoCloseable {
   }
 
   /**
+   * Makes a secondary sync from another member. Empty if its sync source is not the member with the
+   * {@code _id} {@code from}.
+   */
+  public Optional<Outcome> changeSyncSource(HostPort address, int from, HostPort to) {
+    return SyncSource.change(connection(address), from, to);
+  }
+
+  /**
    * Watches a mongod without sending it commands. From now on, {@code onChange} is called when it
    * starts or stops answering: at once if its process ends or its sockets are closed, after 10 s if
    * it just falls silent. The watch lasts until {@link #keepOnly} leaves the address out.

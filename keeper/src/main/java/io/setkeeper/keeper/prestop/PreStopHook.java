@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +36,7 @@ public final class PreStopHook implements ControlLoop.Listener {
 
   private Optional<PreStopWait.Seen> latest = Optional.empty();
   private Optional<PreStopWait> hook = Optional.empty();
-  private volatile Runnable beforeExit = () -> {};
+  private volatile Consumer<Snapshot> beforeExit = _ -> {};
   private String lastReported = "";
   private int waiting;
 
@@ -69,7 +70,7 @@ public final class PreStopHook implements ControlLoop.Listener {
    * Sets what to run before the hook releases a mongod that the set can do without. It does not run
    * when the hook returns because its time is up.
    */
-  public void beforeItEnds(Runnable what) {
+  public void beforeItEnds(Consumer<Snapshot> what) {
     beforeExit = what;
   }
 
@@ -98,13 +99,17 @@ public final class PreStopHook implements ControlLoop.Listener {
         PreStopWait wait = begun(arrived, grace);
         String why = hold(wait);
         if (clock.instant().isBefore(wait.end())) {
-          beforeExit.run();
+          latestSnapshot().ifPresent(beforeExit);
         }
         yield why;
       }
       case OwnPod.Fate.Unknown(String why) ->
           "the hook does not wait, because it is unknown whether this pod is terminating: " + why;
     };
+  }
+
+  private synchronized Optional<Snapshot> latestSnapshot() {
+    return latest.map(seen -> seen.step().snapshot());
   }
 
   private synchronized PreStopWait begun(Instant arrived, Duration grace) {

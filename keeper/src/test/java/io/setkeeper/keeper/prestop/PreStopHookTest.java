@@ -66,7 +66,7 @@ class PreStopHookTest {
 
   @BeforeEach
   void listen() throws IOException {
-    preStopHook.beforeItEnds(lastDone::incrementAndGet);
+    preStopHook.beforeItEnds(_ -> lastDone.incrementAndGet());
     endpoints =
         new Endpoints(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
