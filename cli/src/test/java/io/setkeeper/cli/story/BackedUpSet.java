@@ -1,5 +1,6 @@
 package io.setkeeper.cli.story;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -58,6 +59,15 @@ record BackedUpSet(Command setkeeper, Path repository) {
             "--backup-every=1m");
     setkeeper.ok(Stream.concat(words, Stream.of(more)).toArray(String[]::new));
     awaitArchived(Instant.EPOCH);
+  }
+
+  /** Writes the recipe's manifests for current clusters, and returns their folder. */
+  Path modernized() {
+    Path folder = setkeeper.home().resolve("manifests");
+    Command.Result made =
+        setkeeper.runAsIs("modernize", "../examples/mongo", "-o", folder.toString());
+    assertThat(made.code()).as(made.said()).isZero();
+    return folder;
   }
 
   void down() {

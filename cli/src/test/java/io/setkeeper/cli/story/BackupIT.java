@@ -33,10 +33,15 @@ class BackupIT {
   private static BackedUpSet set = BackedUpSet.in(folder);
 
   @BeforeAll
-  static void up() {
+  static void up() throws IOException {
     set = BackedUpSet.in(folder);
     BackedUpSet.isNeededBy(BackupIT.class);
-    set.up(Command.MONGOD);
+    // With the cache that a sandbox gives it, mongod 8.0 may refuse the largest document.
+    Path file = set.modernized().resolve("statefulset-mongo.yaml");
+    Files.writeString(
+        file,
+        Files.readString(file).replaceFirst("( +- )rs0\n", "$0$1--wiredTigerCacheSizeGB=1\n"));
+    set.up(Command.MONGOD, "-f", String.valueOf(file.getParent()));
   }
 
   @AfterAll
@@ -92,6 +97,7 @@ class BackupIT {
   @Order(3)
   void aRestoreThatIsBrokenOffOrKilledLeavesNothingAndTheNextOneGoesOn() throws Exception {
     String second = archived().toString();
+    long sidecar = Command.pid(set.setkeeper().status(), "mongo-0", "mongo-sidecar");
     Process stopped = set.setkeeper().builder("restore", "--to", second).start();
     String namespace =
         BackedUpSet.awaitLine(stopped, "namespace/").replaceFirst(".*/(\\S+) .*", "$1");
@@ -101,7 +107,7 @@ class BackupIT {
 
     Process killed = set.setkeeper().builder("restore", "--to", second).start();
     BackedUpSet.awaitLine(killed, "Applying");
-    long sidecar = Command.pid(set.setkeeper().status(), "mongo-0", "mongo-sidecar");
+
     ProcessHandle.of(sidecar)
         .flatMap(ProcessHandle::parent)
         .orElseThrow()

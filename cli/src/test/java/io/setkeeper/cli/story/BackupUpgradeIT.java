@@ -31,10 +31,7 @@ class BackupUpgradeIT {
     BackedUpSet.isNeededBy(BackupUpgradeIT.class);
     BackedUpSet.need(
         BackupUpgradeIT.class, "a second mongod (-Dstory.formerMongod=)", !FORMER.isEmpty());
-    String manifests = folder.resolve("manifests").toString();
-    assertThat(set.setkeeper().runAsIs("modernize", "../examples/mongo", "-o", manifests).code())
-        .isZero();
-    set.up(FORMER, "-f", manifests);
+    set.up(FORMER, "-f", set.modernized().toString());
   }
 
   @AfterAll

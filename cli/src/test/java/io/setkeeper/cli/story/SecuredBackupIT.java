@@ -58,15 +58,15 @@ class SecuredBackupIT {
               image: cvallance/mongo-k8s-sidecar
               env:
               - {name: MONGO_SIDECAR_POD_LABELS, value: role=mongo}
-              - {name: SETKEEPER_KEY_FILE, value: /etc/setkeeper/key}
+              - {name: SETKEEPER_KEY_FILE, value: /etc/sidecar/key}
               - {name: MONGO_SSL_ENABLED, value: "true"}
-              - {name: MONGO_TLS_CA, value: /etc/setkeeper/ca}
+              - {name: MONGO_TLS_CA, value: /etc/sidecar/ca}
               - name: MONGODB_USERNAME
                 valueFrom: {secretKeyRef: {name: mongo-users, key: username}}
               - name: MONGODB_PASSWORD
                 valueFrom: {secretKeyRef: {name: mongo-users, key: password}}
               volumeMounts:
-              - {name: key, mountPath: /etc/setkeeper, readOnly: true}
+              - {name: key, mountPath: /etc/sidecar, readOnly: true}
             volumes:
             - name: key
               secret: {secretName: mongo-users, defaultMode: 256}
