@@ -55,8 +55,19 @@ public record StuckPod(Kube kube, Ref statefulSet, Duration patience) {
    * @return what the change waits for; empty if there is no such pod
    */
   public Optional<String> replaceIfMended(RunningSet set) {
-    boolean isMended = !set.status().problems().isEmpty() && (isHalted(set) || isGivenUp(set));
-    return isMended && delete(set)
+    return replaceIf(!set.status().problems().isEmpty() && isGivenUp(set), set);
+  }
+
+  /**
+   * Does the same, and also replaces a failing pod that has not had its turn yet. That is not for
+   * an upgrade: a mongod that has crashed must recover with its own release.
+   */
+  public Optional<String> replaceIfOutdated(RunningSet set) {
+    return isHalted(set) ? replaceIf(true, set) : replaceIfMended(set);
+  }
+
+  private Optional<String> replaceIf(boolean isDue, RunningSet set) {
+    return isDue && delete(set)
         ? Optional.of("  The pod that could not start is replaced")
         : Optional.empty();
   }

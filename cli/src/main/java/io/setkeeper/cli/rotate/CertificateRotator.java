@@ -93,7 +93,7 @@ record CertificateRotator(
 
   @Override
   public Optional<String> proceed(RunningSet set) throws InterruptedException {
-    Optional<String> stuck = pods.stuck().replaceIfMended(set);
+    Optional<String> stuck = pods.stuck().replaceIfOutdated(set);
     return stuck.isPresent() ? stuck : new Round(this, look(set)).proceed(set);
   }
 

@@ -42,7 +42,7 @@ final class KeyRotator implements Change {
 
   @Override
   public Optional<String> proceed(RunningSet set) throws InterruptedException {
-    Optional<String> stuck = pods.stuck().replaceIfMended(set);
+    Optional<String> stuck = pods.stuck().replaceIfOutdated(set);
     return stuck.isPresent() ? stuck : new Round(file.read()).proceed(set);
   }
 

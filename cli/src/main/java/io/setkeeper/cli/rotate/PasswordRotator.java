@@ -56,7 +56,7 @@ final class PasswordRotator implements Change {
 
   @Override
   public Optional<String> proceed(RunningSet set) throws InterruptedException {
-    Optional<String> stuck = pods.stuck().replaceIfMended(set);
+    Optional<String> stuck = pods.stuck().replaceIfOutdated(set);
     return stuck.isPresent() ? stuck : new Round(password.read()).proceed(set);
   }
 

@@ -101,7 +101,7 @@ class UpgraderTest {
   }
 
   /** The pods are being replaced, from revision a to c. No node takes a pod of this revision. */
-  private void stopsAtAPodOf(String revision) {
+  private void stopsAtAPodOf(String revision, boolean forGood) {
     String pods =
         """
         {"items": [{"metadata": {"name": "db-0", "ownerReferences": [{"uid": "u"}],
@@ -114,7 +114,7 @@ class UpgraderTest {
     seen.statefulSet().withObject("/status").put("updateRevision", "c");
     Problem problem =
         new Problem(
-            "pod/db-0", Optional.empty(), "no node takes it", "Add a node", List.of(), false);
+            "pod/db-0", Optional.empty(), "no node takes it", "Add a node", List.of(), forGood);
     RunningSet stuck =
         new RunningSet(
             seen.statefulSet(),
@@ -130,7 +130,7 @@ class UpgraderTest {
 
   @Test
   void anUpgradeThatGivesUpSaysWhyThePodDoesNotStart() {
-    stopsAtAPodOf("c");
+    stopsAtAPodOf("c", false);
     trial.withoutPatience();
 
     assertThatThrownBy(() -> upgrade("6.0", false))
@@ -139,8 +139,16 @@ class UpgraderTest {
   }
 
   @Test
+  void aFailingPodOfTheFormerReleaseKeepsThatRelease() {
+    stopsAtAPodOf("a", true);
+
+    assertThatThrownBy(() -> upgrade("6.0", false)).hasMessageContaining("has stopped");
+    assertThat(isDeleted()).isFalse();
+  }
+
+  @Test
   void afterTheStatefulSetWasMendedThePodThatDidNotStartIsReplaced() throws Exception {
-    stopsAtAPodOf("b");
+    stopsAtAPodOf("b", false);
 
     upgrade("6.0", false);
 
