@@ -17,7 +17,9 @@ cgroup=setkeeper-e2e-$api_port
 # The version of Kubernetes. A cluster keeps the one that it was made with. Debian has the source of an old one, and all others
 # come from conda-forge.
 from_source=1.20.2
-micromamba=$(command -v micromamba || true)
+# Exported, because the scripts that this one starts no longer have the caller's PATH.
+export SETKEEPER_MICROMAMBA=${SETKEEPER_MICROMAMBA-$(command -v micromamba || true)}
+micromamba=$SETKEEPER_MICROMAMBA
 if [ -e "$state/version" ]; then
   kubernetes=$(cat "$state/version")
 elif [ -e "$state/var/lib/etcd" ]; then
