@@ -81,15 +81,15 @@ final class Copier {
 
   /** Copies whenever a copy is due and that is this process's duty, until it is interrupted. */
   void run() throws InterruptedException {
-    boolean mustPause = retries.isUnfinished();
+    Instant pausedUntil =
+        retries.isUnfinished() ? Instant.now().plus(retries.pause()) : Instant.MIN;
     while (true) {
       Thread.sleep(PAUSE);
       // A copy that is older than the archive could not be brought to a later time.
       Optional<String> set = archiver.active().filter(it -> role.duty().equals(Optional.of(it)));
-      if (set.isPresent() && mustPause) {
-        mustPause = false;
+      if (set.isPresent() && Instant.now().isBefore(pausedUntil)) {
         report(UNFINISHED);
-        Thread.sleep(retries.pause());
+        Thread.sleep(Duration.between(Instant.now(), pausedUntil));
       } else if (set.isPresent()) {
         try {
           copyIfDue(set.get());

@@ -1,7 +1,9 @@
 package io.setkeeper.backup.mongod;
 
 import com.mongodb.MongoCommandException;
+import io.setkeeper.backup.BackupFailure;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,14 +20,25 @@ import org.bson.BsonValue;
  */
 final class IndexBuilds {
   private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration LONGEST = Duration.ofHours(12);
   private static final String BUILD = "buildUUID";
 
   private IndexBuilds() {}
 
-  /** Waits until each has succeeded or failed. */
+  /**
+   * Waits until each has succeeded or failed.
+   *
+   * @throws BackupFailure if one does not end, because no copy is made during a proof
+   */
   static void finish(CloneMongod mongod) throws InterruptedException {
+    Instant end = Instant.now().plus(LONGEST);
     for (Collections.Collection each : Collections.stored(mongod.client())) {
       for (var builds = of(mongod, each); !builds.isEmpty(); builds = of(mongod, each)) {
+        if (Instant.now().isAfter(end)) {
+          throw new BackupFailure(
+              "an index build of %s.%s has not ended after %d hours"
+                  .formatted(each.database(), each.name(), LONGEST.toHours()));
+        }
         builds.forEach(names -> lowerQuorum(mongod, each, names));
         Thread.sleep(PAUSE);
       }

@@ -69,7 +69,7 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
    */
   String read(Path folder, List<String> arguments) throws InterruptedException {
     Result result = patiently(folder, arguments);
-    if (result.code != 0 && result.errors.contains(NO_LOCK)) {
+    if (result.code != 0 && result.errors.contains(NO_LOCK) && !result.errors.contains(LOCKED)) {
       result = once(folder, Stream.concat(arguments.stream(), Stream.of("--no-lock")).toList());
     }
     return output(result);
