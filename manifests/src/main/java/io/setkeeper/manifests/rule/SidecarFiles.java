@@ -28,6 +28,8 @@ final class SidecarFiles implements Rule.OfSet {
   /** The mode 0444, in decimal, as YAML 1.1 and 1.2 both read it. */
   private static final int READABLE = 292;
 
+  private static final String FOLDER = "/etc/setkeeper";
+
   /**
    * A file that the sidecar needs.
    *
@@ -90,7 +92,7 @@ final class SidecarFiles implements Rule.OfSet {
   private static Step step(MongoSet set, Container keeper, Needed file, Mongod.Mount mount) {
     String secret = Json.text(mount.volume(), "secret", "secretName");
     String volume = "setkeeper-" + Json.text(mount.volume(), "name");
-    String folder = "/etc/setkeeper/" + Json.text(mount.volume(), "name");
+    String folder = prefix(keeper) + Json.text(mount.volume(), "name");
     List<Edit> edits = new ArrayList<>();
     if (Fields.objects(set.pod(), "volumes").stream()
         .noneMatch(v -> Json.text(v, "name").equals(volume))) {
@@ -118,6 +120,14 @@ final class SidecarFiles implements Rule.OfSet {
         edits,
         "container %s: %s from Secret %s".formatted(keeper.name(), file.variable(), secret),
         file.why());
+  }
+
+  /** The start of a new mount's path. Inside a mount of the user's, it could hide a file. */
+  private static String prefix(Container keeper) {
+    boolean isMounted =
+        Fields.objects(keeper.tree(), "volumeMounts").stream()
+            .anyMatch(m -> Json.text(m, "mountPath").matches(FOLDER + "/?"));
+    return FOLDER + (isMounted ? "-" : "/");
   }
 
   private static String items(JsonNode volume) {

@@ -67,6 +67,13 @@ class ChangesTest {
             + "      volumes:\n      - {name: keys, secret: {secretName: keys}}\n";
 
     assertThat(Runs.text(withLogin)).contains("SETKEEPER_KEY_FILE", "/etc/setkeeper/keys/key");
+    assertThat(
+            Runs.text(
+                withLogin.replace(
+                    "env:",
+                    "volumeMounts:\n        - {name: keys, mountPath: /etc/setkeeper}\n        env:")))
+        .as("beside a folder that the sidecar has mounted")
+        .contains("/etc/setkeeper-keys/key");
   }
 
   @Test
