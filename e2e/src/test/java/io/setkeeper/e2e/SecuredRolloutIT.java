@@ -1,6 +1,5 @@
 package io.setkeeper.e2e;
 
-
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
