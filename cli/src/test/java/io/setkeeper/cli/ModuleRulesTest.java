@@ -1,6 +1,7 @@
 package io.setkeeper.cli;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -150,6 +151,22 @@ class ModuleRulesTest {
     return used.getBaseComponentType().isPrimitive()
         || used.getPackageName().equals(BASE + module)
         || prefixes.stream().anyMatch(name::startsWith);
+  }
+
+  /**
+   * On JDK 25.0.3, {@link Object#wait} sometimes pins a virtual thread to its carrier. With as many
+   * such threads as cores, no other virtual thread runs, and the process stops answering. The
+   * classes of {@code java.util.concurrent} release the carrier.
+   */
+  @Test
+  void noThreadWaitsOnAMonitor() {
+    noClasses()
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "the method waits on a monitor",
+                access -> Set.of("wait", "timedWait").contains(access.getName())))
+        .check(OURS);
   }
 
   @Test

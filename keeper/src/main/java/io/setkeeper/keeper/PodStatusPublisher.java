@@ -5,6 +5,7 @@ import io.setkeeper.kubernetes.OwnPod;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +28,8 @@ final class PodStatusPublisher {
   private final OwnPod pod;
   private final Runnable onRefusal;
   private final Set<String> loggedFailures = new HashSet<>();
-  private @Nullable News wanted;
+  private final Semaphore changes = new Semaphore(0);
+  private volatile @Nullable News wanted;
   private @Nullable News written;
 
   /**
@@ -41,7 +43,7 @@ final class PodStatusPublisher {
   synchronized void publish(News news) {
     if (!news.equals(wanted)) {
       wanted = news;
-      notifyAll();
+      changes.release();
     }
   }
 
@@ -56,7 +58,7 @@ final class PodStatusPublisher {
         News news = next();
         Outcome outcome = write(news);
         if (outcome instanceof Outcome.Done) {
-          done(news);
+          written = news;
           Thread.sleep(MIN_INTERVAL);
         } else {
           onRefusal.run();
@@ -77,17 +79,13 @@ final class PodStatusPublisher {
     }
   }
 
-  private synchronized News next() throws InterruptedException {
+  private News next() throws InterruptedException {
     News news = wanted;
     while (news == null || news.equals(written)) {
-      wait();
+      changes.acquire();
       news = wanted;
     }
     return news;
-  }
-
-  private synchronized void done(News news) {
-    written = news;
   }
 
   private void logFailure(Outcome outcome) {

@@ -2,6 +2,7 @@ package io.setkeeper.keeper;
 
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,10 +14,11 @@ final class Shutdown {
   static final Duration LAST_STEP = Duration.ofSeconds(1);
 
   private final CountDownLatch asked = new CountDownLatch(1);
+  private final Semaphore changes = new Semaphore(0);
   private volatile Runnable onRequest = () -> {};
-  private boolean ended;
-  private int exitCode;
-  private long deadline;
+  private volatile boolean ended;
+  private volatile int exitCode;
+  private volatile long deadline;
 
   private Shutdown() {}
 
@@ -48,18 +50,16 @@ final class Shutdown {
   }
 
   /** Gives the process this much time from now to exit, after a shutdown was requested. */
-  synchronized void stay(Duration longest) {
+  void stay(Duration longest) {
     deadline = System.nanoTime() + longest.toNanos();
-    notifyAll();
+    changes.release();
   }
 
   /** Exits with this code. The main thread calls this when it is done. */
   void exit(int code) {
-    synchronized (this) {
-      exitCode = code;
-      ended = true;
-      notifyAll();
-    }
+    exitCode = code;
+    ended = true;
+    changes.release();
     System.exit(code);
   }
 
@@ -73,10 +73,10 @@ final class Shutdown {
     Runtime.getRuntime().halt(code);
   }
 
-  private synchronized int awaitTheEnd() {
+  private int awaitTheEnd() {
     try {
       for (long left = left(); !ended && left > 0; left = left()) {
-        TimeUnit.NANOSECONDS.timedWait(this, left);
+        var _ = changes.tryAcquire(left, TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

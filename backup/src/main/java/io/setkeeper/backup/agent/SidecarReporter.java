@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,9 +30,9 @@ final class SidecarReporter {
   private static final int FAILURES_TO_TELL = 6;
 
   private final URI sidecar;
+  private final Semaphore news = new Semaphore(1);
   private Optional<BackupReport> content = Optional.empty();
-  private Optional<BackupReport> report = Optional.empty();
-  private boolean isNews = true;
+  private volatile Optional<BackupReport> report = Optional.empty();
 
   /** A reporter that sends nothing before it runs. */
   SidecarReporter(URI sidecar) {
@@ -47,8 +48,7 @@ final class SidecarReporter {
     if (!next.equals(content)) {
       content = next;
       report = next.map(it -> it.at(Instant.now()));
-      isNews = true;
-      notifyAll();
+      news.release();
     }
   }
 
@@ -63,21 +63,14 @@ final class SidecarReporter {
           LOG.warn("The sidecar does not take the report on the backups: {}", fault.get());
         }
         Thread.sleep(PAUSE);
-        sendAgain();
+        news.release();
       }
     }
   }
 
-  private synchronized void sendAgain() {
-    isNews = true;
-  }
-
-  private synchronized Optional<BackupReport> next() throws InterruptedException {
-    long deadline = System.nanoTime() + REPEAT.toNanos();
-    for (long left = REPEAT.toNanos(); !isNews && left > 0; left = deadline - System.nanoTime()) {
-      TimeUnit.NANOSECONDS.timedWait(this, left);
-    }
-    isNews = false;
+  private Optional<BackupReport> next() throws InterruptedException {
+    var _ = news.tryAcquire(REPEAT.toMillis(), TimeUnit.MILLISECONDS);
+    news.drainPermits();
     return report;
   }
 

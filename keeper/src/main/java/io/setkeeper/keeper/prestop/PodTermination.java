@@ -8,6 +8,7 @@ import io.setkeeper.kubernetes.OwnPod.Fate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -29,9 +30,10 @@ public final class PodTermination implements ControlLoop.Listener {
 
   private final Supplier<Fate> api;
   private final long together;
+  private final Changes changes = new Changes();
   private Optional<Duration> known = Optional.empty();
-  private Optional<Long> hook = Optional.empty();
-  private Optional<Long> signal = Optional.empty();
+  private volatile Optional<Long> hook = Optional.empty();
+  private volatile Optional<Long> signal = Optional.empty();
 
   /**
    * @param api asks the API server
@@ -49,19 +51,15 @@ public final class PodTermination implements ControlLoop.Listener {
 
   /** Handles a request from mongod's preStop hook. */
   Fate hookAsks() throws InterruptedException {
-    synchronized (this) {
-      hook = Optional.of(System.nanoTime());
-      notifyAll();
-    }
+    hook = Optional.of(System.nanoTime());
+    changes.announce();
     return fate(() -> signal);
   }
 
   /** Handles a SIGTERM for this sidecar. */
   public Fate signalled() throws InterruptedException {
-    synchronized (this) {
-      signal = Optional.of(System.nanoTime());
-      notifyAll();
-    }
+    signal = Optional.of(System.nanoTime());
+    changes.announce();
     return fate(() -> hook);
   }
 
@@ -82,9 +80,10 @@ public final class PodTermination implements ControlLoop.Listener {
   }
 
   /** Whether the other sign has arrived too, or arrives in time. */
-  private synchronized boolean arrivesInTime(Supplier<Optional<Long>> other, long asked)
+  private boolean arrivesInTime(Supplier<Optional<Long>> other, long asked)
       throws InterruptedException {
     while (true) {
+      CountDownLatch change = changes.next();
       if (other.get().filter(at -> at - asked >= -together).isPresent()) {
         return true;
       }
@@ -92,7 +91,7 @@ public final class PodTermination implements ControlLoop.Listener {
       if (left <= 0) {
         return false;
       }
-      TimeUnit.NANOSECONDS.timedWait(this, left);
+      var _ = change.await(left, TimeUnit.NANOSECONDS);
     }
   }
 }

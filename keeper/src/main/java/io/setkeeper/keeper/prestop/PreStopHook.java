@@ -12,6 +12,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -33,12 +36,13 @@ public final class PreStopHook implements ControlLoop.Listener {
   private final Function<Snapshot, PreStopCheck.Answer> rule;
   private final Runnable wake;
   private final InstantSource clock;
+  private final Changes passes = new Changes();
+  private final AtomicInteger waiting = new AtomicInteger();
 
   private Optional<PreStopWait.Seen> latest = Optional.empty();
   private Optional<PreStopWait> hook = Optional.empty();
   private volatile Consumer<Snapshot> beforeExit = _ -> {};
   private String lastReported = "";
-  private int waiting;
 
   /**
    * @param pod the name of this pod
@@ -63,7 +67,7 @@ public final class PreStopHook implements ControlLoop.Listener {
   @Override
   public synchronized void taken(Reconciliation step, Instant begun) {
     latest = Optional.of(new PreStopWait.Seen(step, begun));
-    notifyAll();
+    passes.announce();
   }
 
   /**
@@ -75,8 +79,8 @@ public final class PreStopHook implements ControlLoop.Listener {
   }
 
   /** The number of requests that are waiting. */
-  public synchronized int waiting() {
-    return waiting;
+  public int waiting() {
+    return waiting.get();
   }
 
   /**
@@ -118,22 +122,28 @@ public final class PreStopHook implements ControlLoop.Listener {
     return first;
   }
 
-  private synchronized String hold(PreStopWait first) throws InterruptedException {
-    waiting++;
+  private String hold(PreStopWait first) throws InterruptedException {
+    waiting.incrementAndGet();
     try {
       wake.run();
       while (true) {
-        Instant now = clock.instant();
-        PreStopCheck.Answer answer = first.answer(latest, now, rule);
-        report(answer, Duration.between(first.asked(), now));
-        if (answer instanceof PreStopCheck.Open(String why)) {
+        CountDownLatch pass = passes.next();
+        if (answer(first) instanceof PreStopCheck.Open(String why)) {
           return why;
         }
-        wait(Math.max(1, Duration.between(now, first.end()).toMillis()));
+        long left = Duration.between(clock.instant(), first.end()).toMillis();
+        var _ = pass.await(Math.max(1, left), TimeUnit.MILLISECONDS);
       }
     } finally {
-      waiting--;
+      waiting.decrementAndGet();
     }
+  }
+
+  private synchronized PreStopCheck.Answer answer(PreStopWait first) {
+    Instant now = clock.instant();
+    PreStopCheck.Answer answer = first.answer(latest, now, rule);
+    report(answer, Duration.between(first.asked(), now));
+    return answer;
   }
 
   private void report(PreStopCheck.Answer answer, Duration held) {

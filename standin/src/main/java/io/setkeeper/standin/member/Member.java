@@ -21,8 +21,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -56,7 +58,8 @@ public final class Member implements AutoCloseable {
   private final Participation participation;
   private final Semaphore wakeUps = new Semaphore(0);
   private final Queue<Runnable> orders = new ConcurrentLinkedQueue<>();
-  private final Object changes = new Object();
+  private final AtomicReference<CountDownLatch> nextChange =
+      new AtomicReference<>(new CountDownLatch(1));
   private final Thread thread;
 
   private volatile Node node;
@@ -236,18 +239,18 @@ public final class Member implements AutoCloseable {
    */
   public boolean await(BooleanSupplier condition, Duration most) throws InterruptedException {
     long end = System.nanoTime() + most.toNanos();
-    while (!condition.getAsBoolean()) {
+    for (var change = nextChange.get(); !condition.getAsBoolean(); change = nextChange.get()) {
       long left = end - System.nanoTime();
       if (left <= 0) {
         return false;
       }
-      synchronized (changes) {
-        if (!condition.getAsBoolean()) {
-          TimeUnit.NANOSECONDS.timedWait(changes, Math.min(left, 50_000_000));
-        }
-      }
+      var _ = change.await(Math.min(left, 50_000_000), TimeUnit.NANOSECONDS);
     }
     return true;
+  }
+
+  private void wakeWaitingThreads() {
+    nextChange.getAndSet(new CountDownLatch(1)).countDown();
   }
 
   /** Wakes the member's thread because something has changed. */
@@ -321,9 +324,7 @@ public final class Member implements AutoCloseable {
       countOn();
       LOG.info("{}", shows);
     }
-    synchronized (changes) {
-      changes.notifyAll();
-    }
+    wakeWaitingThreads();
     if (news) {
       heartbeats.sendAll();
     }
@@ -334,9 +335,7 @@ public final class Member implements AutoCloseable {
     closed = true;
     heartbeats.close();
     wake();
-    synchronized (changes) {
-      changes.notifyAll();
-    }
+    wakeWaitingThreads();
     try {
       thread.join(5_000);
     } catch (InterruptedException _) {

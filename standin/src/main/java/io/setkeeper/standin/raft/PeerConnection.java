@@ -45,7 +45,9 @@ final class PeerConnection extends NettyRpcProxy {
 
   @Override
   public void close() {
-    Thread.ofVirtual()
+    // Netty waits with Object.wait, which can pin a virtual thread to its carrier.
+    Thread.ofPlatform()
+        .daemon()
         .start(
             () -> {
               super.close();
