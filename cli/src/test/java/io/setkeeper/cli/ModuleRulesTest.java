@@ -162,10 +162,10 @@ class ModuleRulesTest {
   void noThreadWaitsOnAMonitor() {
     noClasses()
         .should()
-        .accessTargetWhere(
+        .callMethodWhere(
             DescribedPredicate.describe(
                 "the method waits on a monitor",
-                access -> Set.of("wait", "timedWait").contains(access.getName())))
+                call -> Set.of("wait", "timedWait").contains(call.getName())))
         .check(OURS);
   }
 
