@@ -64,15 +64,19 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
   }
 
   /**
-   * Runs a command that only reads. A repository that is full or read-only takes no lock, and is
-   * read without one.
+   * Runs a command that only reads. A repository that is full or read-only takes no lock, and
+   * neither does one that a prune has locked, whose pod may have died. It is read without one.
+   *
+   * <p>Why this is safe: restic checks all that it reads against its hash. A prune can make the
+   * read fail, but can't change its result. Then the read is repeated with a lock.
    */
   String read(Path folder, List<String> arguments) throws InterruptedException {
-    Result result = patiently(folder, arguments);
-    if (result.code != 0 && result.errors.contains(NO_LOCK) && !result.errors.contains(LOCKED)) {
+    Result result = once(folder, arguments);
+    boolean isLocked = result.errors.contains(LOCKED);
+    if (result.code != 0 && (isLocked || result.errors.contains(NO_LOCK))) {
       result = once(folder, Stream.concat(arguments.stream(), Stream.of("--no-lock")).toList());
     }
-    return output(result);
+    return result.code != 0 && isLocked ? run(folder, arguments) : output(result);
   }
 
   private Result patiently(Path folder, List<String> arguments) throws InterruptedException {

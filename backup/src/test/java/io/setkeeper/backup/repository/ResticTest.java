@@ -22,6 +22,7 @@ class ResticTest {
     Files.writeString(
         script,
         """
+        [ "$*" != 'restore whole --no-lock' ] || { echo restored; exit; }
         case $1 in
         list) echo one ;;
         cat) echo '{"time": "%s", "hostname": "mongo-2", "pid": 7}'; touch released ;;
@@ -39,6 +40,21 @@ class ResticTest {
     var _ = restic(Duration.ofMinutes(4)).run(folder, List.of("snapshots"));
 
     assertThat(folder.resolve("unlocked")).doesNotExist();
+  }
+
+  @Test
+  void aRestoreDoesNotWaitForTheLockOfAPrune() throws Exception {
+    assertThat(restic(Duration.ofMinutes(4)).read(folder, List.of("restore", "whole")))
+        .contains("restored");
+
+    assertThat(folder.resolve("released")).doesNotExist();
+  }
+
+  @Test
+  void aRestoreThatFailsDuringAPruneIsRepeatedAfterIt() throws Exception {
+    var _ = restic(Duration.ofMinutes(4)).read(folder, List.of("restore", "repacked"));
+
+    assertThat(folder.resolve("released")).exists();
   }
 
   @Test
