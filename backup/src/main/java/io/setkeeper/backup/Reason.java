@@ -12,7 +12,7 @@ public final class Reason {
   private Reason() {}
 
   /** The message of a failure; of an error that mongod has returned, only its name and code. */
-  public static String of(RuntimeException e) {
+  public static String of(Exception e) {
     return switch (e) {
       case MongoCommandException command ->
           "mongod answers with the error %d %s"

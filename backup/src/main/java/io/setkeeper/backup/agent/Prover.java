@@ -9,6 +9,7 @@ import io.setkeeper.backup.history.Limit;
 import io.setkeeper.backup.history.Plan;
 import io.setkeeper.backup.history.Proof;
 import io.setkeeper.backup.mongod.CloneMongod;
+import io.setkeeper.backup.mongod.IndexBuilds;
 import io.setkeeper.backup.mongod.Restoration;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.oplog.ArchivedOplog;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +36,9 @@ final class Prover {
   private static final Logger LOG = LoggerFactory.getLogger(Prover.class);
   private static final Duration ARCHIVED = Duration.ofMinutes(5);
   private static final int MOST_NAMES = 5;
+
+  /** The longest wait for index builds, because no copy is made during a proof. */
+  private static final Duration INDEXED = Duration.ofHours(12);
 
   private final Path program;
   private final Repository repository;
@@ -67,6 +72,10 @@ final class Prover {
     } catch (BackupFailure | MongoException e) {
       Interruption.check();
       throw new UnusableCopy(e);
+    } catch (TimeoutException e) {
+      // The copy stays: a restore waits for as long as it takes.
+      conclude(copy, begun, Reason.of(e));
+      return;
     }
     if (!hasEarlier(copy)) {
       return;
@@ -81,7 +90,10 @@ final class Prover {
       LOG.warn("No proof: this release of mongod can't open the copy before this one");
       return;
     }
-    String fault = compare(plan.get(), expected, files);
+    conclude(copy, begun, compare(plan.get(), expected, files));
+  }
+
+  private void conclude(Copy copy, Instant begun, String fault) throws InterruptedException {
     Instant ended = Instant.now();
     note(copy.set(), new ProofResult(ended, Duration.between(begun, ended), fault));
     if (fault.isEmpty()) {
@@ -115,7 +127,7 @@ final class Prover {
           fingerprint(restored, plan.copy().at(), Fetched.oplog(folder, plan))
               .differences(expected);
       return different.isEmpty() ? "" : words(different) + " differ";
-    } catch (BackupFailure | MongoException e) {
+    } catch (BackupFailure | MongoException | TimeoutException e) {
       Interruption.check();
       return Reason.of(e);
     } finally {
@@ -147,8 +159,12 @@ final class Prover {
   }
 
   private Fingerprint fingerprint(Path files, OpTime at, ArchivedOplog later)
-      throws InterruptedException {
+      throws InterruptedException, TimeoutException {
     try (CloneMongod mongod = new Restoration(program, files).recover(at, later)) {
+      if (!IndexBuilds.finish(mongod, Instant.now().plus(INDEXED))) {
+        throw new TimeoutException(
+            "an index build has not ended after %d hours".formatted(INDEXED.toHours()));
+      }
       return Fingerprint.of(mongod.client());
     }
   }

@@ -1,7 +1,6 @@
 package io.setkeeper.backup.mongod;
 
 import com.mongodb.MongoCommandException;
-import io.setkeeper.backup.BackupFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -18,9 +17,8 @@ import org.bson.BsonValue;
  * The index builds that were under way at the restored moment. The recovered mongod goes on with
  * them, and until they have ended, nobody knows which indexes the data has.
  */
-final class IndexBuilds {
+public final class IndexBuilds {
   private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final Duration LONGEST = Duration.ofHours(12);
   private static final String BUILD = "buildUUID";
 
   private IndexBuilds() {}
@@ -28,21 +26,19 @@ final class IndexBuilds {
   /**
    * Waits until each has succeeded or failed.
    *
-   * @throws BackupFailure if one does not end, because no copy is made during a proof
+   * @return false if one still runs at the time {@code end}
    */
-  static void finish(CloneMongod mongod) throws InterruptedException {
-    Instant end = Instant.now().plus(LONGEST);
+  public static boolean finish(CloneMongod mongod, Instant end) throws InterruptedException {
     for (Collections.Collection each : Collections.stored(mongod.client())) {
       for (var builds = of(mongod, each); !builds.isEmpty(); builds = of(mongod, each)) {
         if (Instant.now().isAfter(end)) {
-          throw new BackupFailure(
-              "an index build of %s.%s has not ended after %d hours"
-                  .formatted(each.database(), each.name(), LONGEST.toHours()));
+          return false;
         }
         builds.forEach(names -> lowerQuorum(mongod, each, names));
         Thread.sleep(PAUSE);
       }
     }
+    return true;
   }
 
   /** The names of the indexes of each build. */

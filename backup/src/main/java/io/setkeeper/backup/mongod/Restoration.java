@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.bson.BsonBoolean;
@@ -34,7 +35,8 @@ public record Restoration(Path program, Path files) {
    *
    * @param copied the newest entry of the copy's oplog
    * @param later the entries to apply
-   * @return the mongod that has them open, as the primary of a new replica set
+   * @return the mongod that has them open, as the primary of a new replica set. It may still run
+   *     {@link IndexBuilds}.
    * @throws BackupFailure if the files or the entries can't be used
    */
   public CloneMongod recover(OpTime copied, ArchivedOplog later) throws InterruptedException {
@@ -59,7 +61,6 @@ public record Restoration(Path program, Path files) {
       if (!member.log().reached(last)) {
         throw new BackupFailure("mongod did not apply the oplog up to " + last.words());
       }
-      IndexBuilds.finish(member);
       whole = true;
       return member;
     } finally {
@@ -70,13 +71,15 @@ public record Restoration(Path program, Path files) {
   }
 
   /**
-   * Ends the recovered mongod, whose files then belong to a replica set with one member.
+   * Ends the recovered mongod after its index builds. Its files then belong to a replica set with
+   * one member.
    *
    * @param host the member's address
    * @param readOnly whether the member must never become primary
    */
   public void settle(CloneMongod recovered, HostPort host, boolean readOnly)
       throws InterruptedException {
+    var _ = IndexBuilds.finish(recovered, Instant.MAX);
     correctCounts(recovered);
     recovered.stop();
     try (CloneMongod alone = CloneMongod.start(program, files, freePort(), List.of())) {
