@@ -92,7 +92,12 @@ final class SidecarFiles implements Rule.OfSet {
   private static Step step(MongoSet set, Container keeper, Needed file, Mongod.Mount mount) {
     String secret = Json.text(mount.volume(), "secret", "secretName");
     String volume = "setkeeper-" + Json.text(mount.volume(), "name");
-    String folder = prefix(keeper) + Json.text(mount.volume(), "name");
+    Optional<String> mounted =
+        Fields.objects(keeper.tree(), "volumeMounts").stream()
+            .filter(m -> Json.text(m, "name").equals(volume))
+            .map(m -> Json.text(m, "mountPath"))
+            .findFirst();
+    String folder = mounted.orElseGet(() -> prefix(keeper) + Json.text(mount.volume(), "name"));
     List<Edit> edits = new ArrayList<>();
     if (Fields.objects(set.pod(), "volumes").stream()
         .noneMatch(v -> Json.text(v, "name").equals(volume))) {
@@ -102,8 +107,7 @@ final class SidecarFiles implements Rule.OfSet {
               "name: %s\nsecret:\n  secretName: %s\n  defaultMode: %d%s"
                   .formatted(volume, Scalars.text(secret), READABLE, items(mount.volume()))));
     }
-    if (Fields.objects(keeper.tree(), "volumeMounts").stream()
-        .noneMatch(m -> Json.text(m, "name").equals(volume))) {
+    if (mounted.isEmpty()) {
       String entry = "name: %s\nmountPath: %s\nreadOnly: true".formatted(volume, folder);
       edits.add(
           keeper.tree().path("volumeMounts").isEmpty()

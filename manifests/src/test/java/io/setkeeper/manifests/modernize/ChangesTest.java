@@ -74,6 +74,13 @@ class ChangesTest {
                     "volumeMounts:\n        - {name: keys, mountPath: /etc/setkeeper}\n        env:")))
         .as("beside a folder that the sidecar has mounted")
         .contains("/etc/setkeeper-keys/key");
+    assertThat(
+            Runs.text(
+                withLogin.replace(
+                    "env:",
+                    "volumeMounts:\n        - {name: setkeeper-keys, mountPath: /mine}\n        env:")))
+        .as("where the sidecar has mounted it already")
+        .contains("/mine/key");
   }
 
   @Test
