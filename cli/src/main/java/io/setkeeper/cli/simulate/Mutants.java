@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
- * The mutation test of the safety rules. Each mutant is a sidecar that lacks one rule, and the
+ * The mutation test of the safety rules. Each mutant is a sidecar or a command that lacks one rule, and the
  * simulator has to detect it.
  */
 public final class Mutants {
@@ -58,7 +58,7 @@ public final class Mutants {
 
   private static List<String> table(List<Mutation.Verdict> verdicts) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("A SIDECAR THAT", "VIOLATES", "IN SEED"));
+    rows.add(List.of("A SIDECAR OR A COMMAND THAT", "VIOLATES", "IN SEED"));
     for (Mutation.Verdict verdict : verdicts) {
       rows.add(
           List.of(

@@ -72,6 +72,22 @@ public final class OverlappingMajorities {
     return Optional.empty();
   }
 
+  /**
+   * Checks a volume that is deleted on purpose. If an active config gives its member a vote, two
+   * majorities may have only this member in common, and it would forget what the first one wrote.
+   */
+  public Optional<Violation> deletesVolumeOf(String holder) {
+    return held.values().stream()
+        .filter(config -> isActive(config) && voters(config).contains(holder))
+        .findFirst()
+        .map(
+            config ->
+                new Violation(
+                    "voters-keep-their-volumes",
+                    "the volume of %s is deleted, which votes in config %s"
+                        .formatted(holder, config.version())));
+  }
+
   /** Records that a volume was emptied or is gone. */
   public void emptied(String holder) {
     held.remove(holder);

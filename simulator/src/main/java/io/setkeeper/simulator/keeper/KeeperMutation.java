@@ -2,6 +2,7 @@ package io.setkeeper.simulator.keeper;
 
 import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.simulator.plan.PlanMutation;
 
 /**
  * A deliberate fault in a sidecar's logic. It changes the snapshot before the decision, or the
@@ -18,6 +19,11 @@ public interface KeeperMutation {
   /** Returns whether the sidecar reconfigures on a view of the StatefulSet that may be outdated. */
   default boolean trustsOldViews() {
     return false;
+  }
+
+  /** Returns the fault of the commands that follow a plan. */
+  default PlanMutation plans() {
+    return PlanMutation.NONE;
   }
 
   default Decision decides(Snapshot snapshot, Decision decision) {

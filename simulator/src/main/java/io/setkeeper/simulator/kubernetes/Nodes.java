@@ -60,6 +60,7 @@ public final class Nodes {
   private final TreeMap<Integer, Volume> volumes = new TreeMap<>();
   private final Set<Integer> withoutNode = new HashSet<>();
   private final Set<Integer> badTemplates = new HashSet<>();
+  private final List<PodEvents> observers = new ArrayList<>();
   private MongoVersion release = Mongods.FIRST_RELEASE;
   private RollOuts rollOuts = RollOuts.UNSEEN;
   private int template;
@@ -185,6 +186,7 @@ public final class Nodes {
     unname(pod);
     mongods.power(pod.name(), true);
     trace(pod, " is force-deleted");
+    observers.forEach(observer -> observer.ended(pod));
     api.whenUp(() -> api.change(api.state().withoutPod(pod.name())));
   }
 
@@ -250,10 +252,15 @@ public final class Nodes {
     restart(pod, () -> startSidecar(pod));
   }
 
-  /** Changes the pod template, as a user does. A rolling update replaces every pod, one by one. */
-  public void rollOut() {
+  /**
+   * Changes the pod template, as a user does. A rolling update replaces every pod, one by one.
+   *
+   * @return the number of the new template
+   */
+  public int rollOut() {
     template++;
     api.change(api.state());
+    return template;
   }
 
   /** Changes the image in the pod template, as a user does. */
@@ -294,6 +301,11 @@ public final class Nodes {
     rollOuts = observer;
   }
 
+  /** Adds an observer of the pods. */
+  public void observe(PodEvents observer) {
+    observers.add(observer);
+  }
+
   /** Replaces the next pod of a rolling update. */
   void replace(String name) {
     long since = timeline.now() - (PROBE_FAILURES + 2) * PROBE_PERIOD;
@@ -305,6 +317,12 @@ public final class Nodes {
 
   boolean isReady(String name) {
     return pod(Names.ordinal(name)).filter(pod -> pod.ready).isPresent();
+  }
+
+  /** Returns whether the StatefulSet has all its pods, and each of them is ready. */
+  public boolean areAllReady() {
+    return pods.size() == api.state().statefulSet().replicas()
+        && pods.values().stream().allMatch(pod -> pod.ready);
   }
 
   /** Returns whether pods are still being replaced or removed. */
@@ -407,6 +425,7 @@ public final class Nodes {
       pod.mongod = Optional.of(mongods.start(pod.name(), pod.volume(), pod.release()));
       pod.since = timeline.instant();
       trace(pod, "'s mongod starts");
+      observers.forEach(observer -> observer.mongodStarts(pod));
       publish(pod);
     }
   }
@@ -488,6 +507,7 @@ public final class Nodes {
     pods.remove(pod.ordinal(), pod);
     unname(pod);
     trace(pod, " has terminated");
+    observers.forEach(observer -> observer.ended(pod));
     timeline.after(random.between(10, 200), () -> api.whenUp(() -> remove(pod)));
   }
 

@@ -109,7 +109,8 @@ public final class PodRun {
     return graceBegan;
   }
 
-  int template() {
+  /** The number of the pod template that it was made from. */
+  public int template() {
     return template;
   }
 

@@ -54,6 +54,18 @@ public final class ExpectedMarks {
   /** An upgrade has replaced all pods, and the FCV follows. */
   static final String FEATURES_RAISED = "the feature compatibility version is raised";
 
+  /** A rotation has replaced all pods, so that the key file can do without the former key. */
+  public static final String FORMER_KEY_REMOVED = "the former key is removed from the key file";
+
+  /** A rotation has replaced all pods, so that all members trust the new CA. */
+  public static final String CA_CHANGED = "the members get a certificate of another CA";
+
+  /** All members accept TLS, and the pods are replaced by those that use it. */
+  public static final String TLS_USED = "the members begin to use TLS";
+
+  /** A member has lost its vote, and then its volume. */
+  public static final String VOLUME_RENEWED = "a member moves onto a new volume";
+
   private ExpectedMarks() {}
 
   /** Returns the mark of a run in which a rule made a decision. */
@@ -74,7 +86,8 @@ public final class ExpectedMarks {
     marks.add(LEFT_OUT_IS_BACK);
     marks.add(ROLLOUT_STOPS);
     marks.add(OLD_VIEW);
-    marks.add(FEATURES_RAISED);
+    marks.addAll(
+        List.of(FEATURES_RAISED, FORMER_KEY_REMOVED, CA_CHANGED, TLS_USED, VOLUME_RENEWED));
     LegacyFailure.ofDecisions().forEach(failure -> marks.add(failure.mark()));
     return marks;
   }

@@ -1,5 +1,11 @@
 package io.setkeeper.simulator.mutant;
 
+import io.setkeeper.core.plan.CertificateStep;
+import io.setkeeper.core.plan.KeyStep;
+import io.setkeeper.core.plan.ResizeStep;
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.core.reconcile.Action;
 import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.state.AnnotationSpec;
@@ -16,6 +22,7 @@ import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import java.time.Duration;
+import io.setkeeper.simulator.plan.PlanMutation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +32,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * The mutants: sidecars that each lack one rule. Each has a text for what it does instead, and the
+ * The mutants: sidecars and commands that each lack one rule. Each has a text for what it does instead, and the
  * invariant that detects it.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the functions of lambdas without state
@@ -262,12 +269,37 @@ public enum Mutant implements KeeperMutation {
   TRUSTS_OLD_VIEWS(
       "reconfigures without checking whether the set has been paused since",
       "statefulset-known",
-      s -> s);
+      s -> s),
+  OVERLAPS_STEPS(
+      "begins a step while the one before it still replaces pods",
+      "members-accept-each-other",
+      PlanMutation.seeing(set -> new SetState(Optional.empty(), set.versions(), set.obstacle()))),
+  KEEPS_PODS_WITH_THE_FORMER_KEY(
+      "changes the key file without replacing the pods",
+      "members-accept-each-other",
+      PlanMutation.skipping(KeyStep.REPLACE_PODS::equals)),
+  KEEPS_PODS_WITH_THE_FORMER_CA(
+      "changes the CA without replacing the pods",
+      "members-accept-each-other",
+      PlanMutation.skipping(CertificateStep.REPLACE_PODS::equals)),
+  SKIPS_A_TLS_MODE(
+      "goes from no TLS to preferTLS in one step",
+      "members-accept-each-other",
+      PlanMutation.skipping(TlsUse.of(TlsMode.ALLOW)::equals)),
+  RENEWS_A_VOTER(
+      "deletes a member's volume without taking its vote",
+      "voters-keep-their-volumes",
+      PlanMutation.skipping(ResizeStep.TakeVote.class::isInstance)),
+  IGNORES_HEALTH(
+      "begins a step on a set that is not healthy",
+      "voters-keep-their-volumes",
+      PlanMutation.seeing(set -> new SetState(set.rollOut(), set.versions(), Optional.empty())));
 
   private final String does;
   private final String caughtBy;
   private final UnaryOperator<Snapshot> sees;
   private final Deciding decides;
+  private final PlanMutation plans;
 
   /** The change that a mutant makes to a decision. */
   private interface Deciding {
@@ -283,13 +315,27 @@ public enum Mutant implements KeeperMutation {
   }
 
   Mutant(String does, String caughtBy, UnaryOperator<Snapshot> sees, Deciding decides) {
+    this(does, caughtBy, sees, decides, PlanMutation.NONE);
+  }
+
+  Mutant(String does, String caughtBy, PlanMutation plans) {
+    this(does, caughtBy, snapshot -> snapshot, (snapshot, decision) -> decision, plans);
+  }
+
+  Mutant(
+      String does,
+      String caughtBy,
+      UnaryOperator<Snapshot> sees,
+      Deciding decides,
+      PlanMutation plans) {
     this.does = does;
     this.caughtBy = caughtBy;
     this.sees = sees;
     this.decides = decides;
+    this.plans = plans;
   }
 
-  /** What the mutant does, as the end of the sentence "a sidecar that …". */
+  /** What the mutant does, as the end of the sentence "a sidecar or a command that …". */
   public String does() {
     return does;
   }
@@ -307,6 +353,11 @@ public enum Mutant implements KeeperMutation {
   @Override
   public boolean trustsOldViews() {
     return this == TRUSTS_OLD_VIEWS;
+  }
+
+  @Override
+  public PlanMutation plans() {
+    return plans;
   }
 
   @Override

@@ -124,6 +124,11 @@ final class InvariantChecker implements Observer, SidecarObserver {
     }
   }
 
+  /** Checks that a command may delete a pod's volume now. */
+  void deletesVolumeOf(String pod) {
+    found(configs.deletesVolumeOf(pod));
+  }
+
   /** Notes that a pod's volume was emptied or deleted. */
   void emptied(String pod) {
     configs.emptied(pod);

@@ -208,6 +208,16 @@ public final class SimulatedCluster {
     checker.emptied(pod);
   }
 
+  /** Checks that a command may delete a pod's volume now. */
+  public void deletesVolumeOf(String pod) {
+    checker.deletesVolumeOf(pod);
+  }
+
+  /** Ends the run with a violation that a part of the model has seen. */
+  public void violates(Violation violation) {
+    checker.found(Optional.of(violation));
+  }
+
   /** Returns whether an oplog has every acknowledged write. */
   public boolean holdsEverything(Entry oplog) {
     return checker.holdsEverything(oplog);

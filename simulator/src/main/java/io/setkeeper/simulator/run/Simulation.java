@@ -5,12 +5,13 @@ import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.simulator.fault.Adoption;
 import io.setkeeper.simulator.fault.Faults;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
-import io.setkeeper.simulator.fault.Upgrading;
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
+import io.setkeeper.simulator.plan.Command;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.trace.Trace;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The run of one seed. It takes five virtual minutes: three with faults, then two without. At the
@@ -62,11 +63,11 @@ public final class Simulation {
       new Adoption(cluster, faultRandom.split());
     }
     Faults faults = new Faults(cluster, faultRandom, adopted ? Adoption.QUIET : 0);
-    Optional<Upgrading> upgrading = upgrading(seed, cluster);
+    Optional<Command> command = command(seed, cluster, mutation);
     long wholeAfter = -1;
     if (cluster.runUntil(FAULTS_END)) {
       faults.end();
-      upgrading.ifPresent(Upgrading::end);
+      command.ifPresent(Command::end);
       wholeAfter = untilWhole(cluster);
     }
     return new Result(
@@ -81,14 +82,16 @@ public final class Simulation {
   }
 
   /**
-   * A user who upgrades MongoDB, in one run of ten. It has a random source of its own, so that it
-   * changes no other run.
+   * The command that changes the set: each kind in one run of 10 to 15. It has a random source of
+   * its own, so that it changes no other run.
    */
-  private static Optional<Upgrading> upgrading(long seed, SimulatedCluster cluster) {
+  private static Optional<Command> command(
+      long seed, SimulatedCluster cluster, KeeperMutation mutation) {
     SeededRandom random = new SeededRandom(~seed);
-    return random.happens(0.1)
-        ? Optional.of(new Upgrading(cluster, random.split()))
-        : Optional.empty();
+    return Stream.of(Command.Kind.values())
+        .filter(_ -> random.happens(0.1))
+        .findFirst()
+        .map(kind -> Command.later(kind, cluster, random.split(), mutation.plans()));
   }
 
   private static long untilWhole(SimulatedCluster cluster) {

@@ -20,7 +20,7 @@ class MutantsTableTest {
   private static final String END = "<!-- mutants:end -->";
 
   private static String table() {
-    return "\n| mutant | a sidecar that | violates |\n|---|---|---|\n"
+    return "\n| mutant | a sidecar or a command that | violates |\n|---|---|---|\n"
         + Arrays.stream(Mutant.values())
             .map(m -> "| `%s` | %s | `%s` |\n".formatted(m, m.does(), m.caughtBy()))
             .collect(Collectors.joining())

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.state.CompatibilityOrder;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
-import io.setkeeper.simulator.fault.Upgrading;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
+import io.setkeeper.simulator.plan.Command;
 import io.setkeeper.simulator.run.SimulationSettings;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ class UpgradeScenariosTest {
   void thePlanReplacesEveryPodAndThenRaisesTheFeatures() {
     Story story = Story.ofAWholeSet(SimulationSettings.calm());
 
-    Upgrading.begin(story.cluster());
+    Command.upgrade(story.cluster());
     story.until("the features are raised", () -> features(story).equals(V6));
     story.untilWhole();
 

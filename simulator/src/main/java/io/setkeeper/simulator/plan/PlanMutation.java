@@ -1,0 +1,30 @@
+package io.setkeeper.simulator.plan;
+
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.SetState;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * A deliberate fault in a command that follows a plan. Production code has no hook for it.
+ *
+ * @param sees what the command makes of the set's state
+ * @param skips the steps that it leaves out
+ */
+public record PlanMutation(UnaryOperator<SetState> sees, Predicate<Object> skips) {
+  /** No mutation: the command decides as in production. */
+  public static final PlanMutation NONE = seeing(set -> set);
+
+  public static PlanMutation seeing(UnaryOperator<SetState> sees) {
+    return new PlanMutation(sees, _ -> false);
+  }
+
+  public static PlanMutation skipping(Predicate<Object> skips) {
+    return new PlanMutation(set -> set, skips);
+  }
+
+  <S> Next<S> next(SetState set, List<S> left) {
+    return Next.of(sees.apply(set), left.stream().filter(skips.negate()).toList());
+  }
+}

@@ -1,0 +1,20 @@
+package io.setkeeper.simulator.plan;
+
+import io.setkeeper.core.plan.SetState;
+import java.util.List;
+
+/**
+ * A change of a running set, as a {@link Command} makes it.
+ *
+ * @param <S> the type of the plan's steps
+ */
+interface Task<S> {
+  /** The steps that are left. */
+  List<S> left(SetState set);
+
+  /** Begins a step. */
+  void begin(S step);
+
+  /** Does what can't wait for a healthy set, such as the way back. */
+  default void attend() {}
+}

@@ -1,0 +1,57 @@
+package io.setkeeper.simulator.plan;
+
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.plan.TlsTransition;
+import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.simulator.mark.ExpectedMarks;
+import io.setkeeper.simulator.run.SimulatedCluster;
+import io.setkeeper.simulator.time.SeededRandom;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The task of {@code setkeeper tls on --require}. Half of the users call {@code tls off} at some
+ * moment, also in the middle of a step.
+ */
+final class TlsChange implements Task<TlsUse> {
+  private final SimulatedCluster cluster;
+  private final MemberAccess access;
+  private TlsMode target = TlsMode.REQUIRE;
+
+  TlsChange(SimulatedCluster cluster, MemberAccess access, SeededRandom random) {
+    this.cluster = cluster;
+    this.access = access;
+    if (random.happens(0.5)) {
+      cluster.timeline().after(random.between(40_000, 140_000), () -> target = TlsMode.DISABLED);
+    }
+  }
+
+  @Override
+  public List<TlsUse> left(SetState set) {
+    return TlsTransition.steps(access.template().tls(), target);
+  }
+
+  @Override
+  public void begin(TlsUse step) {
+    access.replacePods(new MemberAccess.Template(step, access.template().mark()));
+    if (step.mode().connectsWithTls()) {
+      cluster.marks().reached(ExpectedMarks.TLS_USED);
+    }
+  }
+
+  /** Takes back a step that is under way, if it leads away from the target. */
+  @Override
+  public void attend() {
+    List<TlsUse> present =
+        Stream.concat(
+                Stream.of(access.template()),
+                cluster.nodes().pods().stream().map(access::templateOf))
+            .map(MemberAccess.Template::tls)
+            .toList();
+    TlsUse due = TlsTransition.during(present, target);
+    if (!due.equals(access.template().tls())) {
+      begin(due);
+    }
+  }
+}
