@@ -21,8 +21,8 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.KeeperMutation;
-import java.time.Duration;
 import io.setkeeper.simulator.plan.PlanMutation;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +32,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * The mutants: sidecars and commands that each lack one rule. Each has a text for what it does instead, and the
- * invariant that detects it.
+ * The mutants: sidecars and commands that each lack one rule. Each has a text for what it does
+ * instead, and the invariant that detects it.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the functions of lambdas without state
 public enum Mutant implements KeeperMutation {

@@ -22,7 +22,8 @@ record CaChange(SimulatedCluster cluster, MemberAccess access) implements Task<C
             trust(),
             access.template().mark().equals(trust().name()),
             access.files().issuer().equals(NEW),
-            access.running().stream().allMatch(pod -> access.readBy(pod).issuer().equals(NEW)),
+            cluster.nodes().pods().stream()
+                .allMatch(pod -> access.readBy(pod).issuer().equals(NEW)),
             false));
   }
 

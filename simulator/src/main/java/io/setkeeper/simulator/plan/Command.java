@@ -65,6 +65,7 @@ public final class Command {
   /** Begins no more steps. What was begun goes on by itself. */
   public void end() {
     over = true;
+    task.giveUp();
   }
 
   private void look() {

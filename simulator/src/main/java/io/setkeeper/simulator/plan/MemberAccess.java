@@ -9,7 +9,6 @@ import io.setkeeper.simulator.kubernetes.PodRun;
 import io.setkeeper.simulator.run.SimulatedCluster;
 import io.setkeeper.simulator.time.SeededRandom;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -87,19 +86,17 @@ final class MemberAccess implements PodEvents {
     return readByPod.getOrDefault(pod.uid(), Files.FIRST);
   }
 
-  /** The pods whose mongods run. */
-  List<PodRun> running() {
-    return cluster.nodes().pods().stream().filter(pod -> pod.mongod().isPresent()).toList();
-  }
-
   @Override
   public void mongodStarts(PodRun pod) {
     if (!readByPod.containsKey(pod.uid()) || random.happens(0.5)) {
       readByPod.put(pod.uid(), files);
     }
-    running().stream()
+    cluster.nodes().pods().stream()
+        .filter(other -> other.mongod().isPresent())
         .filter(other -> !other.equals(pod) && !acceptEachOther(pod, other))
-        .map(other -> "the mongods of %s and %s reject each other".formatted(pod.name(), other.name()))
+        .map(
+            other ->
+                "the mongods of %s and %s reject each other".formatted(pod.name(), other.name()))
         .forEach(what -> cluster.violates(new Violation("members-accept-each-other", what)));
   }
 

@@ -17,4 +17,7 @@ interface Task<S> {
 
   /** Does what can't wait for a healthy set, such as the way back. */
   default void attend() {}
+
+  /** Undoes what a user would not leave behind who gives up in the middle. */
+  default void giveUp() {}
 }

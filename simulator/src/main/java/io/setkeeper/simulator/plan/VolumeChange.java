@@ -74,6 +74,13 @@ final class VolumeChange implements Task<ResizeStep>, PodEvents {
     }
   }
 
+  /** Gives the votes back. A set that was scaled down meanwhile may need them. */
+  @Override
+  public void giveUp() {
+    formerSettings.forEach(this::annotate);
+    formerSettings.clear();
+  }
+
   @Override
   public void ended(PodRun pod) {
     if (deleted.remove(pod.ordinal())) {
