@@ -125,6 +125,22 @@ groups:
         kubectl describe pod -n {{ $labels.namespace }} {{ $labels.pod }}
         (docs/monitoring.md, SetkeeperPodNotReady)
 
+  # A member that copies its data onto a new volume may take hours.
+  - alert: SetkeeperPlanStopped
+    expr: |-
+      max by (cluster, namespace, statefulset, command) (
+        label_replace(setkeeper_plans_unfinished, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+    for: 6h
+    labels:
+      severity: warning
+    annotations:
+      summary: setkeeper {{ $labels.command }} has not ended on {{ $labels.namespace }}/{{ $labels.statefulset }}
+      description: >-
+        Until it does, a member has no vote, or the members accept the former key. If the command does not run any more, run it
+        again: it goes on where it stopped.
+        (docs/monitoring.md, SetkeeperPlanStopped)
+
   # A failure that is over has no alert: Kubernetes restarts the container. The first failure begins the series at 1, and is
   # no change. So the third one is the second change.
   - alert: SetkeeperMongodFails

@@ -137,6 +137,18 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperPodNotReady", alertstate="firing", severity="warning", namespace="shop", pod="mongo-2", statefulset="mongo"}', value: 1}
 
+- name: a plan that has not ended for six hours is reported, and one that has ended is not
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_plans_unfinished{namespace="shop", pod="mongo-0", command="resize"}', values: '1x400'}
+  - {series: 'setkeeper_plans_unfinished{namespace="shop", pod="mongo-0", command="rotate key-file"}', values: '1x10 0x390'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 359m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 370m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperPlanStopped", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo", command="resize"}', value: 1}
+
 - name: a mongod that has failed three times is reported, and one that has failed twice is not
   interval: 1m
   input_series:

@@ -1,6 +1,7 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
@@ -37,6 +38,11 @@ final class StateMapper {
   }
 
   static StatefulSetView statefulSet(GenericKubernetesResource object, boolean fresh) {
+    Map<String, String> annotations =
+        Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of());
+    Optional<String> keyFile =
+        Fields.text(
+            object, "spec", "template", "metadata", "annotations", UnfinishedPlans.KEY_FILE);
     return new StatefulSetView.Known(
         object.getMetadata().getNamespace(),
         object.getMetadata().getName(),
@@ -45,8 +51,8 @@ final class StateMapper {
         Fields.number(object, "spec", "ordinals", "start").orElse(0),
         Fields.deleting(object) && !object.getMetadata().getFinalizers().contains(ORPHAN),
         fresh,
-        AnnotationReader.read(
-            Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of())));
+        AnnotationReader.read(annotations),
+        UnfinishedPlans.of(annotations.keySet(), keyFile.orElse("")));
   }
 
   /**

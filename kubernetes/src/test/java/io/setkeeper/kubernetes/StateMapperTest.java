@@ -155,4 +155,23 @@ class StateMapperTest {
     return Yaml.object(
         "{kind: PersistentVolumeClaim, metadata: {name: %1$s, uid: uid-%1$s}}".formatted(name));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "resize.setkeeper.io/former-member-2, 1a2b, resize",
+    "setkeeper.io/paused, 1a2b-and-former, rotate key-file",
+    "setkeeper.io/paused, 1a2b, ''"
+  })
+  void theMarksOfAPlanSayThatItHasNotEnded(String annotation, String keyFile, String command) {
+    GenericKubernetesResource set = Yaml.pod(1);
+    set.getMetadata().setAnnotations(Map.of(annotation, "false"));
+    Map<String, ?> metadata =
+        Map.of("annotations", Map.of("rotate.setkeeper.io/key-file", keyFile));
+    set.getAdditionalProperties().put("spec", Map.of("template", Map.of("metadata", metadata)));
+
+    assertThat(StateMapper.statefulSet(set, true))
+        .isInstanceOfSatisfying(
+            StatefulSetView.Known.class,
+            known -> assertThat(String.join(",", known.unfinished())).isEqualTo(command));
+  }
 }

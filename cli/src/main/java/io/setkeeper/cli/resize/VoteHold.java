@@ -1,6 +1,7 @@
 package io.setkeeper.cli.resize;
 
 import io.setkeeper.cli.change.RunningSet;
+import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Json;
 import java.util.Map;
@@ -14,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class VoteHold {
   /** The former value of a member's annotation. An ordinal follows the key. */
-  static final String FORMER = "resize.setkeeper.io/former-member-";
+  static final String FORMER = UnfinishedPlans.HELD_MEMBER;
 
   private static final String NONE = "none";
 

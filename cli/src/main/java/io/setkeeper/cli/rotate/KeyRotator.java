@@ -6,6 +6,7 @@ import io.setkeeper.cli.change.PlannedChange;
 import io.setkeeper.cli.change.RunningSet;
 import io.setkeeper.core.plan.KeyRotation;
 import io.setkeeper.core.plan.KeyStep;
+import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.state.MemberKeys;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
 /** A rotation of the key by which the members log in to each other. */
 final class KeyRotator implements Change {
   /** The annotation of the pods with the mark of their key file. */
-  static final String MARK = "rotate.setkeeper.io/key-file";
+  static final String MARK = UnfinishedPlans.KEY_FILE;
 
   private final KeyFileEntry file;
   private final Predicate<String> isDue;

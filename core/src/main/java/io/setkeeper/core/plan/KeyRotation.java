@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * rotation has come.
  */
 public final class KeyRotation {
-  private static final String WITH_FORMER = "-and-former";
+  static final String WITH_FORMER = "-and-former";
 
   private KeyRotation() {}
 

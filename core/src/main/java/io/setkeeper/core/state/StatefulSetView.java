@@ -1,6 +1,7 @@
 package io.setkeeper.core.state;
 
 import java.util.OptionalInt;
+import java.util.Set;
 
 /** What is known of the StatefulSet. */
 public sealed interface StatefulSetView {
@@ -24,6 +25,7 @@ public sealed interface StatefulSetView {
    * @param fresh whether the StatefulSet, the pods, claims, record and Lease of this snapshot were
    *     read from the API server itself. A cache may be out of date.
    * @param annotations what its annotations ask for
+   * @param unfinished the commands that have begun to change the set, and have not ended
    */
   record Known(
       String namespace,
@@ -32,21 +34,41 @@ public sealed interface StatefulSetView {
       int firstOrdinal,
       boolean deleting,
       boolean fresh,
-      AnnotationSpec annotations)
+      AnnotationSpec annotations,
+      Set<String> unfinished)
       implements StatefulSetView {
+    public Known {
+      unfinished = Set.copyOf(unfinished);
+    }
+
+    /** A StatefulSet that no command is changing. */
+    public Known(
+        String namespace,
+        String name,
+        int replicas,
+        int firstOrdinal,
+        boolean deleting,
+        boolean fresh,
+        AnnotationSpec annotations) {
+      this(namespace, name, replicas, firstOrdinal, deleting, fresh, annotations, Set.of());
+    }
+
     /** This StatefulSet with another {@code spec.replicas}. */
     public Known scaledTo(int count) {
-      return new Known(namespace, name, count, firstOrdinal, deleting, fresh, annotations);
+      return new Known(
+          namespace, name, count, firstOrdinal, deleting, fresh, annotations, unfinished);
     }
 
     /** This StatefulSet, read from the API server itself or from a cache. */
     public Known read(boolean afresh) {
-      return new Known(namespace, name, replicas, firstOrdinal, deleting, afresh, annotations);
+      return new Known(
+          namespace, name, replicas, firstOrdinal, deleting, afresh, annotations, unfinished);
     }
 
     /** This StatefulSet with other annotations. */
     public Known withAnnotations(AnnotationSpec others) {
-      return new Known(namespace, name, replicas, firstOrdinal, deleting, fresh, others);
+      return new Known(
+          namespace, name, replicas, firstOrdinal, deleting, fresh, others, unfinished);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -16,6 +17,7 @@ import java.util.Set;
  * @param lag the seconds that the mongod lags behind the primary, without the delay of its config;
  *     empty if it sees no primary, or has no data
  * @param pendingOrders the annotations whose orders are not carried out yet
+ * @param unfinished the commands that have begun to change the set, and have not ended
  */
 record SetState(
     int members,
@@ -25,21 +27,33 @@ record SetState(
     boolean primary,
     OptionalLong lag,
     ConfigVersion config,
-    Set<String> pendingOrders) {
+    Set<String> pendingOrders,
+    Set<String> unfinished) {
   /** The state before the first pass. */
-  static final SetState UNKNOWN = without(new ConfigVersion(0, 0), Set.of());
+  static final SetState UNKNOWN = without(new ConfigVersion(0, 0), Set.of(), Set.of());
 
   /** The state of a mongod that does not answer or is in no set. */
-  private static SetState without(ConfigVersion config, Set<String> pendingOrders) {
+  private static SetState without(
+      ConfigVersion config, Set<String> pendingOrders, Set<String> unfinished) {
     return new SetState(
-        0, new Quorum(0, 0), 0, false, false, OptionalLong.empty(), config, pendingOrders);
+        0,
+        new Quorum(0, 0),
+        0,
+        false,
+        false,
+        OptionalLong.empty(),
+        config,
+        pendingOrders,
+        unfinished);
   }
 
   /** The state in the next pass. */
   SetState next(Snapshot snapshot) {
     Set<String> orders = PendingOrders.of(snapshot);
+    Set<String> plans =
+        snapshot.statefulSet() instanceof StatefulSetView.Known set ? set.unfinished() : unfinished;
     if (!(snapshot.ownMongod() instanceof Mongod.InSet in)) {
-      return without(config, orders);
+      return without(config, orders, plans);
     }
     Quorum now = Quorum.of(in.config(), in);
     long dataBearing = in.config().voters().stream().filter(it -> !it.arbiterOnly()).count();
@@ -51,7 +65,8 @@ record SetState(
         in.writable(),
         lag(in),
         in.config().version(),
-        orders);
+        orders,
+        plans);
   }
 
   /** An arbiter has no data that could lag, nor has a new member before its initial sync. */

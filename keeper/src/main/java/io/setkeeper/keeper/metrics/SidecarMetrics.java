@@ -3,6 +3,7 @@ package io.setkeeper.keeper.metrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.keeper.loop.ControlLoop;
@@ -71,6 +72,17 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     show("config.version", "The config's version", s -> s.config().version());
     List.of(Annotations.RECOVER_FROM, Annotations.START_AFRESH, Annotations.REMOVE_MEMBERS)
         .forEach(this::showOrder);
+    UnfinishedPlans.COMMANDS.forEach(this::showPlan);
+  }
+
+  private void showPlan(String command) {
+    Gauge.builder(
+            "setkeeper.plans.unfinished",
+            this,
+            meters -> meters.latest.unfinished().contains(command) ? 1 : 0)
+        .tag("command", command)
+        .description("1 while a command has begun to change the set, and has not ended")
+        .register(registry);
   }
 
   private void showOrder(String annotation) {

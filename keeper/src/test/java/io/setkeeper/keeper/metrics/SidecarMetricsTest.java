@@ -15,6 +15,7 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.Sets;
 import java.lang.ref.WeakReference;
 import java.time.Instant;
@@ -171,5 +172,18 @@ class SidecarMetricsTest {
     assertThat(registry.scrape())
         .contains("setkeeper_gate_waiting 1.0")
         .contains("setkeeper_api_refusals_total{what=\"pod-metadata\"} 1.0");
+  }
+
+  @Test
+  void aPlanThatHasNotEndedIsShownWithItsCommand() {
+    StatefulSetView set =
+        new StatefulSetView.Known(
+            "default", "mongo", 3, 0, false, true, AnnotationSpec.NONE, Set.of("resize"));
+    Snapshot snapshot =
+        Sets.snapshot(Sets.pods(), new Mongod.Unknown("Connection refused", true)).with(set);
+    meters.taken(Sets.rests(snapshot), now);
+    assertThat(registry.scrape())
+        .contains("setkeeper_plans_unfinished{command=\"resize\"} 1.0")
+        .contains("setkeeper_plans_unfinished{command=\"rotate key-file\"} 0.0");
   }
 }

@@ -1,0 +1,43 @@
+package io.setkeeper.core.plan;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The plans that have begun and not ended, by their marks on the StatefulSet. Between the steps of
+ * these, a healthy set is worse off than before: a member has no vote, or the members still accept
+ * a key that was to be replaced.
+ */
+public final class UnfinishedPlans {
+  /** The annotation of the StatefulSet while a member moves. Its ordinal follows. */
+  public static final String HELD_MEMBER = "resize.setkeeper.io/former-member-";
+
+  /** The annotation of the pods with the {@linkplain KeyRotation#mark mark} of their key file. */
+  public static final String KEY_FILE = "rotate.setkeeper.io/key-file";
+
+  private static final String RESIZE = "resize";
+  private static final String ROTATE = "rotate key-file";
+
+  /** The commands that make these plans. */
+  public static final List<String> COMMANDS = List.of(RESIZE, ROTATE);
+
+  private UnfinishedPlans() {}
+
+  /**
+   * The commands that have to be finished.
+   *
+   * @param annotations the names of the StatefulSet's annotations
+   * @param keyFile the mark in its pod template; empty if there is none
+   */
+  public static Set<String> of(Set<String> annotations, String keyFile) {
+    Set<String> commands = new HashSet<>();
+    if (annotations.stream().anyMatch(name -> name.startsWith(HELD_MEMBER))) {
+      commands.add(RESIZE);
+    }
+    if (keyFile.endsWith(KeyRotation.WITH_FORMER)) {
+      commands.add(ROTATE);
+    }
+    return commands;
+  }
+}
