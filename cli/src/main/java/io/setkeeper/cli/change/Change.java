@@ -21,6 +21,14 @@ public interface Change {
    */
   Optional<String> proceed(RunningSet set) throws InterruptedException;
 
+  /**
+   * How far the StatefulSet has come. No step of this change lowers the number, so a lower one
+   * means that somebody else takes the change back.
+   */
+  default int progress(RunningSet set) {
+    return 0;
+  }
+
   /** What a person can do if the set does not get on. */
   String remedy(RunningSet set);
 }

@@ -25,14 +25,22 @@ public record Rounds(Supplier<RunningSet> look, Pace pace, Consumer<String> out)
   /**
    * Makes the change completely.
    *
-   * @throws Refusal if the set does not get on
+   * @throws Refusal if the set does not get on, or if somebody takes the change back
    */
   public void run(Change change) throws InterruptedException {
     String said = "";
     Instant since = Instant.now();
     LastingProblems problems = new LastingProblems();
+    int furthest = Integer.MIN_VALUE;
     while (true) {
       RunningSet set = look.get();
+      int progress = change.progress(set);
+      if (progress < furthest) {
+        throw Refusal.notHealthy(
+            "Somebody else has changed the StatefulSet back, so this command stops",
+            "That may be another call of setkeeper, or Argo CD or Flux. To go on all the same, end or suspend it, and run the same command again");
+      }
+      furthest = progress;
       Optional<String> what = proceed(change, set);
       if (what.isEmpty()) {
         return;

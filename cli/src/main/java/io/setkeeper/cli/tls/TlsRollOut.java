@@ -69,6 +69,11 @@ record TlsRollOut(
     };
   }
 
+  @Override
+  public int progress(RunningSet set) {
+    return -TlsTransition.steps(PresentTls.of(template.apply(set)).use(), goal.mode()).size();
+  }
+
   /** Pods that may use TLS get no other Secret: a replacement with the present one ends first. */
   private Optional<TlsUse> during(PodTemplate now) {
     return Optional.of(TlsTransition.during(present(now), goal.mode()))

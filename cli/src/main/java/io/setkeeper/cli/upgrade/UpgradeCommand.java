@@ -69,16 +69,13 @@ public record UpgradeCommand(
    * @param image the image to return to, if the StatefulSet does not name one
    */
   public void goBack(Optional<String> image, boolean dryRun) throws InterruptedException {
+    StuckPod stuck = new StuckPod(changed.kube(), changed.statefulSet());
+    WayBack back = new WayBack(image, changed.patches(), stuck);
     if (dryRun) {
-      String to =
-          image
-              .or(() -> FormerRelease.image(changed.look()))
-              .orElse("the image that you name (--image)");
-      out.accept("Would replace the pods, one by one, by pods with " + to);
+      out.accept("Would replace the pods, one by one, by pods with " + back.image(changed.look()));
       return;
     }
-    StuckPod stuck = new StuckPod(changed.kube(), changed.statefulSet());
-    rounds().run(new WayBack(image, changed.patches(), stuck));
+    rounds().run(back);
     RunningSet now = changed.look();
     out.accept("All members run %s again".formatted(now.image()));
     out.accept(manifest(now));
@@ -110,7 +107,8 @@ public record UpgradeCommand(
         seen,
         changed.template(seen),
         changed.place() instanceof Place.Sandbox,
-        changed.warnings(seen));
+        changed.warnings(seen),
+        Kernels.of(changed));
   }
 
   private Refusal unreadable(RunningSet now) {

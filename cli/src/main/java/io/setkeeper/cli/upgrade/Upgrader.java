@@ -49,6 +49,15 @@ record Upgrader(
     return left(set.versions().orElseThrow(Upgrader::unreadable), set, target, finish);
   }
 
+  /** The way back gives the pods the former image, and forgets it only in the end. */
+  @Override
+  public int progress(RunningSet set) {
+    Optional<String> present = Optional.of(set.image());
+    boolean isBack = FormerRelease.image(set).equals(present);
+    // An image without a version is noted with one, and that may be the wanted image itself.
+    return isBack && !target.exactImage(set.image()).equals(present) ? 0 : 1;
+  }
+
   static Refusal unreadable() {
     return new Refusal(
         "The primary does not say which release it runs",

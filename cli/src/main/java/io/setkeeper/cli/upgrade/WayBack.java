@@ -27,8 +27,10 @@ record WayBack(Optional<String> named, StatefulSetPatches patches, StuckPod stuc
     implements Change {
   @Override
   public Optional<String> proceed(RunningSet set) {
-    String image = named.or(() -> FormerRelease.image(set)).orElseThrow(WayBack::unknown);
-    check(set, image);
+    String image = image(set);
+    if (!set.image().equals(image) && set.versions().isEmpty() && !hasFormerFeatures(set)) {
+      return Optional.of("  Waiting for a primary that tells the feature compatibility version");
+    }
     Optional<String> order = set.annotation(Annotations.COMPATIBILITY);
     if (order.isPresent()) {
       patches.annotate(set, Map.of(Annotations.COMPATIBILITY, Optional.empty()));
@@ -37,9 +39,6 @@ record WayBack(Optional<String> named, StatefulSetPatches patches, StuckPod stuc
               .formatted(Annotations.COMPATIBILITY, order.get()));
     }
     if (!set.image().equals(image)) {
-      if (set.versions().isEmpty()) {
-        return Optional.of("  Waiting for a primary that tells the feature compatibility version");
-      }
       patches.replacePods(set, MongodImage.patch(set, image), Map.of());
       return Optional.of("Replacing the pods, one by one, by pods with " + image);
     }
@@ -56,6 +55,32 @@ record WayBack(Optional<String> named, StatefulSetPatches patches, StuckPod stuc
       patches.annotate(set, FormerRelease.FORGOTTEN);
     }
     return Optional.empty();
+  }
+
+  /**
+   * The image to return to.
+   *
+   * @throws Refusal if there is no way back
+   */
+  String image(RunningSet set) {
+    String image = named.or(() -> FormerRelease.image(set)).orElseThrow(WayBack::unknown);
+    check(set, image);
+    return image;
+  }
+
+  /**
+   * Whether the FCV is still the former one, as far as the StatefulSet tells: the pods are being
+   * replaced, and nobody has ordered another FCV. A set of one or two voters has no primary to ask
+   * while its first new mongod does not start.
+   */
+  private boolean hasFormerFeatures(RunningSet set) {
+    Optional<String> former = FormerRelease.series(set).map(MongoVersion::toString);
+    Optional<String> order = set.annotation(Annotations.COMPATIBILITY);
+    return set.primary().isEmpty()
+        && set.forPlan().rollOut().isPresent()
+        && (named.isEmpty() || named.flatMap(ImageVersion::of).equals(FormerRelease.series(set)))
+        && former.isPresent()
+        && (order.isEmpty() || order.equals(former));
   }
 
   private static Refusal unknown() {

@@ -46,6 +46,9 @@ class TlsRollOutTest {
   private List<String> plainClients = List.of();
   private int handled;
 
+  /** What somebody else does after each look. */
+  private Runnable meanwhile = () -> {};
+
   @AfterEach
   void close() {
     trial.close();
@@ -93,6 +96,7 @@ class TlsRollOutTest {
             """);
     set.withObject("/spec").set("template", template);
     set.withObject("/status").put("updatedReplicas", oldPods.isEmpty() ? 3 : 1);
+    meanwhile.run();
     return new RunningSet(set, "mongo", NOBODY, HEALTHY);
   }
 
@@ -231,5 +235,15 @@ class TlsRollOutTest {
 
     assertThatThrownBy(() -> change(TlsMode.REQUIRE))
         .hasMessageContaining("the readinessProbe of container mongo calls MongoDB's shell");
+  }
+
+  @Test
+  void aCallStopsWhenSomebodyElseSwitchesTlsOff() {
+    template = with(TlsMode.ALLOW);
+    oldPods = List.of(Template.plain(), template);
+    meanwhile = () -> template = Template.plain();
+
+    assertThatThrownBy(() -> change(TlsMode.PREFER)).hasMessageContaining("Somebody else");
+    assertThat(history).isEmpty();
   }
 }

@@ -52,7 +52,12 @@ class UpgraderTest {
 
   private static Preconditions preconditions(RunningSet seen) {
     JsonNode pod = seen.statefulSet().at("/spec/template/spec");
-    return new Preconditions(seen, new PodTemplate(pod, ConfigMaps.NONE), false, List.of());
+    return new Preconditions(
+        seen,
+        new PodTemplate(pod, ConfigMaps.NONE),
+        false,
+        List.of(),
+        new Kernels(List.of("6.8.0")));
   }
 
   @Test
@@ -162,5 +167,22 @@ class UpgraderTest {
     assertThatThrownBy(() -> upgrade("6.0", false))
         .isInstanceOf(Refusal.class)
         .hasMessageContaining("it has MongoDB 5.0, not 6.0");
+  }
+
+  @Test
+  void anUpgradeStopsWhenSomebodyElseGoesBack() {
+    String former = set.look().image();
+    look =
+        () -> {
+          RunningSet seen = set.look();
+          if (!set.history().isEmpty()) {
+            seen.statefulSet().withObject("/metadata/annotations").put(FormerRelease.IMAGE, former);
+            seen.statefulSet().withObject("/spec/template/spec/containers/0").put("image", former);
+          }
+          return seen;
+        };
+
+    assertThatThrownBy(() -> upgrade("6.0", true)).hasMessageContaining("Somebody else");
+    assertThat(set.history()).containsExactly("registry:5000/mongo:6.0");
   }
 }

@@ -7,8 +7,15 @@ import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.change.RunningSet;
 import io.setkeeper.cli.change.StuckPod;
 import io.setkeeper.cli.change.Trial;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -106,5 +113,51 @@ class WayBackTest {
                     }))
         .hasMessageContaining("enough");
     assertThat(isDeleted("db-2")).isFalse();
+  }
+
+  /** The only member has the new image, and its mongod does not start. */
+  private RunningSet withoutPrimary(String order) {
+    RunningSet seen = set.look();
+    if (!set.history().isEmpty()) {
+      seen.statefulSet()
+          .withObject("/metadata/annotations")
+          .put(FormerRelease.IMAGE, "mongo:5.0")
+          .put(FormerRelease.SERIES, "5.0");
+      return seen;
+    }
+    ObjectNode object = seen.statefulSet();
+    object
+        .withObject("/metadata/annotations")
+        .put(FormerRelease.IMAGE, "mongo:5.0")
+        .put(FormerRelease.SERIES, "5.0")
+        .put(Annotations.COMPATIBILITY, order);
+    object.withObject("/spec/template/spec/containers/0").put("image", "mongo:6.0");
+    object.withObject("/status").put("updateRevision", "b");
+    Snapshot nobody =
+        new Snapshot(
+            "db-0",
+            new StatefulSetView.Absent(),
+            List.of(),
+            List.of(),
+            new SetRecord.None(),
+            new LeaseView.Free(),
+            Map.of());
+    return new RunningSet(object, seen.container(), nobody, seen.status());
+  }
+
+  @Test
+  void aSingleMemberThatDoesNotStartGoesBackWithoutAPrimary() throws Exception {
+    goBack(() -> withoutPrimary(""));
+
+    assertThat(set.history()).containsExactly("mongo:5.0");
+  }
+
+  @Test
+  void afterAnOrderForTheNewFeaturesOnlyAPrimaryKnowsWhetherThereIsAWayBack() {
+    trial.withoutPatience();
+
+    assertThatThrownBy(() -> goBack(() -> withoutPrimary("6.0")))
+        .hasMessageContaining("Waiting for a primary");
+    assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
   }
 }

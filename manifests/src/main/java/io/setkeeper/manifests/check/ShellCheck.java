@@ -1,10 +1,7 @@
 package io.setkeeper.manifests.check;
 
-import io.setkeeper.manifests.json.Fields;
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.MongoSet;
 import io.setkeeper.manifests.template.ShellOfMongo;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,25 +15,15 @@ final class ShellCheck implements Check {
   private static final String HOOK =
       "Let the sidecar answer the hook: setkeeper modernize does that";
 
-  private static final List<List<String>> PLACES =
-      List.of(
-          List.of("readinessProbe", "exec"),
-          List.of("livenessProbe", "exec"),
-          List.of("startupProbe", "exec"),
-          List.of("lifecycle", "preStop", "exec"),
-          List.of("lifecycle", "postStart", "exec"));
-
   @Override
   public Stream<Finding> findings(MongoSet set, Scope scope) {
-    return PLACES.stream().flatMap(place -> finding(set, place).stream());
+    return ShellOfMongo.calls(set.mongod()).flatMap(call -> finding(set, call).stream());
   }
 
-  private static Optional<Finding> finding(MongoSet set, List<String> place) {
+  private static Optional<Finding> finding(MongoSet set, ShellOfMongo.Call call) {
     String image = set.mongod().image();
-    String what = place.get(place.size() - 2);
-    return ShellOfMongo.missing(
-            Fields.texts(Json.at(set.mongod().tree(), place.toArray(String[]::new)), "command"),
-            image)
+    String what = call.name();
+    return ShellOfMongo.missing(call.command(), image)
         .map(
             shell ->
                 "the %s of container %s calls %s, which image %s does not have, so it always fails"

@@ -1,6 +1,8 @@
 package io.setkeeper.manifests.template;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The client programs in MongoDB's images: {@code mongo} up to 5.0, {@code mongosh} from 5.0 on.
@@ -22,7 +25,40 @@ public final class ShellOfMongo {
   private static final Set<String> BEFORE =
       Set.of("if", "until", "while", "!", "exec", "then", "do", "timeout", "test", "[", "[[");
 
+  private static final List<List<String>> PLACES =
+      List.of(
+          List.of("readinessProbe"),
+          List.of("livenessProbe"),
+          List.of("startupProbe"),
+          List.of("lifecycle", "preStop"),
+          List.of("lifecycle", "postStart"));
+
   private ShellOfMongo() {}
+
+  /**
+   * A probe or a hook that runs a command.
+   *
+   * @param name such as {@code livenessProbe} or {@code preStop}
+   */
+  public record Call(String name, List<String> command) {
+    public Call {
+      command = List.copyOf(command);
+    }
+  }
+
+  /** The probes and hooks of a container that run a command. */
+  public static Stream<Call> calls(Container container) {
+    return PLACES.stream()
+        .map(
+            place ->
+                new Call(
+                    place.getLast(),
+                    Fields.texts(
+                        Json.at(container.tree(), place.toArray(String[]::new)),
+                        "exec",
+                        "command")))
+        .filter(call -> !call.command().isEmpty());
+  }
 
   /**
    * The client that a command calls and that the image does not have. Empty if the image is not one
