@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +19,11 @@ import org.bson.BsonTimestamp;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -28,6 +32,7 @@ import tools.jackson.databind.JsonNode;
  * -De2e.backupSeconds=} says for how long it writes before that.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupIT {
   private static final long WRITING_SECONDS = Long.getLong("e2e.backupSeconds", 30);
 
@@ -137,6 +142,27 @@ class BackupIT {
 
     System.out.println("Figures: proofs: " + proofs);
     assertThat(proofs).allSatisfy(proof -> assertThat(proof.path("fault").asString()).isEmpty());
+  }
+
+  /** No pod is left that could say which seconds the repository has. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void aSetWithoutAnyPodIsRestoredToo() throws IOException {
+    MongoSet.patiently("the archive")
+        .until(
+            () ->
+                report()
+                    .path("windows")
+                    .valueStream()
+                    .anyMatch(it -> it.path("to").asLong() > beforeTheAccident.getEpochSecond()));
+    set.scale(0);
+    MongoSet.patiently("the end of the pods").until(() -> set.pods().isEmpty());
+
+    try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString())) {
+      assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
+    }
+    assertThat(setkeeper.run(List.of("restore", "--to", "2001-02-03 04:05:06")).errors())
+        .contains("It can be restored to any second from");
   }
 
   private static String namespace(String said) {

@@ -4,10 +4,12 @@ import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,6 +31,9 @@ final class BackupEvents implements ControlLoop.Listener {
 
   /** A copy of every night takes a while. */
   private static final Duration COPY_MISSING = Duration.ofHours(26);
+
+  /** As for the alert: the proofs of two nights are missing. */
+  private static final Duration PROOF_MISSING = Duration.ofHours(50);
 
   private final Supplier<Optional<BackupReport>> latest;
   private final Consumer<EventRecorder.Note> write;
@@ -67,10 +72,12 @@ final class BackupEvents implements ControlLoop.Listener {
     begun = report.isPresent() ? begun.or(() -> Optional.of(now)) : Optional.empty();
     report.ifPresent(
         it -> {
-          boolean isFirst = before.filter(old -> old.proof().isEmpty()).isPresent();
-          it.proof()
-              .filter(proof -> isFirst && proof.fault().isEmpty())
-              .ifPresent(this::firstProof);
+          before.ifPresent(
+              old -> {
+                tellProof(old, it);
+                tellGap(old, it);
+              });
+          warn("backup-proof-missing", unproved(it, now), now);
           warn("backup-proof-failed", it.proof().flatMap(BackupEvents::failure), now);
           warn("backup-missing", missing(it, now), now);
           warn("backup-archive-stopped", stopped(it, now), now);
@@ -78,12 +85,53 @@ final class BackupEvents implements ControlLoop.Listener {
     before = report;
   }
 
-  private void firstProof(ProofResult proof) {
-    String text =
-        "The backups can be restored: the first proof took %d s, and found identical data"
-            .formatted(proof.took().toSeconds());
-    log.info("{}", text);
-    write.accept(new EventRecorder.Note(false, "backup-proved", text));
+  private void tellProof(BackupReport old, BackupReport report) {
+    Optional<Instant> known = old.proof().map(ProofResult::ended);
+    report
+        .proof()
+        .filter(
+            proof ->
+                proof.fault().isEmpty() && known.filter(at -> !proof.ended().isAfter(at)).isEmpty())
+        .ifPresent(
+            proof -> {
+              String text =
+                  "The backups can be restored%s: the proof took %d s, and found identical data"
+                      .formatted(
+                          report
+                              .window()
+                              .map(
+                                  window ->
+                                      " to any second since "
+                                          + Instant.ofEpochSecond(window.from()))
+                              .orElse(""),
+                          proof.took().toSeconds());
+              log.info("{}", text);
+              write.accept(new EventRecorder.Note(false, "backup-proved", text));
+            });
+  }
+
+  /** After a gap, the last window is another one. */
+  private void tellGap(BackupReport old, BackupReport report) {
+    List<Window> windows = report.windows();
+    if (windows.size() > 1
+        && old.window().filter(it -> it.from() < windows.getLast().from()).isPresent()) {
+      String text =
+          "The archive of the oplog has a gap: no second between %s and %s can be restored"
+              .formatted(
+                  Instant.ofEpochSecond(windows.get(windows.size() - 2).to()),
+                  Instant.ofEpochSecond(windows.getLast().from()));
+      log.warn("{}", text);
+      write.accept(new EventRecorder.Note(true, "backup-archive-gap", text));
+    }
+  }
+
+  private Optional<String> unproved(BackupReport report, Instant now) {
+    return report
+        .proof()
+        .map(ProofResult::ended)
+        .or(() -> begun)
+        .filter(last -> now.isAfter(last.plus(PROOF_MISSING)))
+        .map("The backups have not been proved since %s"::formatted);
   }
 
   private static Optional<String> failure(ProofResult proof) {

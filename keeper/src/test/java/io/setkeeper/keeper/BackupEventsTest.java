@@ -46,17 +46,20 @@ class BackupEventsTest {
   }
 
   @Test
-  void onlyTheFirstProofIsAnEvent() {
+  void eachProofIsAnEventWithTheSecondsThatCanBeRestored() {
     report(Optional.empty());
     report(proof(""));
     report(proof(""));
 
-    assertThat(rules()).containsExactly("backup-proved");
+    report(Optional.of(new ProofResult(BEGIN.plusSeconds(60), Duration.ofSeconds(7), "")));
+
+    assertThat(rules()).containsExactly("backup-proved", "backup-proved");
+    assertThat(written.getLast()).asString().contains("since 2026-12-17T12:00:00Z", "7 s");
     assertThat(written.getFirst().warning()).isFalse();
   }
 
   @Test
-  void aProofFromBeforeTheSidecarsStartIsNotTheFirst() {
+  void aProofFromBeforeTheSidecarsStartIsNoEvent() {
     report(proof(""));
 
     assertThat(written).isEmpty();
@@ -106,5 +109,32 @@ class BackupEventsTest {
     look(Duration.ofDays(2));
 
     assertThat(written).isEmpty();
+  }
+
+  @Test
+  void twoNightsWithoutAProofAreAWarning() {
+    now = now.plus(Duration.ofHours(49));
+    report(proof(""));
+    assertThat(rules()).doesNotContain("backup-proof-missing");
+
+    now = now.plus(Duration.ofHours(2));
+    report(proof(""));
+    assertThat(rules()).contains("backup-proof-missing");
+  }
+
+  @Test
+  void aGapIsAWarningOnce() {
+    report(Optional.empty());
+    long begin = BEGIN.getEpochSecond();
+    List<Window> windows = List.of(new Window(begin, begin + 1), new Window(begin + 9, begin + 10));
+    latest = Optional.of(new BackupReport(now, windows, Optional.of(BEGIN), Optional.empty(), ""));
+
+    events.look();
+    events.look();
+
+    assertThat(written)
+        .singleElement()
+        .asString()
+        .contains("backup-archive-gap", "12:00:01Z and 2026-12-17T12:00:09Z");
   }
 }

@@ -134,11 +134,13 @@ final class Archiver {
     OpTime begin = last.or(() -> OplogTail.newest(mongod)).orElse(OpTime.NONE);
     try (OplogTail tail = OplogTail.open(mongod, begin);
         StretchFiles files = new StretchFiles(DataFiles.empty(folder))) {
-      if (last.filter(tail.begin()::equals).isEmpty()) {
-        LOG.info(
-            last.isPresent()
-                ? "The oplog does not go back to {}: the archive has a gap until {}"
-                : "The archive of the oplog begins",
+      if (last.isEmpty()) {
+        LOG.info("The archive of the oplog begins");
+      } else if (!begin.equals(tail.begin())) {
+        LOG.warn(
+            OplogTail.goesBackTo(mongod, begin)
+                ? "The set has rolled back the archived write of {}: the archive has a gap until {}"
+                : "The oplog does not go back to {}: the archive has a gap until {}",
             begin.words(),
             tail.begin().words());
       }

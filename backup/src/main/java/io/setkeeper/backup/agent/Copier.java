@@ -114,7 +114,7 @@ final class Copier {
     Instant now = Instant.now();
     if (tidied.plus(TIDY).isBefore(now)) {
       tidied = now;
-      // Data is pruned after each copy, and here only if no copy can be made.
+      // Data is pruned after each copy, and here only if there is none.
       tidy(set, now, catalogue.backups().newest(set).isEmpty());
     }
     Backups backups = catalogue.backups();
@@ -139,6 +139,10 @@ final class Copier {
     try {
       repository.delete(ids, prune);
       catalogue.remove(ids);
+      if (retries.isUnfinished()) {
+        // The repository may have had no room for the last copy.
+        repository.prune();
+      }
     } catch (BackupFailure e) {
       LOG.warn("Old backups can't be deleted: {}", e.getMessage());
     }

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -96,27 +97,22 @@ public final class RestoreJob {
     }
   }
 
-  private void restore(Path data, HostPort host) throws InterruptedException {
+  private void restore(Path data, HostPort host) throws IOException, InterruptedException {
     Repository repository =
         new Repository(settings.environment(), settings.of(), work.resolve("restic"));
     ReportText text = new ReportText(Instant.now(), ZoneId.systemDefault());
     long second = settings.restoreTo();
     Backups backups = repository.list();
-    Plan plan =
-        backups
-            .plan(second)
-            .orElseThrow(
-                () ->
-                    new BackupFailure(
-                        text.words(Instant.ofEpochSecond(second)) + " can't be restored"));
-    checkRelease(plan.copy());
+    List<Plan> plans = backups.plans(second);
+    if (plans.isEmpty()) {
+      throw new BackupFailure(
+          "%s can't be restored. %s"
+              .formatted(
+                  text.words(Instant.ofEpochSecond(second)), text.instead(backups.windows())));
+    }
     try (Progress _ = new Progress(backups.lastProof(), out)) {
-      Instant copied = Instant.ofEpochSecond(plan.copy().at().seconds());
-      out.accept("Fetching the copy of %s, and the oplog since".formatted(text.words(copied)));
-      Path oplog = DataFiles.empty(work.resolve("oplog"));
-      Fetched fetched = new Fetched(repository, oplog);
-      fetched.fetchOplog(plan);
-      fetched.fetchCopy(plan, data);
+      Path oplog = work.resolve("oplog");
+      Plan plan = fetch(plans, new Fetched(repository, oplog), data, text);
       out.accept("Applying the oplog up to " + text.words(Instant.ofEpochSecond(second)));
       Restoration restoration = new Restoration(settings.program(), data);
       try (CloneMongod recovered =
@@ -127,6 +123,36 @@ public final class RestoreJob {
       var _ = DataFiles.empty(oplog);
     }
     out.accept("Restored the data of " + text.words(Instant.ofEpochSecond(second)));
+  }
+
+  /**
+   * Fetches the parts of the first plan whose copy is sound. An older copy needs the same oplog and
+   * more, so it is no help against a damaged archive.
+   */
+  private Plan fetch(List<Plan> plans, Fetched into, Path data, ReportText text)
+      throws IOException, InterruptedException {
+    Plan plan = plans.getFirst();
+    checkRelease(plan.copy());
+    Instant copied = Instant.ofEpochSecond(plan.copy().at().seconds());
+    out.accept("Fetching the copy of %s, and the oplog since".formatted(text.words(copied)));
+    var _ = DataFiles.empty(into.folder());
+    into.fetchOplog(plan);
+    try {
+      into.fetchCopy(plan, data);
+      return plan;
+    } catch (BackupFailure e) {
+      if (plans.size() == 1 || Reason.of(e).contains(Repository.FULL)) {
+        throw e;
+      }
+      out.accept("Taking an older copy instead of " + e.getMessage());
+      clear(data, data.resolve(MARK));
+      try {
+        return fetch(plans.subList(1, plans.size()), into, data, text);
+      } catch (BackupFailure older) {
+        e.addSuppressed(older);
+        throw e;
+      }
+    }
   }
 
   private void checkRelease(Copy copy) {

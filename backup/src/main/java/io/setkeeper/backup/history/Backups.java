@@ -73,12 +73,15 @@ public record Backups(List<Copy> copies, List<Stretch> stretches, List<Proof> pr
         proofs.stream().filter(proof -> !ids.contains(proof.id())).toList());
   }
 
-  /** The plan that restores everything up to the end of a second; empty if it can't be had. */
-  public Optional<Plan> plan(long second) {
+  /**
+   * The plans that restore everything up to the end of a second, the one with the newest copy
+   * first. There is none if the second can't be had.
+   */
+  public List<Plan> plans(long second) {
     return copies.reversed().stream()
         .filter(copy -> copy.at().seconds() <= second)
         .flatMap(copy -> plan(copy, Limit.endOf(second)).stream())
-        .findFirst();
+        .toList();
   }
 
   /** The plan that brings a copy to a later time; empty if the archive has a gap before that. */

@@ -84,6 +84,13 @@ public final class OplogTail implements AutoCloseable {
         .isPresent();
   }
 
+  /** Whether the oplog begins before an entry. If it lacks the entry then, that was rolled back. */
+  public static boolean goesBackTo(MongoClient mongod, OpTime entry) {
+    return Optional.ofNullable(oplog(mongod).find().first())
+        .filter(oldest -> Entries.position(oldest).seconds() < entry.seconds())
+        .isPresent();
+  }
+
   private static MongoCollection<RawBsonDocument> oplog(MongoClient mongod) {
     return mongod
         .getDatabase("local")

@@ -9,8 +9,10 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The sentences about a replica set's backups. Pure.
@@ -93,6 +95,14 @@ public record ReportText(Instant now, ZoneId zone) {
                 " The archive has a gap after %s."
                     .formatted(words(Instant.ofEpochSecond(before.to()))))
         .orElse("");
+  }
+
+  /** The remedy for a second that is in none of these windows. */
+  public String instead(List<Window> windows) {
+    return windows.isEmpty()
+        ? "There is no complete backup yet. Look again in a minute: setkeeper status"
+        : "It can be restored to any second "
+            + windows.stream().map(this::words).collect(Collectors.joining(", and "));
   }
 
   /** A window, from its first to its last second. */

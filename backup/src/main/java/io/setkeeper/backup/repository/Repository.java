@@ -24,6 +24,9 @@ import org.bson.BsonDocument;
  * stretch of the oplog, and the result of each proof is a snapshot of restic's.
  */
 public final class Repository {
+  /** The words in a failure if the repository, or the folder that is restored into, is full. */
+  public static final String FULL = "no space left on device";
+
   /** The length of the names in restic's list. Newer versions say the whole name here. */
   private static final int SHORT_ID = 8;
 
@@ -129,6 +132,11 @@ public final class Repository {
       arguments.addAll(ids);
       var _ = run(folder, arguments);
     }
+  }
+
+  /** Deletes the data that nothing needs, such as that of a copy that was not completed. */
+  public void prune() throws InterruptedException {
+    var _ = run(folder, List.of("prune"));
   }
 
   private String run(Path at, List<String> arguments) throws InterruptedException {

@@ -37,10 +37,11 @@ class BackupsTest {
   @Property
   void aSecondCanBeRestoredIfACopyAndEveryEntrySinceAreThere(
       @ForAll("histories") AnyHistory history, @ForAll("entries") int entry) {
-    Optional<Plan> plan = history.backups().plan(second(entry));
+    List<Plan> plans = history.backups().plans(second(entry));
 
-    assertThat(plan.isPresent()).isEqualTo(history.isRestorable(second(entry)));
-    plan.ifPresent(BackupsTest::assertConnected);
+    assertThat(!plans.isEmpty()).isEqualTo(history.isRestorable(second(entry)));
+    plans.forEach(BackupsTest::assertConnected);
+    assertThat(plans.reversed()).extracting(plan -> plan.copy().at()).isSorted();
   }
 
   @Property
@@ -84,7 +85,7 @@ class BackupsTest {
 
   private static Set<Long> restorable(Backups backups) {
     return LongStream.rangeClosed(second(0), second(ENTRIES - 1))
-        .filter(second -> backups.plan(second).isPresent())
+        .filter(second -> !backups.plans(second).isEmpty())
         .boxed()
         .collect(Collectors.toSet());
   }

@@ -26,4 +26,14 @@ class ResticErrorsTest {
     assertThat(ResticErrors.reason("permission denied\nruntime.main\n\truntime/proc.go:250\n", 1))
         .isEqualTo("permission denied");
   }
+
+  @Test
+  void aPasswordInTheAddressIsLeftOut() {
+    String unparsed =
+        "Fatal: parsing repository location failed: url.Parse: parse \"http://shop:Xy/z@host/\": invalid port \":Xy\" after host";
+
+    assertThat(ResticErrors.reason(unparsed, 1)).contains("percent-encode").doesNotContain("Xy");
+    assertThat(ResticErrors.reason("Fatal: no repository at s3:http://shop:Xy@host/b", 1))
+        .isEqualTo("no repository at s3:http://shop:***@host/b");
+  }
 }

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -68,7 +67,11 @@ public record Restore(Kube kube, MongoSet set, RestoreRequest request, PrintWrit
     awaitNoNamespace();
     Surroundings around = new Surroundings(kube, set.namespace());
     around.namePullSecrets(original);
-    awaitArchive(archive(original));
+    Archive archive = archive(original);
+    // Without a primary no process reports. Then the restoring pod reads the repository itself.
+    if (BackupContainer.folder(original).isPresent() || !archive.windows().isEmpty()) {
+      awaitArchive(archive);
+    }
     RestoredSet restored =
         RestoredSet.of(set, original, around.of(original), request, ZoneId.systemDefault());
     // Only a sidecar says what the domain of the cluster is.
@@ -183,9 +186,6 @@ public record Restore(Kube kube, MongoSet set, RestoreRequest request, PrintWrit
     ReportText text = new ReportText(Instant.now(), ZoneId.systemDefault());
     return new Refusal(
         "%s can't be restored to %s".formatted(set.setName(), text.words(to())),
-        windows.isEmpty()
-            ? "There is no complete backup yet. Look again in a minute: setkeeper status"
-            : "It can be restored to any second "
-                + windows.stream().map(text::words).collect(Collectors.joining(", and ")));
+        text.instead(windows));
   }
 }

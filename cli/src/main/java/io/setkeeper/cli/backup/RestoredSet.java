@@ -101,7 +101,8 @@ public record RestoredSet(String namespace, ObjectNode statefulSet, List<Manifes
     Mongod member = new PodTemplate(pod, ConfigMaps.NONE).member().orElseThrow();
     checkVolumes(original, member);
     pod.set(
-        "initContainers", initContainers(pod, restore(set, original, member, namespace, request)));
+        "initContainers",
+        initContainers(pod, restore(set, original, member, namespace, request, zone)));
     ArrayNode containers = Json.array();
     Fields.objects(pod, "containers").stream()
         .filter(container -> !BackupContainer.makesBackups(container))
@@ -140,7 +141,12 @@ public record RestoredSet(String namespace, ObjectNode statefulSet, List<Manifes
   }
 
   private static ObjectNode restore(
-      MongoSet set, JsonNode original, Mongod member, String namespace, RestoreRequest request) {
+      MongoSet set,
+      JsonNode original,
+      Mongod member,
+      String namespace,
+      RestoreRequest request,
+      ZoneId zone) {
     int first = Fields.number(original, 0, "spec", "ordinals", "start");
     ObjectNode restore =
         BackupContainer.restoring(
@@ -148,6 +154,9 @@ public record RestoredSet(String namespace, ObjectNode statefulSet, List<Manifes
             original,
             member,
             Map.of(
+                // The user reads the times that it prints, and may type one of them.
+                "TZ",
+                zone.getId(),
                 Settings.OF,
                 set.namespace() + "/" + set.name(),
                 Settings.RESTORE_TO,

@@ -12,8 +12,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
- * The mutation test of the safety rules. Each mutant is a sidecar or a command that lacks one rule, and the
- * simulator has to detect it.
+ * The mutation test of the safety rules. Each mutant is a sidecar or a command that lacks one rule,
+ * and the simulator has to detect it.
  */
 public final class Mutants {
   private Mutants() {}

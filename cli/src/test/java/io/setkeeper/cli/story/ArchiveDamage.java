@@ -5,21 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Damage to the archived oplog in a sandbox's repository. */
+/** Damage to a sandbox's repository. */
 record ArchiveDamage(Path repository) {
   /** Changes a byte of the first file of the newest stretch, and returns the name of that file. */
   String changeOneByte() throws IOException {
-    JsonNode stretch =
+    return changeOneByte("oplog=", _ -> true);
+  }
+
+  /** Changes a byte of the newest copy, in a file that no other copy shares. */
+  String changeOneByteOfACopy() throws IOException {
+    return changeOneByte("copy=", "WiredTiger.turtle"::equals);
+  }
+
+  private String changeOneByte(String tag, Predicate<String> name) throws IOException {
+    JsonNode snapshot =
         json("snapshots", "--json")
             .valueStream()
-            .filter(it -> it.path("tags").toString().contains("oplog="))
+            .filter(it -> it.path("tags").toString().contains(tag))
             .toList()
             .getLast();
-    JsonNode file = json("cat", "blob", stretch.path("tree").asString()).at("/nodes/0");
+    JsonNode file =
+        json("cat", "blob", snapshot.path("tree").asString())
+            .path("nodes")
+            .valueStream()
+            .filter(it -> name.test(it.path("name").asString()))
+            .findFirst()
+            .orElseThrow();
     for (String index : restic("list", "index").lines().toList()) {
       for (JsonNode pack : json("cat", "index", index).path("packs")) {
         for (JsonNode blob : pack.path("blobs")) {

@@ -185,6 +185,20 @@ class BackupIT {
 
   @Test
   @Order(8)
+  void theCopyBeforeADamagedOneRestoresItsSeconds() throws IOException {
+    assertThat(set.nextProof()).isEmpty();
+    Instant second = set.order("after the copy");
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(new ArchiveDamage(set.repository())::changeOneByteOfACopy, name -> !name.isEmpty());
+
+    set.awaitBackup(it -> it.at("/proof/fault").asString().contains("WiredTiger.turtle"));
+    assertThat(set.ordersAt(second)).contains("after the copy");
+  }
+
+  @Test
+  @Order(9)
   void oneChangedByteOfTheArchiveFailsTheNextProof() {
     // The repository may just be pruned.
     String file =

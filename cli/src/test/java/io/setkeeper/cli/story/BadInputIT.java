@@ -102,4 +102,11 @@ class BadInputIT {
   void noSandbox() {
     isRefused("No sandbox is running", "status");
   }
+
+  @Test
+  void backupsOfTheStandIn() {
+    String backups = folder.resolve("backups").toString();
+    isRefused(
+        "the stand-in has no oplog", "up", "--detach", "--mongod", "standin", "--backup", backups);
+  }
 }
