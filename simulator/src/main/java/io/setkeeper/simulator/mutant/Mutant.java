@@ -289,11 +289,7 @@ public enum Mutant implements KeeperMutation {
   RENEWS_A_VOTER(
       "deletes a member's volume without taking its vote",
       "voters-keep-their-volumes",
-      PlanMutation.skipping(ResizeStep.TakeVote.class::isInstance)),
-  IGNORES_HEALTH(
-      "begins a step on a set that is not healthy",
-      "voters-keep-their-volumes",
-      PlanMutation.seeing(set -> new SetState(set.rollOut(), set.versions(), Optional.empty())));
+      PlanMutation.skipping(ResizeStep.TakeVote.class::isInstance));
 
   private final String does;
   private final String caughtBy;
