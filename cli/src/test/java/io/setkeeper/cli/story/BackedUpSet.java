@@ -90,6 +90,13 @@ record BackedUpSet(Command setkeeper, Path repository) {
     return client.getDatabase("shop").getCollection("orders");
   }
 
+  static boolean isLocked(MongoClient member) {
+    return member
+        .getDatabase("admin")
+        .runCommand(Document.parse("{currentOp: 1, $ownOps: true, desc: 'none'}"))
+        .getBoolean("fsyncLock", false);
+  }
+
   /** Writes an order, and returns a second that has it. */
   Instant order(String id) {
     try (MongoClient client = client()) {

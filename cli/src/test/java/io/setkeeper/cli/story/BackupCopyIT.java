@@ -1,5 +1,6 @@
 package io.setkeeper.cli.story;
 
+import static io.setkeeper.cli.story.BackedUpSet.isLocked;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.awaitility.core.ConditionFactory;
-import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -113,13 +113,6 @@ class BackupCopyIT {
         signal("CONT", backup);
       }
     }
-  }
-
-  private static boolean isLocked(MongoClient member) {
-    return member
-        .getDatabase("admin")
-        .runCommand(Document.parse("{currentOp: 1, $ownOps: true, desc: 'none'}"))
-        .getBoolean("fsyncLock", false);
   }
 
   private static ProcessHandle process(String pod, String container) {

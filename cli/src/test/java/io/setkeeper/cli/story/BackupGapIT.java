@@ -59,6 +59,10 @@ class BackupGapIT {
           .pollInterval(Duration.ofSeconds(2))
           .until(
               () -> {
+                if (BackedUpSet.isLocked(member)) {
+                  // The process was stopped during a copy.
+                  member.getDatabase("admin").runCommand(new Document("fsyncUnlock", 1));
+                }
                 client
                     .getDatabase("shop")
                     .getCollection("scans")
