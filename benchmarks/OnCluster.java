@@ -45,6 +45,10 @@ import java.util.stream.Stream;
 public final class OnCluster implements AutoCloseable {
   private static final long ASK_MILLIS = 100;
   private static final long WRITE_PAUSE_MILLIS = 40;
+
+  /** How often a round deletes the primary's pod. The stall varies with the timers of mongod. */
+  private static final int DELETIONS = 3;
+
   private static final Pattern AUDIT_ID = Pattern.compile("\"auditID\":\"([^\"]+)\"");
 
   private final KubernetesClient kubernetes = kubernetes();
@@ -270,7 +274,9 @@ public final class OnCluster implements AutoCloseable {
             harness.await("an election", () -> mongods.term() > term);
             mongods.awaitWhole(3);
           });
-      departures.measurePrimary();
+      for (int i = 0; i < DELETIONS; i++) {
+        departures.measurePrimary();
+      }
       List<Long> missing = writer.end();
       harness.note("acknowledged writes that are not there", missing.size());
     }
