@@ -65,7 +65,7 @@ class GlusterIT {
     set.close();
     MongoSet.patiently("no volume is left").until(() -> pool.volumes().isEmpty());
     for (int machine = 1; machine <= 3; machine++) {
-      assertThat(pool.on(machine, "find", "/srv", "-type", "f")).isEmpty();
+      awaitNoFiles(machine, "-type", "f");
     }
     pool.close();
     try (KubernetesClient client = set.target().client()) {
@@ -155,8 +155,14 @@ class GlusterIT {
     other.deleteAndAwaitAnew(pod);
 
     MongoSet.patiently("the volume is deleted").until(() -> !pool.volumes().contains(volume));
-    assertThat(pool.on(machine, "find", "/srv", "-path", folder + "*")).isEmpty();
+    awaitNoFiles(machine, "-path", folder + "*");
     haveMachinesOfTheirOwn(other);
+  }
+
+  /** A volume leaves the pool's list before its folder, with Gluster's own files, is removed. */
+  private void awaitNoFiles(int machine, String test, String value) {
+    MongoSet.patiently("no files on machine " + machine)
+        .untilAsserted(() -> assertThat(pool.on(machine, "find", "/srv", test, value)).isEmpty());
   }
 
   private void haveMachinesOfTheirOwn(MongoSet members) {
