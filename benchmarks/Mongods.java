@@ -70,7 +70,13 @@ final class Mongods implements AutoCloseable {
         "a config of " + members, () -> config().filter(c -> of(c).size() == members).isPresent());
   }
 
-  /** Waits until a committed config has this many members and all of them vote. */
+  /**
+   * Waits until a committed config has this many members and all of them vote.
+   *
+   * <p>The config alone does not tell. MongoDB withholds the vote of a {@code newlyAdded} member,
+   * but replSetGetConfig shows that member with its vote. The stand-in withholds none, and reports
+   * no {@code votingMembersCount}.
+   */
   void awaitVoters(int voters) throws Exception {
     harness.await(
         voters + " voters",
@@ -79,12 +85,19 @@ final class Mongods implements AutoCloseable {
                 .filter(reply -> reply.getBoolean("commitmentStatus", false))
                 .filter(reply -> of(reply).size() == voters)
                 .filter(reply -> of(reply).stream().allMatch(m -> m.getInteger("votes") == 1))
+                .flatMap(_ -> toPrimary(new Document("replSetGetStatus", 1)))
+                .filter(status -> status.getInteger("votingMembersCount", voters) == voters)
                 .isPresent());
   }
 
   /** Waits until this many members vote and all are healthy. */
   void awaitWhole(int members) throws Exception {
     awaitVoters(members);
+    awaitHealthy(members);
+  }
+
+  /** Waits until there is a primary, and this many members are primary or secondary. */
+  void awaitHealthy(int members) throws Exception {
     harness.await(
         members + " healthy members",
         () ->

@@ -108,7 +108,14 @@ public final class OnCluster implements AutoCloseable {
   }
 
   private void measure(String name, int run) throws Exception {
-    inNamespace(name + "-parallel-" + run, () -> measureForming("Parallel"));
+    inNamespace(
+        name + "-parallel-" + run,
+        () -> {
+          measureForming("Parallel");
+          try (Writer writer = new Writer(uri(), WRITE_PAUSE_MILLIS)) {
+            measureScalingUp("Parallel", writer);
+          }
+        });
     inNamespace(
         name + "-" + run,
         () -> {
@@ -155,17 +162,27 @@ public final class OnCluster implements AutoCloseable {
     }
   }
 
-  /** Measures the time from creating the manifests to three healthy members. */
+  /** Measures the time from creating the manifests to a set of three. */
   private void measureForming(String policy) throws Exception {
     List<HasMetadata> objects = recipe(policy);
     long start = System.nanoTime();
     objects.forEach(object -> kubernetes.resource(object).inNamespace(namespace).create());
-    harness.await("mongo-2 answers", () -> mongods.answers("mongo-2"));
-    harness.note(
-        "third mongod answers → 3 healthy voters, " + policy + " (s)",
-        Harness.seconds(() -> mongods.awaitWhole(3)));
-    harness.note(
-        "create → 3 healthy voters, " + policy + " (s)", (System.nanoTime() - start) / 1e9);
+    measureGrowth("create, " + policy, start, 3);
+  }
+
+  private void measureScalingUp(String policy, Writer writer) throws Exception {
+    harness.await("writes", () -> writer.done() > 0);
+    long start = System.nanoTime();
+    statefulSet().scale(5);
+    measureGrowth("3 → 5, " + policy, start, 5);
+  }
+
+  /** Measures the time from the start until all members are healthy, and until all vote. */
+  private void measureGrowth(String what, long start, int members) throws Exception {
+    mongods.awaitHealthy(members);
+    harness.note(what + " → all members healthy (s)", (System.nanoTime() - start) / 1e9);
+    mongods.awaitVoters(members);
+    harness.note(what + " → all vote, committed (s)", (System.nanoTime() - start) / 1e9);
   }
 
   private List<HasMetadata> recipe(String policy) throws Exception {
@@ -247,13 +264,7 @@ public final class OnCluster implements AutoCloseable {
   /** Scales the set, stops its primary and restarts it while a client writes. */
   private void measureChanges() throws Exception {
     try (Writer writer = new Writer(uri(), WRITE_PAUSE_MILLIS)) {
-      harness.await("writes", () -> writer.done() > 0);
-      statefulSet().scale(5);
-      harness.await(
-          "the newcomers answer", () -> mongods.answers("mongo-3") && mongods.answers("mongo-4"));
-      harness.note(
-          "3 → 5: the last newcomer answers → all vote, committed (s)",
-          Harness.seconds(() -> mongods.awaitVoters(5)));
+      measureScalingUp("OrderedReady", writer);
       harness.await("five pods", () -> pods().size() == 5);
       harness.note(
           "5 → 3: scale → a config of three (s)",
