@@ -109,7 +109,7 @@ older than the API server, whose version this is.
     httpGet:
       path: /readyz
       port: 8427
-    periodSeconds: 2
+    periodSeconds: 1
     timeoutSeconds: 5
   livenessProbe:
     httpGet:

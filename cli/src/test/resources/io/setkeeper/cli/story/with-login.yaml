@@ -81,7 +81,7 @@ spec:
           httpGet:
             path: /readyz
             port: 8427
-          periodSeconds: 2
+          periodSeconds: 1
         volumeMounts:
         - name: keeper-key
           mountPath: /etc/setkeeper

@@ -77,7 +77,7 @@ spec:
           httpGet:
             path: /readyz
             port: 8427
-          periodSeconds: 2
+          periodSeconds: 1
         volumeMounts:
         - name: tls
           mountPath: /etc/setkeeper

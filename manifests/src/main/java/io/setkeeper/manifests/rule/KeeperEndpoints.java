@@ -42,7 +42,7 @@ final class KeeperEndpoints implements Rule.OfSet {
           httpGet:
             path: /readyz
             port: %d
-          periodSeconds: 2
+          periodSeconds: 1
           timeoutSeconds: 5
         """
             .formatted(set.keeperPort());

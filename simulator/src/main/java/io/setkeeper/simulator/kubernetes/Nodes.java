@@ -41,7 +41,7 @@ public final class Nodes {
 
   private static final long POLL = 100;
 
-  /** The period of the readiness probe, as in the manifests. */
+  /** The longer period of the two readiness probes in the manifests. */
   private static final long PROBE_PERIOD = 2_000;
 
   private static final int PROBE_FAILURES = 3;

@@ -169,7 +169,7 @@ spec:
           httpGet:
             path: /readyz
             port: 8427
-          periodSeconds: 2
+          periodSeconds: 1
           timeoutSeconds: 5
         livenessProbe:
           httpGet:
