@@ -74,19 +74,19 @@ final class Mongods implements AutoCloseable {
    * Waits until a committed config has this many members and all of them vote.
    *
    * <p>The config alone does not tell. MongoDB withholds the vote of a {@code newlyAdded} member,
-   * but replSetGetConfig shows that member with its vote. The stand-in withholds none, and reports
-   * no {@code votingMembersCount}.
+   * but replSetGetConfig shows that member with its vote. The config is read again after the count,
+   * because the count may come from a newer one.
    */
   void awaitVoters(int voters) throws Exception {
     harness.await(
         voters + " voters",
         () ->
             config()
-                .filter(reply -> reply.getBoolean("commitmentStatus", false))
                 .filter(reply -> of(reply).size() == voters)
-                .filter(reply -> of(reply).stream().allMatch(m -> m.getInteger("votes") == 1))
                 .flatMap(_ -> toPrimary(new Document("replSetGetStatus", 1)))
-                .filter(status -> status.getInteger("votingMembersCount", voters) == voters)
+                .filter(status -> status.getInteger("votingMembersCount") == voters)
+                .flatMap(_ -> config())
+                .filter(reply -> reply.getBoolean("commitmentStatus", false))
                 .isPresent());
   }
 
