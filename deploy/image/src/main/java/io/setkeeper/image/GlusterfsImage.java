@@ -58,7 +58,7 @@ final class GlusterfsImage {
     return new Root(Program.GLUSTERFS, root, jars, libraries);
   }
 
-  private static List<String> flags() throws IOException {
+  static List<String> flags() throws IOException {
     try (InputStream text =
         Objects.requireNonNull(GlusterfsImage.class.getResourceAsStream("glusterfs.jvm"))) {
       return Flags.of(new String(text.readAllBytes(), StandardCharsets.UTF_8));
