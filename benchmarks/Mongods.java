@@ -78,16 +78,19 @@ final class Mongods implements AutoCloseable {
    * because the count may come from a newer one.
    */
   void awaitVoters(int voters) throws Exception {
-    harness.await(
-        voters + " voters",
-        () ->
-            config()
-                .filter(reply -> of(reply).size() == voters)
-                .flatMap(_ -> toPrimary(new Document("replSetGetStatus", 1)))
-                .filter(status -> status.getInteger("votingMembersCount") == voters)
-                .flatMap(_ -> config())
-                .filter(reply -> reply.getBoolean("commitmentStatus", false))
-                .isPresent());
+    harness.await(voters + " voters", () -> allVote(voters) && isCommitted());
+  }
+
+  private boolean allVote(int members) throws Exception {
+    return config()
+        .filter(reply -> of(reply).size() == members)
+        .flatMap(_ -> toPrimary(new Document("replSetGetStatus", 1)))
+        .filter(status -> status.getInteger("votingMembersCount") == members)
+        .isPresent();
+  }
+
+  private boolean isCommitted() throws Exception {
+    return config().filter(reply -> reply.getBoolean("commitmentStatus", false)).isPresent();
   }
 
   /** Waits until this many members vote and all are healthy. */
