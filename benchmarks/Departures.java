@@ -93,11 +93,15 @@ public final class Departures {
         });
   }
 
-  /** Measures each kind of departure once. */
+  /**
+   * Measures each kind of departure once. Pods that are deleted together are deleted in the harder
+   * order, the highest ordinal first.
+   */
   void measure() throws Exception {
     measurePrimary();
-    underWrites("all pods are deleted at once", () -> replaced(List.copyOf(uids().keySet()), 0));
-    underWrites("two secondaries are deleted, 1 s apart", () -> replaced(secondaries(), 1));
+    underWrites("all pods are deleted at once", () -> replaced(names().reversed(), 0));
+    underWrites(
+        "two secondaries are deleted, 1 s apart", () -> replaced(secondaries().reversed(), 1));
     underWrites("two secondaries are deleted, 6 s apart", () -> replaced(secondaries(), 6));
     underWrites(
         "rolling restart of the StatefulSet",
@@ -158,7 +162,11 @@ public final class Departures {
 
   private List<String> secondaries() throws Exception {
     String primary = mongods.primary();
-    return uids().keySet().stream().filter(pod -> !pod.equals(primary)).sorted().toList();
+    return names().stream().filter(pod -> !pod.equals(primary)).toList();
+  }
+
+  private List<String> names() {
+    return uids().keySet().stream().sorted().toList();
   }
 
   private RollableScalableResource<StatefulSet> statefulSet() {

@@ -65,7 +65,7 @@ public record PreStopWait(String pod, Instant asked, Duration grace) {
       case PreStopCheck.Granted(String why) when couldNotWrite(step) ->
           new PreStopCheck.Open(why + ", but the record can't be written");
       case PreStopCheck.Granted(String why) ->
-          new PreStopCheck.Shut(why + ", and this is being recorded");
+          new PreStopCheck.Shut(why + ", but this is not recorded yet");
       case PreStopCheck.Open open -> open;
       case PreStopCheck.Shut shut -> shut;
     };

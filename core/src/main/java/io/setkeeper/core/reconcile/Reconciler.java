@@ -79,7 +79,7 @@ public final class Reconciler {
       case Mongod.Removed own -> SecondaryReconciler.removed(snapshot, wanted, own);
       case Mongod.Uninitiated own -> Initiation.decide(snapshot, wanted, own, policy, now);
       case Mongod.InSet own ->
-          TerminationGrants.decide(snapshot, own)
+          TerminationGrants.decide(snapshot, own, now)
               .orElseGet(
                   () ->
                       own.writable()

@@ -8,6 +8,8 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,6 +31,16 @@ import java.util.stream.Stream;
  * based on. If two sidecars write at the same moment, one write is refused. That sidecar decides
  * again, and now the other member is away. The entry outlives the sidecar that wrote it.
  *
+ * <p>Pods that are deleted "at once" are deleted one by one, in any order. The lowest ordinal must
+ * end first, because a StatefulSet recreates no pod while one with a lower ordinal terminates:
+ *
+ * <pre>
+ *   {0* 1 2}, pod 2 is deleted and ends, pod 1 is deleted → 1 waits for 2, and 2 for the end of 1
+ * </pre>
+ *
+ * <p>So a sidecar first waits a moment for the deletion of lower ordinals. This only delays the
+ * entry, and the set accepts writes meanwhile.
+ *
  * <p>Without the API server, the record can't be written. Then only the state that the members
  * themselves report counts ({@link PreStopWait}). The same is true in a paused set, and in a set
  * without a record.
@@ -36,21 +48,32 @@ import java.util.stream.Stream;
 final class TerminationGrants {
   private static final String RULE = "one-departure-at-a-time";
 
+  /** Deletions within this time of each other count as one. */
+  private static final Duration AT_ONCE = Duration.ofSeconds(2);
+
   private TerminationGrants() {}
 
-  /** What a member's sidecar writes into the record; empty if there is nothing to write. */
-  static Optional<Decision> decide(Snapshot snapshot, Mongod.InSet own) {
+  /** What a member's sidecar does about its entry in the record; empty if nothing is due. */
+  static Optional<Decision> decide(Snapshot snapshot, Mongod.InSet own, Instant now) {
     Optional<Pod> self = snapshot.selfPod();
     if (!(snapshot.record() instanceof SetRecord.Initiated record) || self.isEmpty()) {
       return Optional.empty();
     }
     boolean isRecorded = record.departures().contains(snapshot.self());
     if (self.get().terminating()) {
-      return !isRecorded
-              && PreStopCheck.answer(snapshot) instanceof PreStopCheck.Granted(String why)
-          ? Optional.of(
-              write(record, record.departing(snapshot.self()), "Allowing this mongod to end", why))
-          : Optional.empty();
+      if (isRecorded
+          || !(PreStopCheck.answer(snapshot) instanceof PreStopCheck.Granted(String why))) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          lowerOrdinalMayFollow(snapshot, self.get(), now)
+              ? new Decision.Wait(
+                  Reason.of(
+                      RULE,
+                      "Waiting a moment for the deletion of other pods",
+                      "if a pod with a lower ordinal is deleted too, it must end first"))
+              : write(
+                  record, record.departing(snapshot.self()), "Allowing this mongod to end", why));
     }
     return isRecorded && isBack(own)
         ? Optional.of(
@@ -60,6 +83,21 @@ final class TerminationGrants {
                 "Recording that this member is back",
                 "it follows a primary again, so another member may end"))
         : Optional.empty();
+  }
+
+  /**
+   * Whether the deletion of a pod with a lower ordinal may still be on its way. The wait takes at
+   * most half of the hook's time, so that a short grace period leaves time for the entry.
+   */
+  private static boolean lowerOrdinalMayFollow(Snapshot snapshot, Pod self, Instant now) {
+    Duration half = PreStopCheck.patience(self.grace().orElseThrow()).dividedBy(2);
+    Duration wait = half.compareTo(AT_ONCE) < 0 ? half : AT_ONCE;
+    return snapshot
+            .memory()
+            .terminatingSince()
+            .filter(it -> now.isBefore(it.plus(wait)))
+            .isPresent()
+        && snapshot.pods().stream().anyMatch(p -> p.ordinal() < self.ordinal() && !p.terminating());
   }
 
   private static boolean isBack(Mongod.InSet own) {

@@ -20,6 +20,8 @@ import java.util.OptionalLong;
  * @param frozenUntil the time until which this sidecar's mongod does not run for election, because
  *     the sidecar froze it
  * @param unreadSince the time since which the StatefulSet can't be read; empty while it can
+ * @param terminatingSince the time since which the sidecar sees its own pod terminate; empty while
+ *     it does not
  */
 public record ElectionHistory(
     OptionalLong ranInTerm,
@@ -27,7 +29,8 @@ public record ElectionHistory(
     Optional<Vacancy> vacancy,
     boolean ordersKnown,
     Optional<Instant> frozenUntil,
-    Optional<Instant> unreadSince) {
+    Optional<Instant> unreadSince,
+    Optional<Instant> terminatingSince) {
   /** The history of a sidecar that has just started. */
   public static final ElectionHistory NONE =
       new ElectionHistory(
@@ -35,6 +38,7 @@ public record ElectionHistory(
           Optional.empty(),
           Optional.empty(),
           false,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty());
 
@@ -57,18 +61,21 @@ public record ElectionHistory(
 
   /** The history after this snapshot, which was taken at that moment. */
   public ElectionHistory having(Snapshot look, Instant now) {
-    ElectionHistory read = withUnreadSince(look, now);
+    ElectionHistory read = withStartTimes(look, now);
     return look.ownMongod() instanceof Mongod.InSet own
         ? read.having(own, look.latestTerm(own), now).withOrdersKnown(look, own)
         : read.withFrozenUntil(Optional.empty());
   }
 
-  private ElectionHistory withUnreadSince(Snapshot look, Instant now) {
+  private ElectionHistory withStartTimes(Snapshot look, Instant now) {
     Optional<Instant> unread =
         look.statefulSet() instanceof StatefulSetView.Unknown
             ? unreadSince.or(() -> Optional.of(now))
             : Optional.empty();
-    return new ElectionHistory(ranInTerm, lastPrimary, vacancy, ordersKnown, frozenUntil, unread);
+    Optional<Instant> terminating =
+        look.selfPod().filter(Pod::terminating).map(_ -> terminatingSince.orElse(now));
+    return new ElectionHistory(
+        ranInTerm, lastPrimary, vacancy, ordersKnown, frozenUntil, unread, terminating);
   }
 
   private ElectionHistory withOrdersKnown(Snapshot look, Mongod.InSet own) {
@@ -82,7 +89,8 @@ public record ElectionHistory(
     boolean known = own.seesMajority() && (ordersKnown || wasRead || own.primary().isPresent());
     return known == ordersKnown
         ? this
-        : new ElectionHistory(ranInTerm, lastPrimary, vacancy, known, frozenUntil, unreadSince);
+        : new ElectionHistory(
+            ranInTerm, lastPrimary, vacancy, known, frozenUntil, unreadSince, terminatingSince);
   }
 
   /**
@@ -94,7 +102,13 @@ public record ElectionHistory(
     Optional<SeenPrimary> seen = own.primary().map(p -> seen(p.id(), own));
     return seen.isPresent()
         ? new ElectionHistory(
-            ranInTerm, seen, Optional.empty(), ordersKnown, frozenUntil, unreadSince)
+            ranInTerm,
+            seen,
+            Optional.empty(),
+            ordersKnown,
+            frozenUntil,
+            unreadSince,
+            terminatingSince)
         : new ElectionHistory(
             ranInTerm,
             lastPrimary,
@@ -103,7 +117,8 @@ public record ElectionHistory(
                 .or(() -> Optional.of(new Vacancy(latest, now))),
             ordersKnown,
             frozenUntil,
-            unreadSince);
+            unreadSince,
+            terminatingSince);
   }
 
   /**
@@ -121,7 +136,13 @@ public record ElectionHistory(
   /** The history after this sidecar asked its mongod to run for election. */
   public ElectionHistory havingRun(long term) {
     return new ElectionHistory(
-        OptionalLong.of(term), lastPrimary, vacancy, ordersKnown, frozenUntil, unreadSince);
+        OptionalLong.of(term),
+        lastPrimary,
+        vacancy,
+        ordersKnown,
+        frozenUntil,
+        unreadSince,
+        terminatingSince);
   }
 
   /** The history after this sidecar froze its mongod. */
@@ -130,6 +151,7 @@ public record ElectionHistory(
   }
 
   private ElectionHistory withFrozenUntil(Optional<Instant> until) {
-    return new ElectionHistory(ranInTerm, lastPrimary, vacancy, ordersKnown, until, unreadSince);
+    return new ElectionHistory(
+        ranInTerm, lastPrimary, vacancy, ordersKnown, until, unreadSince, terminatingSince);
   }
 }

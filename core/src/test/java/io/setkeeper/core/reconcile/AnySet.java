@@ -335,7 +335,8 @@ final class AnySet {
         chance(2) ? Optional.of(vacancy()) : Optional.empty(),
         !chance(4),
         chance(6) ? Optional.of(Scene.NOW.plusSeconds(random.nextInt(90))) : Optional.empty(),
-        chance(8) ? Optional.of(Scene.NOW.minusSeconds(random.nextInt(6))) : Optional.empty());
+        chance(8) ? Optional.of(Scene.NOW.minusSeconds(random.nextInt(6))) : Optional.empty(),
+        chance(2) ? Optional.of(Scene.NOW.minusSeconds(random.nextInt(4))) : Optional.empty());
   }
 
   private ElectionHistory.Vacancy vacancy() {

@@ -63,6 +63,7 @@ final class Scene {
           Optional.empty(),
           true,
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
   private DefaultWriteConcern writeConcern =
       DefaultWriteConcern.of(DefaultWriteConcern.Source.CONFIG);
@@ -113,6 +114,11 @@ final class Scene {
   Scene terminating(int ordinal) {
     pods.replaceAll(p -> p.ordinal() == ordinal ? pod(ordinal, true) : p);
     return this;
+  }
+
+  /** The pod terminates with this grace period. */
+  Scene terminating(int ordinal, Duration grace) {
+    return change(ordinal, pod -> pod.ending(grace));
   }
 
   /** The pod is Ready, and its sidecar reports its mongod as primary. */
@@ -299,7 +305,8 @@ final class Scene {
             memory.vacancy(),
             memory.ordersKnown(),
             memory.frozenUntil(),
-            memory.unreadSince());
+            memory.unreadSince(),
+            memory.terminatingSince());
     return this;
   }
 
@@ -313,7 +320,8 @@ final class Scene {
             Optional.of(vacancy),
             memory.ordersKnown(),
             memory.frozenUntil(),
-            memory.unreadSince());
+            memory.unreadSince(),
+            memory.terminatingSince());
     return this;
   }
 
@@ -326,8 +334,15 @@ final class Scene {
             memory.vacancy(),
             memory.ordersKnown(),
             memory.frozenUntil(),
-            Optional.of(NOW.minus(time)));
+            Optional.of(NOW.minus(time)),
+            memory.terminatingSince());
     return statefulSet(new StatefulSetView.Unknown("no answer in time"));
+  }
+
+  /** The sidecar saw the scene as it is now for the first time this long ago. */
+  Scene firstSeenAgo(Duration time) {
+    memory = memory.having(snapshot(), NOW.minus(time));
+    return this;
   }
 
   Scene ranInTerm(long earlier) {
@@ -344,7 +359,8 @@ final class Scene {
             memory.vacancy(),
             false,
             memory.frozenUntil(),
-            memory.unreadSince());
+            memory.unreadSince(),
+            memory.terminatingSince());
     return this;
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.SetRecord;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class TerminationGrantsTest {
@@ -33,6 +34,28 @@ class TerminationGrantsTest {
     assertThat(leaving(2).gate()).isInstanceOf(PreStopCheck.Granted.class);
     assertThat(written(leaving(2))).isEqualTo(record("mongo-2"));
     assertThat(leaving(2, "mongo-2").gate()).isInstanceOf(PreStopCheck.Open.class);
+  }
+
+  @Test
+  void aMemberWaitsTwoSecondsForTheDeletionOfLowerOrdinals() {
+    Expect.waits(leaving(2).firstSeenAgo(Duration.ofMillis(1900)), "deletion of other pods");
+    assertThat(written(leaving(2).firstSeenAgo(Duration.ofSeconds(2))))
+        .isEqualTo(record("mongo-2"));
+  }
+
+  @Test
+  void theLowestOrdinalWaitsForNoDeletion() {
+    Scene lowest =
+        leaving(0)
+            .sees(0, MemberState.SECONDARY, Scene.HEAD)
+            .sees(1, MemberState.PRIMARY, Scene.HEAD);
+    assertThat(written(lowest.firstSeenAgo(Duration.ZERO))).isEqualTo(record("mongo-0"));
+  }
+
+  @Test
+  void aShortGracePeriodShortensTheWaitForDeletions() {
+    Scene hurried = leaving(2).terminating(2, Duration.ofSeconds(4));
+    assertThat(written(hurried.firstSeenAgo(Duration.ofSeconds(1)))).isEqualTo(record("mongo-2"));
   }
 
   /** The second sidecar's watch has not shown yet that the first pod terminates. */

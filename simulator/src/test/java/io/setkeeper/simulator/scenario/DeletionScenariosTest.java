@@ -1,0 +1,69 @@
+package io.setkeeper.simulator.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.simulator.keeper.KeeperMutation;
+import io.setkeeper.simulator.kubernetes.Nodes;
+import io.setkeeper.simulator.kubernetes.PodRun;
+import io.setkeeper.simulator.mongod.SimulatedMongod;
+import io.setkeeper.simulator.mongod.Timing;
+import io.setkeeper.simulator.run.SimulationSettings;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The scenarios in which several pods of an ordered StatefulSet are deleted together. */
+class DeletionScenariosTest {
+  /** The grace period lets the last pod wait for the two before it. */
+  private static final SimulationSettings ORDERED =
+      new SimulationSettings(
+          3,
+          true,
+          AnnotationSpec.NONE,
+          new Nodes.Settings(Duration.ofMinutes(2), true, 300, 900, 0),
+          Timing.DEFAULT,
+          0,
+          KeeperMutation.NONE);
+
+  @ParameterizedTest(name = "{0}, {1} ms apart")
+  @CsvSource({
+    "0 1 2, 500",
+    "0 2 1, 500",
+    "1 0 2, 500",
+    "1 2 0, 500",
+    "2 0 1, 500",
+    "2 1 0, 500",
+    "1 2, 1000",
+    "2 1, 1000",
+    "1 0, 1000",
+    "2 0, 1000"
+  })
+  void podsThatAreDeletedInAnyOrderAlwaysLeaveAMajority(String ordinals, long apart) {
+    Story story = Story.ofAWholeSet(ORDERED);
+    List<PodRun> deleted =
+        Arrays.stream(ordinals.split(" ")).map(Integer::parseInt).map(story::pod).toList();
+
+    for (PodRun pod : deleted) {
+      story.cluster().nodes().delete(pod.name());
+      story.pass(apart);
+    }
+
+    story.until(
+        "the pods are replaced",
+        () -> {
+          assertThat(answering(story)).as("mongods that answer").isGreaterThanOrEqualTo(2);
+          return story.cluster().nodes().pods().stream().noneMatch(deleted::contains);
+        });
+    story.untilWhole();
+  }
+
+  private static long answering(Story story) {
+    return story.cluster().nodes().pods().stream()
+        .flatMap(pod -> pod.mongod().stream())
+        .filter(SimulatedMongod::takesConnections)
+        .count();
+  }
+}
