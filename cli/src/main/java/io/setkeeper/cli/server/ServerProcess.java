@@ -236,11 +236,14 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
 
   /** Kills the server and every pod, and deletes the data. */
   public void discard() {
+    // The user's command may have deleted the folder, and with it the list of these processes.
+    List<ProcessHandle> containers = process.descendants().toList();
     process.destroyForcibly();
     process.onExit().join();
-    if (Files.exists(state.path())) { // the user's command may have deleted it
+    if (Files.exists(state.path())) {
       SandboxFolder.discard(state);
     }
+    containers.forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Stops the server and, with it, every pod. The data on disk stays. */

@@ -1,6 +1,7 @@
 package io.setkeeper.cli.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +34,13 @@ class UpCommandIT {
     try (Stream<Path> files = Files.list(folder)) {
       return files.filter(path -> path.getFileName().toString().startsWith("setkeeper-")).toList();
     }
+  }
+
+  private List<String> processesOfSandboxes() {
+    return ProcessHandle.allProcesses()
+        .flatMap(process -> process.info().commandLine().stream())
+        .filter(line -> line.contains(folder.resolve("setkeeper-").toString()))
+        .toList();
   }
 
   @Test
@@ -80,6 +88,7 @@ class UpCommandIT {
 
     assertThat(result.code()).isEqualTo(3);
     assertThat(result.said()).isEqualTo("@" + data + "\n");
+    await().untilAsserted(() -> assertThat(processesOfSandboxes()).isEmpty());
   }
 
   @Test
