@@ -93,16 +93,16 @@ public final class Departures {
         });
   }
 
-  /**
-   * Measures each kind of departure once. Pods that are deleted together are deleted in the harder
-   * order, the highest ordinal first.
-   */
+  /** Measures each kind of departure once. */
   void measure() throws Exception {
     measurePrimary();
-    underWrites("all pods are deleted at once", () -> replaced(names().reversed(), 0));
     underWrites(
-        "two secondaries are deleted, 1 s apart", () -> replaced(secondaries().reversed(), 1));
-    underWrites("two secondaries are deleted, 6 s apart", () -> replaced(secondaries(), 6));
+        "all pods are deleted at once, the highest first", () -> replaced(names().reversed(), 0));
+    underWrites(
+        "two secondaries are deleted 1 s apart, the higher first",
+        () -> replaced(secondaries().reversed(), 1));
+    underWrites(
+        "two secondaries are deleted 6 s apart, the lower first", () -> replaced(secondaries(), 6));
     underWrites(
         "rolling restart of the StatefulSet",
         () -> {

@@ -87,7 +87,8 @@ final class TerminationGrants {
 
   /**
    * Whether the deletion of a pod with a lower ordinal may still be on its way. The wait takes at
-   * most half of the hook's time, so that a short grace period leaves time for the entry.
+   * most half of the hook's time, so that a short grace period leaves time for the entry. A clock
+   * that is set back ends it.
    */
   private static boolean lowerOrdinalMayFollow(Snapshot snapshot, Pod self, Instant now) {
     Duration half = PreStopCheck.patience(self.grace().orElseThrow()).dividedBy(2);
@@ -95,7 +96,7 @@ final class TerminationGrants {
     return snapshot
             .memory()
             .terminatingSince()
-            .filter(it -> now.isBefore(it.plus(wait)))
+            .filter(it -> !now.isBefore(it) && now.isBefore(it.plus(wait)))
             .isPresent()
         && snapshot.pods().stream().anyMatch(p -> p.ordinal() < self.ordinal() && !p.terminating());
   }

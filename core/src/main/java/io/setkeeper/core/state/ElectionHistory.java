@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 /**
  * What a sidecar remembers from its earlier snapshots. A restart of the sidecar loses it, so no
  * rule depends on it for safety. It shows when there is no need to wait for MongoDB's time-outs,
- * and what need not be read or done again.
+ * what need not be read or done again, and how long a wait has lasted.
  *
  * @param ranInTerm the last term in which this sidecar asked its mongod to run for election; it
  *     asks once per term

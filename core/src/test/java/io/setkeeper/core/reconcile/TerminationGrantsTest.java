@@ -32,7 +32,8 @@ class TerminationGrantsTest {
   @Test
   void aMongodThatMayEndIsNotedBeforeItEnds() {
     assertThat(leaving(2).gate()).isInstanceOf(PreStopCheck.Granted.class);
-    assertThat(written(leaving(2))).isEqualTo(record("mongo-2"));
+    assertThat(written(leaving(2).firstSeenAgo(Duration.ofSeconds(5))))
+        .isEqualTo(record("mongo-2"));
     assertThat(leaving(2, "mongo-2").gate()).isInstanceOf(PreStopCheck.Open.class);
   }
 
@@ -54,8 +55,32 @@ class TerminationGrantsTest {
 
   @Test
   void aShortGracePeriodShortensTheWaitForDeletions() {
-    Scene hurried = leaving(2).terminating(2, Duration.ofSeconds(4));
-    assertThat(written(hurried.firstSeenAgo(Duration.ofSeconds(1)))).isEqualTo(record("mongo-2"));
+    Duration grace = Duration.ofSeconds(4);
+    Expect.waits(
+        leaving(2).terminating(2, grace).firstSeenAgo(Duration.ofMillis(900)),
+        "deletion of other pods");
+    assertThat(written(leaving(2).terminating(2, grace).firstSeenAgo(Duration.ofSeconds(1))))
+        .isEqualTo(record("mongo-2"));
+  }
+
+  @Test
+  void aClockThatIsSetBackEndsTheWaitForDeletions() {
+    assertThat(written(leaving(2).firstSeenAgo(Duration.ofMinutes(-1))))
+        .isEqualTo(record("mongo-2"));
+  }
+
+  @Test
+  void aMemberWaitsForNoDeletionIfAllLowerOrdinalsTerminate() {
+    Scene second =
+        Scene.wholeSetOf(5)
+            .self(1)
+            .sees(0, MemberState.SECONDARY, Scene.HEAD)
+            .sees(4, MemberState.PRIMARY, Scene.HEAD)
+            .terminating(0)
+            .terminating(1)
+            .cached()
+            .record(record());
+    assertThat(written(second.firstSeenAgo(Duration.ZERO))).isEqualTo(record("mongo-1"));
   }
 
   /** The second sidecar's watch has not shown yet that the first pod terminates. */

@@ -17,13 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scenarios in which several pods of an ordered StatefulSet are deleted together. */
 class DeletionScenariosTest {
-  /** The grace period lets the last pod wait for the two before it. */
+  /** The grace period is that of the manifests in deploy/. */
   private static final SimulationSettings ORDERED =
       new SimulationSettings(
           3,
           true,
           AnnotationSpec.NONE,
-          new Nodes.Settings(Duration.ofMinutes(2), true, 300, 900, 0),
+          new Nodes.Settings(Duration.ofMinutes(1), true, 300, 900, 0),
           Timing.DEFAULT,
           0,
           KeeperMutation.NONE);
@@ -46,18 +46,18 @@ class DeletionScenariosTest {
     List<PodRun> deleted =
         Arrays.stream(ordinals.split(" ")).map(Integer::parseInt).map(story::pod).toList();
 
-    for (PodRun pod : deleted) {
-      story.cluster().nodes().delete(pod.name());
-      story.pass(apart);
+    for (int i = 0; i < deleted.size(); i++) {
+      String pod = deleted.get(i).name();
+      story.cluster().timeline().after(i * apart, () -> story.cluster().nodes().delete(pod));
     }
 
     story.until(
-        "the pods are replaced",
+        "the pods are replaced, and the set is whole",
         () -> {
           assertThat(answering(story)).as("mongods that answer").isGreaterThanOrEqualTo(2);
-          return story.cluster().nodes().pods().stream().noneMatch(deleted::contains);
+          return story.cluster().nodes().pods().stream().noneMatch(deleted::contains)
+              && story.cluster().lacks().isEmpty();
         });
-    story.untilWhole();
   }
 
   private static long answering(Story story) {
