@@ -103,7 +103,8 @@ record Setkeeper(Path folder) implements AutoCloseable {
   JsonNode awaitHealthy(String what, Predicate<JsonNode> wanted) {
     return await(what)
         .atMost(TIMEOUT)
-        .pollInterval(Duration.ofMillis(500))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(2)) // each status starts a JVM, which slows the set down
         .until(this::status, status -> status.path("healthy").asBoolean() && wanted.test(status));
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -106,11 +107,18 @@ class ReleaseIT {
         "archives=yes");
   }
 
-  /** The clone builds itself, so this test has this user's Maven. */
+  /**
+   * The clone builds itself, so this test has this user's Maven. Error Prone is off: it takes most
+   * of the compiler's time, and this build has already checked the sources.
+   */
   @Test
   void aCloneInstallsItselfAndUninstallLeavesNothing() throws Exception {
     Path prefix = folder.resolve("prefix");
     shell("git clone -q file://%s %s/clone".formatted(CHECKOUT, folder));
+    Files.writeString(
+        folder.resolve("clone/.mvn/maven.config"),
+        "-Derrorprone.options=-XepDisableAllChecks\n",
+        StandardOpenOption.APPEND);
     String said = shell("%s/clone/setkeeper install --prefix %s".formatted(folder, prefix));
     assertThat(said).contains("is installed in " + prefix.resolve("bin"));
 
