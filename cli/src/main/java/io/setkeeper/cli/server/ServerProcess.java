@@ -240,10 +240,13 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
     List<ProcessHandle> containers = process.descendants().toList();
     process.destroyForcibly();
     process.onExit().join();
-    if (Files.exists(state.path())) {
-      SandboxFolder.discard(state);
+    try {
+      if (Files.exists(state.path())) {
+        SandboxFolder.discard(state);
+      }
+    } finally {
+      containers.forEach(ProcessHandle::destroyForcibly);
     }
-    containers.forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Stops the server and, with it, every pod. The data on disk stays. */
