@@ -45,6 +45,7 @@ final class Informer implements AutoCloseable {
                 })
             .addEventHandler(
                 handler(
+                    kind,
                     onChange,
                     () -> {
                       trouble = Optional.empty();
@@ -105,8 +106,18 @@ final class Informer implements AutoCloseable {
     return "%s of namespace %s can't be watched: %s".formatted(kind.resource(), namespace, e);
   }
 
+  /**
+   * Whether an update counts as a change. Each attempt to initiate writes the same record again,
+   * and that must not start the next attempt.
+   */
+  static boolean isNews(
+      Kind kind, GenericKubernetesResource before, GenericKubernetesResource after) {
+    return kind != Kind.CONFIG_MAP
+        || !before.getAdditionalProperties().equals(after.getAdditionalProperties());
+  }
+
   private static ResourceEventHandler<GenericKubernetesResource> handler(
-      Runnable onChange, Runnable onList) {
+      Kind kind, Runnable onChange, Runnable onList) {
     return new ResourceEventHandler<>() {
       @Override
       public void onList(String resourceVersion, boolean remainedEmpty) {
@@ -120,7 +131,9 @@ final class Informer implements AutoCloseable {
 
       @Override
       public void onUpdate(GenericKubernetesResource before, GenericKubernetesResource after) {
-        onChange.run();
+        if (isNews(kind, before, after)) {
+          onChange.run();
+        }
       }
 
       @Override

@@ -44,6 +44,12 @@ final class Records {
   /** The recovery orders, one per line. */
   private static final String ORDERS = "orders";
 
+  /**
+   * The annotation with the resourceVersion that a write replaces. It makes every write a change:
+   * the API server keeps the resourceVersion of an object that is replaced by an equal one.
+   */
+  private static final String REPLACES = "setkeeper.io/replaces";
+
   private Records() {}
 
   static SetRecord read(GenericKubernetesResource configMap) {
@@ -138,7 +144,7 @@ final class Records {
             .withName(scope.recordName())
             .withNamespace(scope.namespace())
             .addToLabels("app.kubernetes.io/managed-by", "setkeeper");
-    replaced.ifPresent(metadata::withResourceVersion);
+    replaced.ifPresent(it -> metadata.withResourceVersion(it).addToAnnotations(REPLACES, it));
     configMap.setMetadata(metadata.build());
     configMap.setAdditionalProperty("data", new TreeMap<>(data(record)));
     return configMap;

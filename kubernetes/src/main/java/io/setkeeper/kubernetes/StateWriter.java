@@ -7,9 +7,12 @@ import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.SetRecord;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The writer of a replica set's record and Lease. */
 public final class StateWriter {
+  private static final String UNWRITTEN = "the record can't be written: ";
+
   private final NamespacedApi api;
   private final SetScope scope;
   private final InformerCache cluster;
@@ -56,6 +59,16 @@ public final class StateWriter {
     } catch (ApiFailure e) {
       return e.outcome();
     }
+  }
+
+  /** Writes the record again, and initiates the set only if that succeeded. */
+  public Outcome initiate(SetRecord.Initiating record, Supplier<Outcome> initiation) {
+    return switch (record(record, record)) {
+      case Outcome.Done done -> initiation.get();
+      case Outcome.Stale stale -> stale;
+      case Outcome.Refused(String why) -> new Outcome.Refused(UNWRITTEN + why);
+      case Outcome.Unknown(String why) -> new Outcome.Refused(UNWRITTEN + why);
+    };
   }
 
   private GenericKubernetesResource replace(String resourceVersion, SetRecord to)

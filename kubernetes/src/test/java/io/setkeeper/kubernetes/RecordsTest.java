@@ -26,6 +26,25 @@ class RecordsTest {
   }
 
   @Test
+  void aRecordThatIsWrittenAgainDiffersInMoreThanItsResourceVersion() {
+    SetRecord record = new SetRecord.Initiating("7", "mongo-0", "uid", List.of("a"));
+    assertThat(Records.write(SCOPE, record, Optional.of("8")).getMetadata().getAnnotations())
+        .isNotEqualTo(
+            Records.write(SCOPE, record, Optional.of("7")).getMetadata().getAnnotations());
+  }
+
+  @Test
+  void aRecordThatIsWrittenAgainStartsNoPass() {
+    SetRecord record = new SetRecord.Initiating("7", "mongo-0", "uid", List.of("a"));
+    GenericKubernetesResource before = Records.write(SCOPE, record, Optional.of("7"));
+    GenericKubernetesResource again = Records.write(SCOPE, record, Optional.of("8"));
+    GenericKubernetesResource other =
+        Records.write(SCOPE, new SetRecord.Initiated("", "a", 2), Optional.of("8"));
+    assertThat(Informer.isNews(Kind.CONFIG_MAP, before, again)).isFalse();
+    assertThat(Informer.isNews(Kind.CONFIG_MAP, before, other)).isTrue();
+  }
+
+  @Test
   void aSetWithoutClaimsIsReadAsItWasWritten() {
     SetRecord record = new SetRecord.Initiating("7", "mongo-0", "uid", List.of());
     assertThat(readBack(record)).isEqualTo(record);

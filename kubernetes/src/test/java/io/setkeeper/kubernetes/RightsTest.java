@@ -33,7 +33,7 @@ class RightsTest {
 
   private static final String STATEFUL_SETS = "/apis/apps/v1/namespaces/default/statefulsets";
   private static final String PODS = "/api/v1/namespaces/default/pods";
-  private static final SetRecord BEGUN =
+  private static final SetRecord.Initiating BEGUN =
       new SetRecord.Initiating("1", "mongo-0", "uid-0", List.of());
   private static final String NOT_LISTED =
       "service account mongo of namespace default may not list persistentvolumeclaims in namespace"
@@ -202,6 +202,13 @@ class RightsTest {
     api.forbids("update configmaps");
     assertThat(written(writes -> writes.record(BEGUN, new SetRecord.Initiated("1", "id", 0))))
         .contains("may not update configmaps mongo-setkeeper", "verbs: [update]");
+  }
+
+  @Test
+  void withoutTheRightToUpdateTheRecordNoSetIsInitiated() {
+    api.forbids("update configmaps");
+    assertThat(written(writes -> writes.initiate(BEGUN, Outcome.Done::new)))
+        .contains("the record can't be written", "may not update configmaps mongo-setkeeper");
   }
 
   @Test

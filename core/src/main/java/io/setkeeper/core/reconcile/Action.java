@@ -20,8 +20,11 @@ public sealed interface Action {
    */
   record WriteRecord(SetRecord from, SetRecord to) implements Action {}
 
-  /** Sends {@code replSetInitiate} to this sidecar's mongod. */
-  record Initiate(ReplicaSetConfig config) implements Action {}
+  /**
+   * Writes the record again, and then sends {@code replSetInitiate} to this sidecar's mongod. It
+   * sends nothing unless the record was still {@code record}.
+   */
+  record Initiate(SetRecord.Initiating record, ReplicaSetConfig config) implements Action {}
 
   /**
    * Sends {@code replSetReconfig} to this sidecar's mongod, only if its config is still {@code

@@ -112,7 +112,7 @@ public record DryRun(
     return switch (act.action()) {
       case Action.Reconfig(var from, var to) -> ConfigDiff.between(from, to);
       case Action.ForceReconfig(var from, var to) -> ConfigDiff.between(from, to);
-      case Action.Initiate(var config) ->
+      case Action.Initiate(var record, var config) ->
           ConfigDiff.between(ReplicaSetConfig.initial(config.setName(), List.of()), config);
       case Action.TakeLease lease -> List.of();
       case Action.WriteRecord record -> List.of();

@@ -42,6 +42,9 @@ import java.util.stream.Collectors;
  *       that volume. While that volume and all others are empty, nothing was initiated. The mongod
  *       may have passed a config to others before its own volume was emptied, and they would still
  *       have it. So all of them are asked again.
+ *   <li>If an earlier attempt formed a set whose volumes were all emptied since, a write of
+ *       <em>initiated</em> by its primary may still be on its way. So each attempt first writes the
+ *       record again, by compare-and-set. Only one of the two writes succeeds.
  *   <li>A record that says <em>initiated</em> ends this for good: an empty mongod waits until it is
  *       added. Only if every volume is known to be empty can a person's order, which names the set
  *       to give up, start again from step 3.
@@ -214,7 +217,7 @@ final class Initiation {
       return waits(policy, "this pod is terminating, or the StatefulSet does not want it");
     }
     return new Decision.Act(
-        new Action.Initiate(ReplicaSetConfig.initial(policy.setName(), members)),
+        new Action.Initiate(record, ReplicaSetConfig.initial(policy.setName(), members)),
         Reason.of(
             RULE,
             "Initiating %s with %s"

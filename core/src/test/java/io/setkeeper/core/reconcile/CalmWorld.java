@@ -107,7 +107,8 @@ final class CalmWorld implements ClusterAccess {
         assertThat(from).isEqualTo(record);
         record = to;
       }
-      case Action.Initiate(ReplicaSetConfig initial) -> {
+      case Action.Initiate(SetRecord from, ReplicaSetConfig initial) -> {
+        assertThat(from).isEqualTo(record);
         assertThat(config).as("there is one initiation").isEmpty();
         config =
             Optional.of(

@@ -43,7 +43,10 @@ public final class Safety {
         checkReconfig(snapshot, set, (Mongod.InSet) snapshot.ownMongod(), from, to);
       }
       case Action.ForceReconfig(var from, var to) -> checkForced(set, from, to);
-      case Action.Initiate(var config) -> checkInitiation(snapshot, config);
+      case Action.Initiate(var record, var config) -> {
+        assertThat(record).isEqualTo(snapshot.record());
+        checkInitiation(snapshot, config);
+      }
       case Action.WriteRecord(var from, var to) -> assertThat(from).isEqualTo(snapshot.record());
       case Action.StepUp stepUp ->
           assertThat(snapshot.ownMongod())

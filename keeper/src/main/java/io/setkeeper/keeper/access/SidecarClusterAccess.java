@@ -101,8 +101,10 @@ public final class SidecarClusterAccess implements ClusterAccess {
     return switch (action) {
       case Action.TakeLease take -> writes.takeLease();
       case Action.WriteRecord(var from, var to) -> writes.record(from, to);
-      case Action.Initiate(var config) ->
-          initiated.apply(mongods.initiate(self.mongod(), config, self.configServer()));
+      case Action.Initiate(var record, var config) ->
+          writes.initiate(
+              record,
+              () -> initiated.apply(mongods.initiate(self.mongod(), config, self.configServer())));
       case Action.Reconfig(var from, var to) ->
           cluster
               .outdated(lastStatefulSet)

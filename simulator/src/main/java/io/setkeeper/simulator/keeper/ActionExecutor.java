@@ -53,7 +53,7 @@ final class ActionExecutor {
     switch (action) {
       case Action.TakeLease take -> takeLease(then);
       case Action.WriteRecord(SetRecord from, SetRecord to) -> write(from, to, then);
-      case Action.Initiate(var config) -> command((m, answer) -> m.initiate(config, answer), then);
+      case Action.Initiate initiate -> initiate(initiate, then);
       case Action.Reconfig(var from, var to) ->
           afterReading((m, answer) -> m.reconfig(from, to, answer), then);
       case Action.ForceReconfig(var from, var to) ->
@@ -65,6 +65,19 @@ final class ActionExecutor {
       case Action.RaiseCompatibility(var to) ->
           command((m, answer) -> m.raiseFeatures(to, answer), then);
     }
+  }
+
+  private void initiate(Action.Initiate action, Consumer<Outcome> then) {
+    write(
+        action.record(),
+        action.record(),
+        written -> {
+          if (written instanceof Outcome.Done) {
+            command((m, answer) -> m.initiate(action.config(), answer), then);
+          } else {
+            then.accept(written);
+          }
+        });
   }
 
   /**

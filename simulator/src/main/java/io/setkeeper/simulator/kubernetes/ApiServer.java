@@ -161,7 +161,7 @@ public final class ApiServer {
     };
   }
 
-  private static SetRecord withVersion(SetRecord record, String version) {
+  static SetRecord withVersion(SetRecord record, String version) {
     return switch (record) {
       case SetRecord.Initiating r ->
           new SetRecord.Initiating(version, r.pod(), r.podUid(), r.claimUids());

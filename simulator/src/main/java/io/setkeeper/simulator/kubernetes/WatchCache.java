@@ -198,14 +198,24 @@ public final class WatchCache {
         lag(),
         () -> {
           if (!closed && number > watch.shown) {
+            boolean isNews = watch != record || isAnotherRecord(state.record());
             watch.shown = number;
             watch.state = state;
             if (watch == statefulSet) {
               statefulSetCache.watched();
             }
-            onChange.run();
+            if (isNews) {
+              onChange.run();
+            }
           }
         });
+  }
+
+  /** Whether more than the resourceVersion differs. Only that starts a pass, as in production. */
+  private boolean isAnotherRecord(SetRecord next) {
+    return record.state == null
+        || !ApiServer.withVersion(record.state.record(), "")
+            .equals(ApiServer.withVersion(next, ""));
   }
 
   private long lag() {

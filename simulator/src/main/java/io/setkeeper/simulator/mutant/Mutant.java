@@ -52,10 +52,10 @@ public enum Mutant implements KeeperMutation {
               m ->
                   m instanceof Mongod.Unknown ? new Mongod.Uninitiated(true, Optional.empty()) : m),
       (s, d) ->
-          d instanceof Decision.Act(Action.Initiate(var config), var reason)
+          d instanceof Decision.Act(Action.Initiate(var record, var config), var reason)
               ? new Decision.Act(
                   new Action.Initiate(
-                      config.without(m -> !m.host().host().startsWith(s.self() + "."))),
+                      record, config.without(m -> !m.host().host().startsWith(s.self() + "."))),
                   reason)
               : d),
   CACHED_IS_FRESH(

@@ -48,6 +48,7 @@ class SeedsOnceViolatingTest {
     "640625248165, rollouts-stop",
     "281136975154093, overlapping-majorities",
     "910000000554, no-vote-without-data",
+    "771226156013, one-initiation",
   })
   void holdNow(long seed, String violated) {
     Result result = Simulation.run(seed, KeeperMutation.NONE, Trace.silent());

@@ -9,6 +9,7 @@ import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.RecoveryOrder;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.SidecarObserver;
@@ -77,20 +78,9 @@ class ScenariosTest {
   @Test
   void anInterruptedInitiationIsFinishedUnderFinalNames() {
     Story story = new Story(SimulationSettings.calm());
-    story
-        .cluster()
-        .observe(
-            new SidecarObserver() {
-              @Override
-              public void acts(Snapshot snapshot, Action action, long readStart) {
-                if (action instanceof Action.Initiate) {
-                  story
-                      .cluster()
-                      .timeline()
-                      .after(1, () -> story.cluster().nodes().crashSidecar(story.pod(0)));
-                }
-              }
-            });
+    story.until("the mongod is initiated", () -> story.initiations() > 0);
+    assertThat(story.cluster().api().state().record()).isInstanceOf(SetRecord.Initiating.class);
+    story.cluster().nodes().crashSidecar(story.pod(0));
 
     story.untilWhole();
 
@@ -101,6 +91,30 @@ class ScenariosTest {
                 assertThat(config.members())
                     .extracting(Member::host)
                     .isSubsetOf(Names.host(0), Names.host(1), Names.host(2)));
+  }
+
+  @Test
+  void aLateRecordOfALostSetStopsTheInitiationThatWasJustDecided() {
+    Story story = new Story(SimulationSettings.calm());
+    story
+        .cluster()
+        .observe(
+            new SidecarObserver() {
+              @Override
+              public void acts(Snapshot snapshot, Action action, long readStart) {
+                if (action instanceof Action.Initiate) {
+                  story
+                      .cluster()
+                      .api()
+                      .write(snapshot.record(), new SetRecord.Initiated("", "lost", 2));
+                }
+              }
+            });
+
+    story.until("mongo-0 refuses", () -> story.refuses("mongo-0"));
+
+    assertThat(story.initiations()).isZero();
+    assertThat(story.reason("mongo-0")).contains("set lost was initiated here");
   }
 
   @Test
