@@ -27,11 +27,16 @@ public record SimulationSettings(
 
   /** Returns settings for three ordered members, without any irregularity. */
   public static SimulationSettings calm() {
+    return calm(Duration.ofSeconds(30));
+  }
+
+  /** Returns the same with this grace period of the pods. */
+  public static SimulationSettings calm(Duration grace) {
     return new SimulationSettings(
         3,
         true,
         AnnotationSpec.NONE,
-        new Nodes.Settings(Duration.ofSeconds(30), true, 300, 900, 0),
+        new Nodes.Settings(grace, true, 300, 900, 0),
         Timing.DEFAULT,
         0,
         KeeperMutation.NONE);

@@ -2,12 +2,8 @@ package io.setkeeper.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.simulator.keeper.KeeperMutation;
-import io.setkeeper.simulator.kubernetes.Nodes;
 import io.setkeeper.simulator.kubernetes.PodRun;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
-import io.setkeeper.simulator.mongod.Timing;
 import io.setkeeper.simulator.run.SimulationSettings;
 import java.time.Duration;
 import java.util.Arrays;
@@ -18,15 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The scenarios in which several pods of an ordered StatefulSet are deleted together. */
 class DeletionScenariosTest {
   /** The grace period is that of the manifests in deploy/. */
-  private static final SimulationSettings ORDERED =
-      new SimulationSettings(
-          3,
-          true,
-          AnnotationSpec.NONE,
-          new Nodes.Settings(Duration.ofMinutes(1), true, 300, 900, 0),
-          Timing.DEFAULT,
-          0,
-          KeeperMutation.NONE);
+  private static final SimulationSettings ORDERED = SimulationSettings.calm(Duration.ofMinutes(1));
 
   @ParameterizedTest(name = "{0}, {1} ms apart")
   @CsvSource({
