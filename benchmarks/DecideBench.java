@@ -8,7 +8,6 @@ import io.setkeeper.core.reconcile.Reconciler;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
@@ -19,6 +18,7 @@ import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.access.MemberHostnames;
@@ -195,7 +195,7 @@ public final class DecideBench {
               new MemberHostnames(own, pod),
               pods -> pods,
               outcome -> outcome);
-      ElectionHistory memory = ElectionHistory.NONE;
+      SidecarMemory memory = SidecarMemory.NONE;
       while (!(cluster.cached().statefulSet() instanceof StatefulSetView.Known)) {
         TimeUnit.MILLISECONDS.sleep(20);
       }

@@ -3,8 +3,8 @@ package io.setkeeper.keeper;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.reconcile.Policy;
 import io.setkeeper.core.reconcile.Reconciliation;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.keeper.access.MemberHostnames;
 import io.setkeeper.keeper.access.SidecarClusterAccess;
 import io.setkeeper.keeper.http.Health;
@@ -48,14 +48,14 @@ record ControllerWiring(
   /**
    * Runs the control loop until the sidecar is asked to stop.
    *
-   * @param memory the election history from before the set was known
+   * @param memory the memory from before the set was known
    * @param arbiterRule is given a way to find out whether this pod's mongod is an arbiter
    * @param health reports whether this pod is ready
    * @param podTermination reports whether this pod is terminating
    * @param hook answers the preStop hook of this pod's mongod
    */
   void run(
-      ElectionHistory memory,
+      SidecarMemory memory,
       Shutdown shutdown,
       OwnPod ownPod,
       SidecarMetrics meters,

@@ -6,8 +6,8 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.setkeeper.core.reconcile.Policy;
 import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.reconcile.Readiness;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.keeper.http.Endpoints;
 import io.setkeeper.keeper.http.Health;
@@ -182,7 +182,7 @@ final class Sidecar {
     health.waitsFor(why);
   }
 
-  private int runLoop(SetFinder.Found set, ElectionHistory memory) {
+  private int runLoop(SetFinder.Found set, SidecarMemory memory) {
     LogContext.keeping(set.setName());
     set.service().warning().ifPresent(log::warn);
     ControllerWiring wiring =

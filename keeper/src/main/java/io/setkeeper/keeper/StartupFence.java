@@ -2,7 +2,7 @@ package io.setkeeper.keeper;
 
 import io.setkeeper.core.reconcile.Policy;
 import io.setkeeper.core.reconcile.Reconciliation;
-import io.setkeeper.core.state.ElectionHistory;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.keeper.access.LocalMongodAccess;
 import io.setkeeper.keeper.access.MemberHostnames;
 import io.setkeeper.keeper.settings.Settings;
@@ -23,15 +23,15 @@ final class StartupFence implements AutoCloseable {
   private final Settings settings;
   private final InstantSource clock;
   private Optional<Mongods> mongods = Optional.empty();
-  private ElectionHistory memory = ElectionHistory.NONE;
+  private SidecarMemory memory = SidecarMemory.NONE;
 
   StartupFence(Settings settings, InstantSource clock) {
     this.settings = settings;
     this.clock = clock;
   }
 
-  /** The election history gathered so far. */
-  ElectionHistory memory() {
+  /** What the passes so far remember. */
+  SidecarMemory memory() {
     return memory;
   }
 

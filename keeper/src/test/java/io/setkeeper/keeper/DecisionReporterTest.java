@@ -10,7 +10,7 @@ import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.reconcile.Quorum;
 import io.setkeeper.core.reconcile.Reason;
 import io.setkeeper.core.reconcile.Reconciliation;
-import io.setkeeper.core.state.ElectionHistory;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class DecisionReporterTest {
             SNAPSHOT,
             new Decision.Act(new Action.StepDown(), reason),
             Optional.of(new Outcome.Refused("no electable secondary caught up")),
-            ElectionHistory.NONE);
+            SidecarMemory.NONE);
     assertThat(DecisionReporter.text(step))
         .isEqualTo(
             "Stepping down -> refused: no electable secondary caught up\n"

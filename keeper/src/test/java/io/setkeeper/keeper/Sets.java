@@ -7,7 +7,6 @@ import io.setkeeper.core.reconcile.Reason;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
@@ -18,6 +17,7 @@ import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -115,7 +115,7 @@ public final class Sets {
         snapshot,
         new Decision.Converged(Reason.of("rule", "Nothing to do", "all is well")),
         Optional.empty(),
-        ElectionHistory.NONE);
+        SidecarMemory.NONE);
   }
 
   public static Reconciliation stepsDown(Snapshot snapshot) {
@@ -123,6 +123,6 @@ public final class Sets {
         snapshot,
         new Decision.Act(new Action.StepDown(), Reason.of("leaving", "Stepping down", "it ends")),
         Optional.of(new Outcome.Done()),
-        ElectionHistory.NONE);
+        SidecarMemory.NONE);
   }
 }

@@ -1,11 +1,11 @@
 package io.setkeeper.core.reconcile;
 
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StartedRecovery;
 import io.setkeeper.core.state.StatefulSetView;
@@ -50,10 +50,10 @@ import java.util.stream.IntStream;
  *   <li>A sidecar is faster than mongod, which runs for election 10 s after its start at the
  *       earliest.
  *   <li>A sidecar may not know of an order yet if it has just started, or if its member has had no
- *       majority since the record was read ({@link ElectionHistory#ordersKnown}). It reads the
- *       record again. While the API server does not answer, it freezes its mongod: a frozen mongod
- *       votes, but does not run for election. It does so before the member sees a majority: at the
- *       moment in which a majority is back, mongod may run for election.
+ *       majority since the record was read ({@link SidecarMemory#ordersKnown}). It reads the record
+ *       again. While the API server does not answer, it freezes its mongod: a frozen mongod votes,
+ *       but does not run for election. It does so before the member sees a majority: at the moment
+ *       in which a majority is back, mongod may run for election.
  * </ol>
  *
  * <p>Without a recovery, a replaced config elects no primary, because a majority of its members has

@@ -1,7 +1,11 @@
 package io.setkeeper.core.reconcile;
 
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Pod;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The rule that steps a primary down before its pod ends, so that no client's write fails. When a
@@ -15,19 +19,44 @@ import java.util.Optional;
  * the others wait for its return ({@link PreStopCheck}). So a primary stays primary until it is its
  * turn, and may hand over to a member that ends after it. A member that was scaled down never takes
  * over. If no member can take over, the primary stays as long as it may.
+ *
+ * <p>A pod that was just replaced has a new IP. A driver that still tries the old one finds the
+ * member only after its connect time-out. If that member took over, writes would stall until then.
+ * MongoDB chooses the successor, so the primary waits until the mongod of every electable member
+ * has run for this time. It accepts writes meanwhile.
  */
 final class GracefulStepDown {
   private static final String RULE = "hand-over-before-leaving";
 
+  /** The connect time-out of MongoDB's Java driver. */
+  private static final Duration FOR_CLIENTS = Duration.ofSeconds(10);
+
+  /** The part of the hook's time that is kept for the step-down and the election. */
+  private static final Duration FOR_STEP_DOWN = Duration.ofSeconds(10);
+
   private GracefulStepDown() {}
 
-  static Optional<Decision> decide(PrimaryView view) {
+  static Optional<Decision> decide(PrimaryView view, Instant now) {
     Optional<Pod> self = view.snapshot().selfPod().filter(Pod::terminating);
     if (self.isEmpty()
         || view.wanted().removesAllPods()
         || isBeforeItsTurn(view, self.get())
         || !hasSuccessor(view, self.get())) {
       return Optional.empty();
+    }
+    Optional<Pod> justStarted =
+        electable(view)
+            .flatMap(member -> MemberPods.of(view.snapshot(), view.config(), member).stream())
+            .filter(pod -> hasJustStarted(pod, now))
+            .findFirst();
+    if (justStarted.isPresent() && mayWait(view, self.get(), now)) {
+      return Optional.of(
+          new Decision.Wait(
+              Reason.of(
+                  RULE,
+                  "Waiting a moment before stepping down",
+                  "%s could take over and has just started, so clients may not reach it yet"
+                      .formatted(justStarted.get().name()))));
     }
     return Optional.of(
         new Decision.Act(
@@ -36,6 +65,23 @@ final class GracefulStepDown {
                 RULE,
                 "Stepping down",
                 "this pod is terminating, and another electable member is caught up")));
+  }
+
+  /** Whether the pod's mongod is new. The start time is by the clock of another node. */
+  private static boolean hasJustStarted(Pod pod, Instant now) {
+    return !pod.terminating()
+        && pod.mongod()
+            .filter(it -> Duration.between(it.since(), now).abs().compareTo(FOR_CLIENTS) < 0)
+            .isPresent();
+  }
+
+  /** Whether the hook has time to spare, and no other terminating pod waits for this one. */
+  private static boolean mayWait(PrimaryView view, Pod self, Instant now) {
+    Duration spare = PreStopCheck.patience(self.grace().orElseThrow()).minus(FOR_STEP_DOWN);
+    return view.snapshot().memory().terminatesForLessThan(spare, now)
+        && view.snapshot().pods().stream()
+            .filter(p -> p.terminating() && p.ordinal() != self.ordinal())
+            .allMatch(p -> p.ordinal() < self.ordinal() && view.wanted().wants(p.ordinal()));
   }
 
   /**
@@ -52,14 +98,17 @@ final class GracefulStepDown {
   }
 
   private static boolean hasSuccessor(PrimaryView view, Pod self) {
-    return view.config().members().stream()
-        .filter(m -> !view.isSelf(m) && view.isElectable(m))
+    return electable(view)
         .anyMatch(
             m ->
                 view.snapshot()
                     .pod(m.host())
                     .filter(p -> p.terminating() && !endsLater(view, p, self))
                     .isEmpty());
+  }
+
+  private static Stream<Member> electable(PrimaryView view) {
+    return view.config().members().stream().filter(m -> !view.isSelf(m) && view.isElectable(m));
   }
 
   private static boolean endsLater(PrimaryView view, Pod pod, Pod self) {

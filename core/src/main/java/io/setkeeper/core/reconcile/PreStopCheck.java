@@ -55,8 +55,7 @@ public final class PreStopCheck {
    * That is half of the grace period, but at most 20 s (mongod's quiesce time is 15 s).
    */
   public static Duration patience(Duration grace) {
-    Duration half = grace.dividedBy(2);
-    return grace.minus(half.compareTo(FOR_MONGOD) < 0 ? half : FOR_MONGOD);
+    return grace.minus(Durations.shorter(grace.dividedBy(2), FOR_MONGOD));
   }
 
   /** Answers the hook of a terminating pod. */

@@ -31,16 +31,13 @@ import java.util.function.Function;
  * </ol>
  *
  * <p>Whichever rule decides, a reconfig must pass {@link ReconfigPreconditions}, and {@link
- * MemberIdReservation} comes before it. While one of the first three rules waits, nothing else is
- * done. A later rule that waits or refuses does not block the others. What it waits for may be what
+ * MemberIdReservation} comes before it. While the second or third rule waits, nothing else is done.
+ * Any other rule that waits or refuses does not block the others. What it waits for may be what
  * another rule brings about (a removal frees a vote, for example), and each change is safe by
  * itself. Its reason is reported when there is nothing else to do. For the same reason, a change
  * that mongod may refuse ({@link ImplicitWriteConcern}) is made only when no other is due.
  */
 final class PrimaryReconciler {
-  private static final List<Function<PrimaryView, Optional<Decision>>> FIRST =
-      List.of(GracefulStepDown::decide, RecordMaintenance::decide, ConfigCommitment::decide);
-
   private static final List<Function<PrimaryView, Optional<Decision>>> THEN =
       List.of(
           WipedVoters::decide,
@@ -61,10 +58,14 @@ final class PrimaryReconciler {
       Policy policy,
       Instant now) {
     PrimaryView view = new PrimaryView(snapshot, wanted, own, policy);
-    return FIRST.stream()
-        .flatMap(rule -> rule.apply(view).stream())
-        .findFirst()
-        .orElseGet(() -> then(view, now));
+    Optional<Decision> handOver = GracefulStepDown.decide(view, now);
+    Decision next =
+        handOver
+            .filter(PrimaryReconciler::isDue)
+            .or(() -> RecordMaintenance.decide(view))
+            .or(() -> ConfigCommitment.decide(view))
+            .orElseGet(() -> then(view, now));
+    return isDue(next) ? next : handOver.orElse(next);
   }
 
   private static Decision then(PrimaryView view, Instant now) {

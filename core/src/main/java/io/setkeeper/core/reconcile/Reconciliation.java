@@ -1,6 +1,6 @@
 package io.setkeeper.core.reconcile;
 
-import io.setkeeper.core.state.ElectionHistory;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -14,11 +14,11 @@ import java.util.Optional;
  * @param memory what the sidecar remembers for the next pass
  */
 public record Reconciliation(
-    Snapshot snapshot, Decision decision, Optional<Outcome> outcome, ElectionHistory memory) {
+    Snapshot snapshot, Decision decision, Optional<Outcome> outcome, SidecarMemory memory) {
 
   /** Runs one pass. */
   public static Reconciliation run(
-      ClusterAccess cluster, Policy policy, InstantSource clock, ElectionHistory memory) {
+      ClusterAccess cluster, Policy policy, InstantSource clock, SidecarMemory memory) {
     Plan plan =
         plan(cluster.snapshot(ClusterAccess.Freshness.CACHED), memory, policy, clock.instant());
     if (plan.needsFreshSnapshot()) {
@@ -36,7 +36,7 @@ public record Reconciliation(
   }
 
   /** Decides on a snapshot: the part of a pass between reading and acting. */
-  public static Plan plan(Snapshot read, ElectionHistory memory, Policy policy, Instant now) {
+  public static Plan plan(Snapshot read, SidecarMemory memory, Policy policy, Instant now) {
     Snapshot snapshot = read.remembering(memory.having(read, now));
     return new Plan(snapshot, Reconciler.decide(snapshot, policy, now));
   }
@@ -55,7 +55,7 @@ public record Reconciliation(
 
     /** The complete pass, with the outcome of its action. */
     public Reconciliation with(Optional<Outcome> outcome) {
-      ElectionHistory memory =
+      SidecarMemory memory =
           switch (action().orElse(null)) {
             case Action.StepUp(long term) -> snapshot.memory().havingRun(term);
             case Action.Freeze(var period, Instant until) when isDone(outcome) ->

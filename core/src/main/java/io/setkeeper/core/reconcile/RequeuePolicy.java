@@ -1,5 +1,7 @@
 package io.setkeeper.core.reconcile;
 
+import static io.setkeeper.core.reconcile.Durations.shorter;
+
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
@@ -95,10 +97,6 @@ public final class RequeuePolicy {
     waited = Optional.of(new Waited(rule, what, since));
     Duration byAge = Duration.between(since, now).dividedBy(AGE_SHARE);
     return shorter(byAge.compareTo(least) < 0 ? least : byAge, longest);
-  }
-
-  private static Duration shorter(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
   }
 
   /** The preStop hook may be waiting for this sidecar. */

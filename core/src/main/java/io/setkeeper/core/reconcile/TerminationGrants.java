@@ -87,17 +87,12 @@ final class TerminationGrants {
 
   /**
    * Whether the deletion of a pod with a lower ordinal may still be on its way. The wait takes at
-   * most half of the hook's time, so that a short grace period leaves time for the entry. A clock
-   * that is set back ends it.
+   * most half of the hook's time, so that a short grace period leaves time for the entry.
    */
   private static boolean lowerOrdinalMayFollow(Snapshot snapshot, Pod self, Instant now) {
     Duration half = PreStopCheck.patience(self.grace().orElseThrow()).dividedBy(2);
-    Duration wait = half.compareTo(AT_ONCE) < 0 ? half : AT_ONCE;
-    return snapshot
-            .memory()
-            .terminatingSince()
-            .filter(it -> !now.isBefore(it) && now.isBefore(it.plus(wait)))
-            .isPresent()
+    Duration wait = Durations.shorter(half, AT_ONCE);
+    return snapshot.memory().terminatesForLessThan(wait, now)
         && snapshot.pods().stream().anyMatch(p -> p.ordinal() < self.ordinal() && !p.terminating());
   }
 

@@ -22,7 +22,7 @@ public record Snapshot(
     SetRecord record,
     LeaseView lease,
     Map<String, Mongod> mongods,
-    ElectionHistory memory) {
+    SidecarMemory memory) {
   private static final Mongod NOT_ASKED = new Mongod.Unknown("it was not asked yet", false);
 
   public Snapshot {
@@ -40,11 +40,11 @@ public record Snapshot(
       SetRecord record,
       LeaseView lease,
       Map<String, Mongod> mongods) {
-    this(self, statefulSet, pods, claims, record, lease, mongods, ElectionHistory.NONE);
+    this(self, statefulSet, pods, claims, record, lease, mongods, SidecarMemory.NONE);
   }
 
   /** This snapshot with what the sidecar remembers. */
-  public Snapshot remembering(ElectionHistory known) {
+  public Snapshot remembering(SidecarMemory known) {
     return new Snapshot(self, statefulSet, pods, claims, record, lease, mongods, known);
   }
 

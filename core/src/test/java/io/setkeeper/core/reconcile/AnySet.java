@@ -4,7 +4,6 @@ import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
@@ -17,6 +16,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.RecoveryOrder;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -326,11 +326,11 @@ final class AnySet {
     return new RecoveryOrder("mongo-" + own, new ConfigVersion(1, chance(8) ? 4 : 5), givenUp);
   }
 
-  private ElectionHistory memory() {
-    return new ElectionHistory(
+  private SidecarMemory memory() {
+    return new SidecarMemory(
         chance(4) ? OptionalLong.of(1) : OptionalLong.empty(),
         chance(2)
-            ? Optional.of(new ElectionHistory.SeenPrimary(random.nextInt(PODS), random.nextInt(2)))
+            ? Optional.of(new SidecarMemory.SeenPrimary(random.nextInt(PODS), random.nextInt(2)))
             : Optional.empty(),
         chance(2) ? Optional.of(vacancy()) : Optional.empty(),
         !chance(4),
@@ -339,7 +339,7 @@ final class AnySet {
         chance(2) ? Optional.of(Scene.NOW.minusSeconds(random.nextInt(4))) : Optional.empty());
   }
 
-  private ElectionHistory.Vacancy vacancy() {
-    return new ElectionHistory.Vacancy(1, Scene.NOW.minusSeconds(random.nextInt(3)));
+  private SidecarMemory.Vacancy vacancy() {
+    return new SidecarMemory.Vacancy(1, Scene.NOW.minusSeconds(random.nextInt(3)));
   }
 }

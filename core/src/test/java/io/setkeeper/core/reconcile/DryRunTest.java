@@ -3,12 +3,12 @@ package io.setkeeper.core.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.SidecarMemory;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -129,7 +129,7 @@ class DryRunTest {
         Scene.wholeSetOf(3).down(0).withoutPod(0).sees(0, MemberState.DOWN, OpTime.NONE).self(1);
     DryRun dryRun =
         DryRun.ofSet(
-            electing.snapshot().remembering(ElectionHistory.NONE), Policy.of("rs0"), Scene.NOW);
+            electing.snapshot().remembering(SidecarMemory.NONE), Policy.of("rs0"), Scene.NOW);
     assertThat(dryRun.decision().reason().rule()).isNotEqualTo(Fencing.RULE);
   }
 }

@@ -6,6 +6,7 @@ import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.OpTime;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +74,52 @@ class GracefulStepDownTest {
     Expect.rests(second.terminating(0));
     Expect.action(
         second.down(0), Action.StepDown.class); // its node is off, so it terminates forever
+  }
+
+  /** The primary 0 terminates, and the mongod of this pod has run for these seconds. */
+  private static Scene afterTheStartOf(int ordinal, int seconds) {
+    return Scene.wholeSetOf(3)
+        .terminating(0, Duration.ofMinutes(1))
+        .runs(ordinal, "mongo", Duration.ofSeconds(seconds));
+  }
+
+  @Test
+  void itWaitsUntilClientsCanReachAMemberThatHasJustStarted() {
+    Expect.waits(afterTheStartOf(1, 9).firstSeenAgo(Duration.ZERO), "mongo-1 could take over");
+    Expect.action(afterTheStartOf(1, 10).firstSeenAgo(Duration.ZERO), Action.StepDown.class);
+  }
+
+  @Test
+  void itWaitsForEveryMemberThatCouldTakeOverAndForNoOther() {
+    Expect.waits(afterTheStartOf(2, 3).firstSeenAgo(Duration.ZERO), "mongo-2 could take over");
+    Expect.action(afterTheStartOf(2, 3).down(2).firstSeenAgo(Duration.ZERO), Action.StepDown.class);
+  }
+
+  @Test
+  void theOtherRulesGoOnWhileItWaits() {
+    Expect.action(
+        afterTheStartOf(1, 3).highestId(1).firstSeenAgo(Duration.ZERO), Action.WriteRecord.class);
+  }
+
+  @Test
+  void itKeepsTenSecondsOfTheHooksTimeForTheStepDown() {
+    Expect.waits(afterTheStartOf(1, 3).firstSeenAgo(Duration.ofSeconds(29)), "has just started");
+    Expect.action(
+        afterTheStartOf(1, 3).firstSeenAgo(Duration.ofSeconds(30)), Action.StepDown.class);
+    Expect.action(
+        afterTheStartOf(1, 3).terminating(0, Duration.ofSeconds(20)).firstSeenAgo(Duration.ZERO),
+        Action.StepDown.class);
+  }
+
+  @Test
+  void itDoesNotWaitWhileAnotherPodWaitsForIt() {
+    Expect.action(
+        afterTheStartOf(1, 3).terminating(2).firstSeenAgo(Duration.ZERO), Action.StepDown.class);
+  }
+
+  @Test
+  void itDoesNotWaitForAStartTimeFarInTheFuture() {
+    Expect.action(afterTheStartOf(1, -60).firstSeenAgo(Duration.ZERO), Action.StepDown.class);
   }
 
   @Test

@@ -2,8 +2,8 @@ package io.setkeeper.core.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ class LookTest {
 
   private static Reconciliation step(ClusterAccess world) {
     return Reconciliation.run(
-        world, Policy.of("rs0"), InstantSource.fixed(CalmWorld.NOW), ElectionHistory.NONE);
+        world, Policy.of("rs0"), InstantSource.fixed(CalmWorld.NOW), SidecarMemory.NONE);
   }
 
   private void recorded() {
@@ -86,6 +86,6 @@ class LookTest {
   void thePrimaryThatWasSeenIsRemembered() {
     recorded();
     assertThat(step(noting(false)).memory().lastPrimary())
-        .contains(new ElectionHistory.SeenPrimary(0, 1));
+        .contains(new SidecarMemory.SeenPrimary(0, 1));
   }
 }

@@ -2,9 +2,9 @@ package io.setkeeper.core.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class PreStopWaitTest {
             new LeaseView.Free(),
             Map.of());
     return new PreStopWait.Seen(
-        new Reconciliation(snapshot, decision, outcome, ElectionHistory.NONE), ASKED);
+        new Reconciliation(snapshot, decision, outcome, SidecarMemory.NONE), ASKED);
   }
 
   private static PreStopWait.Seen noting(Outcome outcome) {

@@ -3,7 +3,7 @@ package io.setkeeper.core.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.setkeeper.core.state.ElectionHistory;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.Optional;
@@ -83,7 +83,7 @@ class ReconcilerPropertiesTest {
   void theGateOpensBeforeTheGracePeriodEnds(@ForAll("anybodies") Snapshot snapshot) {
     PreStopWait hook = new PreStopWait(snapshot.self(), Scene.NOW, Scene.GRACE);
     Reconciliation step =
-        new Reconciliation(snapshot, decision(snapshot), Optional.empty(), ElectionHistory.NONE);
+        new Reconciliation(snapshot, decision(snapshot), Optional.empty(), SidecarMemory.NONE);
     assertThat(
             hook.answer(
                 Optional.of(new PreStopWait.Seen(step, Scene.NOW)),

@@ -5,7 +5,6 @@ import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.DefaultWriteConcern;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
@@ -17,6 +16,7 @@ import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
@@ -56,8 +56,8 @@ final class Scene {
   private SetRecord record = new SetRecord.None();
   private LeaseView lease = new LeaseView.Free();
   private Optional<StatefulSetView> statefulSet = Optional.empty();
-  private ElectionHistory memory =
-      new ElectionHistory(
+  private SidecarMemory memory =
+      new SidecarMemory(
           OptionalLong.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -299,9 +299,9 @@ final class Scene {
   /** The last primary that the sidecar saw is this member, in this term. */
   Scene sawPrimary(int id, long inTerm) {
     memory =
-        new ElectionHistory(
+        new SidecarMemory(
             memory.ranInTerm(),
-            Optional.of(new ElectionHistory.SeenPrimary(id, inTerm)),
+            Optional.of(new SidecarMemory.SeenPrimary(id, inTerm)),
             memory.vacancy(),
             memory.ordersKnown(),
             memory.frozenUntil(),
@@ -312,9 +312,9 @@ final class Scene {
 
   /** This pod's mongod has seen no primary in its current term for this time. */
   Scene noneFor(Duration time) {
-    ElectionHistory.Vacancy vacancy = new ElectionHistory.Vacancy(term, NOW.minus(time));
+    SidecarMemory.Vacancy vacancy = new SidecarMemory.Vacancy(term, NOW.minus(time));
     memory =
-        new ElectionHistory(
+        new SidecarMemory(
             memory.ranInTerm(),
             memory.lastPrimary(),
             Optional.of(vacancy),
@@ -328,7 +328,7 @@ final class Scene {
   /** The StatefulSet could not be read for this time. */
   Scene unreadFor(Duration time) {
     memory =
-        new ElectionHistory(
+        new SidecarMemory(
             memory.ranInTerm(),
             memory.lastPrimary(),
             memory.vacancy(),
@@ -353,7 +353,7 @@ final class Scene {
   /** The sidecar has just started, or its member had no majority lately. */
   Scene ordersUnknown() {
     memory =
-        new ElectionHistory(
+        new SidecarMemory(
             memory.ranInTerm(),
             memory.lastPrimary(),
             memory.vacancy(),

@@ -1,6 +1,6 @@
 package io.setkeeper.core.reconcile;
 
-import io.setkeeper.core.state.ElectionHistory;
+import io.setkeeper.core.state.SidecarMemory;
 import java.time.InstantSource;
 
 /** Runs passes until the set comes to rest. Each pass must be safe. */
@@ -13,7 +13,7 @@ final class Steps {
     for (int i = 0; i < MANY; i++) {
       Reconciliation step =
           Reconciliation.run(
-              world, Policy.of("rs0"), InstantSource.fixed(CalmWorld.NOW), ElectionHistory.NONE);
+              world, Policy.of("rs0"), InstantSource.fixed(CalmWorld.NOW), SidecarMemory.NONE);
       Safety.check(step.snapshot(), step.decision());
       if (step.outcome().isEmpty()) {
         return step;

@@ -4,7 +4,7 @@ import io.setkeeper.core.reconcile.ClusterAccess;
 import io.setkeeper.core.reconcile.Policy;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.reconcile.RequeuePolicy;
-import io.setkeeper.core.state.ElectionHistory;
+import io.setkeeper.core.state.SidecarMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -64,11 +64,11 @@ public final class ControlLoop {
    * Runs on the calling thread until {@link #stop} is called, or the thread is interrupted between
    * two passes.
    *
-   * @param before the election history from earlier passes
+   * @param before the memory from earlier passes
    */
-  public void run(ElectionHistory before) {
+  public void run(SidecarMemory before) {
     try {
-      ElectionHistory memory = before;
+      SidecarMemory memory = before;
       while (!stopped) {
         listeners.forEach(Listener::begins);
         Instant begun = steady.instant();

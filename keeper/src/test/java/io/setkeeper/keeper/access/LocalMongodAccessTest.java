@@ -6,7 +6,6 @@ import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.reconcile.Policy;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -14,6 +13,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SidecarMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -57,14 +57,14 @@ class LocalMongodAccessTest {
         false);
   }
 
-  private ElectionHistory stepAfter(Duration time, ElectionHistory memory) {
+  private SidecarMemory stepAfter(Duration time, SidecarMemory memory) {
     InstantSource clock = InstantSource.fixed(START.plus(time));
     return Reconciliation.run(world, Policy.of("rs0"), clock, memory).memory();
   }
 
   @Test
   void aMongodIsKeptOutOfElectionsUntilTheApiServerAnswers() {
-    ElectionHistory memory = stepAfter(Duration.ZERO, ElectionHistory.NONE);
+    SidecarMemory memory = stepAfter(Duration.ZERO, SidecarMemory.NONE);
     assertThat(frozen).isEmpty();
     stepAfter(Duration.ofSeconds(3), memory);
     assertThat(frozen).containsExactly(Duration.ofSeconds(60));

@@ -9,7 +9,7 @@ import io.setkeeper.core.reconcile.ClusterAccess;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.reconcile.Policy;
 import io.setkeeper.core.reconcile.Reconciliation;
-import io.setkeeper.core.state.ElectionHistory;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +55,7 @@ class ControlLoopTest {
                   calls.add("waits " + longest);
                 }
               }));
-  private final Thread thread = Thread.ofVirtual().unstarted(() -> loop.run(ElectionHistory.NONE));
+  private final Thread thread = Thread.ofVirtual().unstarted(() -> loop.run(SidecarMemory.NONE));
 
   /** A pod whose mongod follows a primary: there is nothing to do, and nothing is expected soon. */
   private static final class FollowerAccess implements ClusterAccess {

@@ -9,9 +9,9 @@ import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.reconcile.Reason;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.reconcile.RequeuePolicy;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.keeper.Sets;
 import java.time.Duration;
@@ -78,7 +78,7 @@ class RequeuePolicyTest {
         step.snapshot(),
         new Decision.Wait(Reason.of("primary-acts", "Leaving it", "another is primary")),
         Optional.empty(),
-        ElectionHistory.NONE);
+        SidecarMemory.NONE);
   }
 
   private static Snapshot askedThePrimary(Mongod said) {
@@ -152,7 +152,7 @@ class RequeuePolicyTest {
             snapshot,
             new Decision.Wait(Reason.of("fence-after-recovery", "Keeping it out", "it is old")),
             Optional.empty(),
-            ElectionHistory.NONE);
+            SidecarMemory.NONE);
     hourly.after(fenced, NOW);
     assertThat(hourly.after(fenced, NOW.plusSeconds(36_000))).isLessThan(Duration.ofSeconds(30));
   }

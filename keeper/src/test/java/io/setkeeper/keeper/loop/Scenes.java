@@ -7,7 +7,6 @@ import io.setkeeper.core.reconcile.Reason;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
@@ -17,6 +16,7 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
@@ -66,7 +66,7 @@ final class Scenes {
         snapshot(own, false),
         new Decision.Wait(Reason.of("rule", what, "because")),
         Optional.empty(),
-        ElectionHistory.NONE);
+        SidecarMemory.NONE);
   }
 
   static Reconciliation waitsOnAFreshLook(Mongod own) {
@@ -74,7 +74,7 @@ final class Scenes {
         snapshot(own, true),
         new Decision.Wait(Reason.of("rule", "Waiting", "because")),
         Optional.empty(),
-        ElectionHistory.NONE);
+        SidecarMemory.NONE);
   }
 
   static Reconciliation rests() {
@@ -82,7 +82,7 @@ final class Scenes {
         snapshot(primary(), false),
         new Decision.Converged(Reason.of("rule", "Nothing to do", "all is well")),
         Optional.empty(),
-        ElectionHistory.NONE);
+        SidecarMemory.NONE);
   }
 
   static Reconciliation acted(Outcome outcome) {
@@ -90,7 +90,7 @@ final class Scenes {
         snapshot(primary(), false),
         new Decision.Act(new Action.TakeLease(), Reason.of("rule", "Acting", "because")),
         Optional.of(outcome),
-        ElectionHistory.NONE);
+        SidecarMemory.NONE);
   }
 
   private static Mongod inSet(int self, MemberState first, MemberState second) {

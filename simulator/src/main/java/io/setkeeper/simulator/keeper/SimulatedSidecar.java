@@ -8,8 +8,8 @@ import io.setkeeper.core.reconcile.Readiness;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.reconcile.RequeuePolicy;
 import io.setkeeper.core.reconcile.TerminationHold;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.kubernetes.Sidecar;
@@ -40,7 +40,7 @@ public final class SimulatedSidecar implements Sidecar {
   private final ActionExecutor executor;
   private final PreStopHook hook;
   private final RequeuePolicy requeue = new RequeuePolicy(LONGEST_WAIT);
-  private ElectionHistory memory = ElectionHistory.NONE;
+  private SidecarMemory memory = SidecarMemory.NONE;
   private boolean waits;
   private boolean woken;
   private int wait;

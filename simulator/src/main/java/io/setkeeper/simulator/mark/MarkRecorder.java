@@ -4,12 +4,12 @@ import io.setkeeper.core.reconcile.Action;
 import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.reconcile.StatefulSetCache;
-import io.setkeeper.core.state.ElectionHistory;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.keeper.SidecarObserver;
@@ -125,7 +125,7 @@ public final class MarkRecorder implements SidecarObserver, Observer {
    */
   private void interrupted(Snapshot snapshot) {
     if (snapshot.record() instanceof SetRecord.Initiating
-        && snapshot.memory().lastPrimary().equals(ElectionHistory.NONE.lastPrimary())) {
+        && snapshot.memory().lastPrimary().equals(SidecarMemory.NONE.lastPrimary())) {
       marks.reached(LegacyFailure.HALF_NAMED_SET);
     }
   }

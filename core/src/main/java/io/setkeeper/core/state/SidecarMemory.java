@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,7 +24,7 @@ import java.util.OptionalLong;
  * @param terminatingSince the time since which the sidecar sees its own pod terminate; empty while
  *     it does not
  */
-public record ElectionHistory(
+public record SidecarMemory(
     OptionalLong ranInTerm,
     Optional<SeenPrimary> lastPrimary,
     Optional<Vacancy> vacancy,
@@ -31,9 +32,9 @@ public record ElectionHistory(
     Optional<Instant> frozenUntil,
     Optional<Instant> unreadSince,
     Optional<Instant> terminatingSince) {
-  /** The history of a sidecar that has just started. */
-  public static final ElectionHistory NONE =
-      new ElectionHistory(
+  /** The memory of a sidecar that has just started. */
+  public static final SidecarMemory NONE =
+      new SidecarMemory(
           OptionalLong.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -59,26 +60,36 @@ public record ElectionHistory(
    */
   public record Vacancy(long term, Instant since) {}
 
-  /** The history after this snapshot, which was taken at that moment. */
-  public ElectionHistory having(Snapshot look, Instant now) {
-    ElectionHistory read = withStartTimes(look, now);
+  /**
+   * Whether the sidecar has seen its own pod terminate for less than this time. A clock that is set
+   * back ends that time.
+   */
+  public boolean terminatesForLessThan(Duration time, Instant now) {
+    return terminatingSince
+        .filter(it -> !now.isBefore(it) && now.isBefore(it.plus(time)))
+        .isPresent();
+  }
+
+  /** The memory after this snapshot, which was taken at that moment. */
+  public SidecarMemory having(Snapshot look, Instant now) {
+    SidecarMemory read = withStartTimes(look, now);
     return look.ownMongod() instanceof Mongod.InSet own
         ? read.having(own, look.latestTerm(own), now).withOrdersKnown(look, own)
         : read.withFrozenUntil(Optional.empty());
   }
 
-  private ElectionHistory withStartTimes(Snapshot look, Instant now) {
+  private SidecarMemory withStartTimes(Snapshot look, Instant now) {
     Optional<Instant> unread =
         look.statefulSet() instanceof StatefulSetView.Unknown
             ? unreadSince.or(() -> Optional.of(now))
             : Optional.empty();
     Optional<Instant> terminating =
         look.selfPod().filter(Pod::terminating).map(_ -> terminatingSince.orElse(now));
-    return new ElectionHistory(
+    return new SidecarMemory(
         ranInTerm, lastPrimary, vacancy, ordersKnown, frozenUntil, unread, terminating);
   }
 
-  private ElectionHistory withOrdersKnown(Snapshot look, Mongod.InSet own) {
+  private SidecarMemory withOrdersKnown(Snapshot look, Mongod.InSet own) {
     boolean isUpToDate =
         switch (look.statefulSet()) {
           case StatefulSetView.Known set -> set.fresh();
@@ -89,19 +100,19 @@ public record ElectionHistory(
     boolean known = own.seesMajority() && (ordersKnown || wasRead || own.primary().isPresent());
     return known == ordersKnown
         ? this
-        : new ElectionHistory(
+        : new SidecarMemory(
             ranInTerm, lastPrimary, vacancy, known, frozenUntil, unreadSince, terminatingSince);
   }
 
   /**
-   * The history after this sidecar's mongod has answered.
+   * The memory after this sidecar's mongod has answered.
    *
    * @param latest the latest election term that any member of the set reports
    */
-  ElectionHistory having(Mongod.InSet own, long latest, Instant now) {
+  SidecarMemory having(Mongod.InSet own, long latest, Instant now) {
     Optional<SeenPrimary> seen = own.primary().map(p -> seen(p.id(), own));
     return seen.isPresent()
-        ? new ElectionHistory(
+        ? new SidecarMemory(
             ranInTerm,
             seen,
             Optional.empty(),
@@ -109,7 +120,7 @@ public record ElectionHistory(
             frozenUntil,
             unreadSince,
             terminatingSince)
-        : new ElectionHistory(
+        : new SidecarMemory(
             ranInTerm,
             lastPrimary,
             vacancy
@@ -133,9 +144,9 @@ public record ElectionHistory(
         .orElse(new SeenPrimary(id, own.term()));
   }
 
-  /** The history after this sidecar asked its mongod to run for election. */
-  public ElectionHistory havingRun(long term) {
-    return new ElectionHistory(
+  /** The memory after this sidecar asked its mongod to run for election. */
+  public SidecarMemory havingRun(long term) {
+    return new SidecarMemory(
         OptionalLong.of(term),
         lastPrimary,
         vacancy,
@@ -145,13 +156,13 @@ public record ElectionHistory(
         terminatingSince);
   }
 
-  /** The history after this sidecar froze its mongod. */
-  public ElectionHistory havingFrozen(Instant until) {
+  /** The memory after this sidecar froze its mongod. */
+  public SidecarMemory havingFrozen(Instant until) {
     return withFrozenUntil(Optional.of(until));
   }
 
-  private ElectionHistory withFrozenUntil(Optional<Instant> until) {
-    return new ElectionHistory(
+  private SidecarMemory withFrozenUntil(Optional<Instant> until) {
+    return new SidecarMemory(
         ranInTerm, lastPrimary, vacancy, ordersKnown, until, unreadSince, terminatingSince);
   }
 }

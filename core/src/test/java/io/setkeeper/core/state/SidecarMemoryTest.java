@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ElectionHistoryTest {
+class SidecarMemoryTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-  private static final ElectionHistory.SeenPrimary PRIMARY = new ElectionHistory.SeenPrimary(0, 4);
+  private static final SidecarMemory.SeenPrimary PRIMARY = new SidecarMemory.SeenPrimary(0, 4);
 
   private static Mongod.InSet seeing(MemberState state, boolean healthy) {
     return seeing(state, healthy, 4, 4);
@@ -31,8 +31,8 @@ class ElectionHistoryTest {
         false);
   }
 
-  private static ElectionHistory afterAPrimary() {
-    return ElectionHistory.NONE.having(seeing(MemberState.PRIMARY, true), 4, NOW);
+  private static SidecarMemory afterAPrimary() {
+    return SidecarMemory.NONE.having(seeing(MemberState.PRIMARY, true), 4, NOW);
   }
 
   @Test
@@ -48,22 +48,22 @@ class ElectionHistoryTest {
 
   @Test
   void theFirstLookWithoutAPrimaryIsRemembered() {
-    ElectionHistory memory = afterAPrimary().having(seeing(MemberState.DOWN, false), 4, NOW);
+    SidecarMemory memory = afterAPrimary().having(seeing(MemberState.DOWN, false), 4, NOW);
     assertThat(memory.having(seeing(MemberState.DOWN, false), 4, NOW.plusSeconds(5)).vacancy())
-        .contains(new ElectionHistory.Vacancy(4, NOW));
+        .contains(new SidecarMemory.Vacancy(4, NOW));
   }
 
   @Test
   void aLostElectionBeginsAnotherTermWithoutAPrimary() {
-    ElectionHistory memory = afterAPrimary().having(seeing(MemberState.DOWN, false), 4, NOW);
+    SidecarMemory memory = afterAPrimary().having(seeing(MemberState.DOWN, false), 4, NOW);
     Instant later = NOW.plusSeconds(5);
     assertThat(memory.having(seeing(MemberState.DOWN, false), 5, later).vacancy())
-        .contains(new ElectionHistory.Vacancy(5, later));
+        .contains(new SidecarMemory.Vacancy(5, later));
   }
 
   @Test
   void aPrimaryThatIsSeenAgainEndsThat() {
-    ElectionHistory memory = afterAPrimary().having(seeing(MemberState.DOWN, false), 4, NOW);
+    SidecarMemory memory = afterAPrimary().having(seeing(MemberState.DOWN, false), 4, NOW);
     assertThat(memory.having(seeing(MemberState.PRIMARY, true), 4, NOW.plusSeconds(5)).vacancy())
         .isEmpty();
   }
@@ -79,7 +79,7 @@ class ElectionHistoryTest {
   void onceAConfigOfTheNextTermIsThereItIs() {
     assertThat(
             afterAPrimary().having(seeing(MemberState.PRIMARY, true, 5, 5), 5, NOW).lastPrimary())
-        .contains(new ElectionHistory.SeenPrimary(0, 5));
+        .contains(new SidecarMemory.SeenPrimary(0, 5));
   }
 
   private static Snapshot withoutAnswers(StatefulSetView statefulSet) {
@@ -102,7 +102,7 @@ class ElectionHistoryTest {
   @Test
   void sinceWhenTheStatefulSetCantBeReadIsRememberedUntilItCan() {
     Snapshot unread = withoutAnswers(new StatefulSetView.Unknown("no answer"));
-    ElectionHistory first = ElectionHistory.NONE.having(unread, NOW);
+    SidecarMemory first = SidecarMemory.NONE.having(unread, NOW);
     assertThat(first.having(unread, NOW.plusSeconds(5)).unreadSince()).contains(NOW);
     assertThat(first.having(withoutAnswers(new StatefulSetView.Absent()), NOW).unreadSince())
         .isEmpty();
