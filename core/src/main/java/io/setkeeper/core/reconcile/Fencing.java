@@ -195,7 +195,11 @@ final class Fencing {
     return switch (snapshot.mongod(pod.name())) {
       case Mongod.InSet in -> !in.config().version().isNewerThan(own.config().version());
       case Mongod.Uninitiated uninitiated -> uninitiated.empty();
-      case Mongod.Removed removed -> false;
+      case Mongod.Removed removed ->
+          removed
+              .config()
+              .filter(it -> !it.version().isNewerThan(own.config().version()))
+              .isPresent();
       // A newer config would have come with the arbiter's heartbeat.
       case Mongod.Unknown unknown ->
           own.config().member(pod.host()).filter(m -> Quorum.isRunningArbiter(m, own)).isPresent();

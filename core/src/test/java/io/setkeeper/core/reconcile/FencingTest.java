@@ -2,8 +2,10 @@ package io.setkeeper.core.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.StatefulSetView;
@@ -137,6 +139,35 @@ class FencingTest {
     var write = Expect.action(lost, Action.WriteRecord.class);
     assertThat(write.to()).isEqualTo(recorded(5));
     Expect.action(lost.silent(2), Action.Freeze.class);
+  }
+
+  @Test
+  void aPodThatWasRemovedLongAgoDoesNotKeepALostConfigInTheRecord() {
+    assertThat(Expect.action(lostBeside(removedBy(3)), Action.WriteRecord.class).to())
+        .isEqualTo(recorded(5));
+    Expect.action(lostBeside(removedBy(7)), Action.Freeze.class);
+    Expect.action(lostBeside(Optional.empty()), Action.Freeze.class);
+  }
+
+  /** Version 7 is lost, unless it is the config of the removed mongo-3. */
+  private static Scene lostBeside(Optional<ReplicaSetConfig> ofMongo3) {
+    return Scene.wholeSetOf(3)
+        .self(1)
+        .sees(0, MemberState.SECONDARY, Scene.HEAD)
+        .replicas(4)
+        .pod(3)
+        .mongod(3, new Mongod.Removed(ofMongo3, Scene.HEAD))
+        .record(recorded(7));
+  }
+
+  private static Optional<ReplicaSetConfig> removedBy(int version) {
+    ReplicaSetConfig config = Scene.wholeSetOf(3).config();
+    return Optional.of(
+        new ReplicaSetConfig(
+            "rs0",
+            new ConfigVersion(config.version().term(), version),
+            config.members(),
+            config.replicaSetId()));
   }
 
   @Test

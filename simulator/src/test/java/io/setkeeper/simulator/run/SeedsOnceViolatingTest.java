@@ -49,6 +49,7 @@ class SeedsOnceViolatingTest {
     "281136975154093, overlapping-majorities",
     "910000000554, no-vote-without-data",
     "771226156013, one-initiation",
+    "881226026450, whole-in-the-end",
   })
   void holdNow(long seed, String violated) {
     Result result = Simulation.run(seed, KeeperMutation.NONE, Trace.silent());
