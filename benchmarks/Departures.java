@@ -31,6 +31,9 @@ public final class Departures {
   private static final int MEMBERS = 3;
   private static final int MANY = 7;
 
+  /** A primary does not step down before the other members have run for this time. */
+  private static final int SETTLE_SECONDS = 10;
+
   private final Harness harness;
   private final Mongods mongods;
   private final Writer writer;
@@ -80,16 +83,24 @@ public final class Departures {
     harness.print();
   }
 
-  /** Measures the departure of the primary. */
+  /** Measures the departure of the primary of a set whose members have all run for a while. */
   void measurePrimary() throws Exception {
+    TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
+    measurePrimary("the primary's pod is deleted");
+  }
+
+  /** Measures the departure of the primary right after another member has come back. */
+  void measureNextPrimary() throws Exception {
+    measurePrimary("the next primary's pod is deleted at once");
+  }
+
+  private void measurePrimary(String what) throws Exception {
     underWrites(
-        "the primary's pod is deleted",
+        what,
         () -> {
           long start = System.nanoTime();
           replaced(List.of(mongods.primary()), 0);
-          harness.note(
-              "the primary's pod is deleted → 3 healthy members (s)",
-              (System.nanoTime() - start) / 1e9);
+          harness.note(what + " → 3 healthy members (s)", (System.nanoTime() - start) / 1e9);
         });
   }
 

@@ -288,6 +288,7 @@ public final class OnCluster implements AutoCloseable {
       for (int i = 0; i < DELETIONS; i++) {
         departures.measurePrimary();
       }
+      departures.measureNextPrimary();
       List<Long> missing = writer.end();
       harness.note("acknowledged writes that are not there", missing.size());
     }
