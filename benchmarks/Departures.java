@@ -91,7 +91,7 @@ public final class Departures {
 
   /** Measures the departure of the primary right after another member has come back. */
   void measureNextPrimary() throws Exception {
-    measurePrimary("the next primary's pod is deleted at once");
+    measurePrimary("the next primary's pod is deleted right afterwards");
   }
 
   private void measurePrimary(String what) throws Exception {

@@ -195,11 +195,13 @@ final class Fencing {
     return switch (snapshot.mongod(pod.name())) {
       case Mongod.InSet in -> !in.config().version().isNewerThan(own.config().version());
       case Mongod.Uninitiated uninitiated -> uninitiated.empty();
+      // It takes no part in the election, so it must have no write that this member lacks.
       case Mongod.Removed removed ->
-          removed
-              .config()
-              .filter(it -> !it.version().isNewerThan(own.config().version()))
-              .isPresent();
+          removed.written().compareTo(own.applied()) <= 0
+              && removed
+                  .config()
+                  .filter(it -> !it.version().isNewerThan(own.config().version()))
+                  .isPresent();
       // A newer config would have come with the arbiter's heartbeat.
       case Mongod.Unknown unknown ->
           own.config().member(pod.host()).filter(m -> Quorum.isRunningArbiter(m, own)).isPresent();

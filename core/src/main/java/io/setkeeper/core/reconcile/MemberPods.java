@@ -6,6 +6,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -39,6 +40,16 @@ final class MemberPods {
     return of(snapshot, config, member)
         .flatMap(pod -> snapshot.inSet(config, pod))
         .filter(is(member));
+  }
+
+  /**
+   * Whether the member's name is that of a pod of the StatefulSet, and this pod does not exist. The
+   * other members still report it as healthy for some seconds.
+   */
+  static boolean isGone(Snapshot snapshot, Member member) {
+    return snapshot.statefulSet() instanceof StatefulSetView.Known set
+        && MemberNames.ordinal(snapshot, set, member.host()).stream()
+            .anyMatch(ordinal -> snapshot.pod(ordinal).isEmpty());
   }
 
   private static boolean isAt(Pod pod, HostPort host) {

@@ -128,7 +128,7 @@ public final class PreStopCheck {
     return snapshot
         .pod(primary.host())
         .map(pod -> snapshot.mongod(pod.name()) instanceof Mongod.InSet in && in.writable())
-        .orElse(true);
+        .orElseGet(() -> !MemberPods.isGone(snapshot, primary));
   }
 
   private static boolean isScaledAway(Snapshot snapshot, Pod pod) {
@@ -174,6 +174,7 @@ public final class PreStopCheck {
                 .filter(in -> in.state().readable())
                 .isPresent();
     return saysSo
+        && !MemberPods.isGone(snapshot, member)
         && pod.filter(it -> endsFirst(snapshot, it)).isEmpty()
         && !TerminationGrants.isRecorded(snapshot, own.config(), member);
   }

@@ -86,7 +86,7 @@ final class PrimaryView {
   }
 
   private boolean stays(Member member) {
-    return isSelf(member) || !isBeingReplaced(member);
+    return isSelf(member) || !(isBeingReplaced(member) || MemberPods.isGone(snapshot, member));
   }
 
   /**
@@ -186,7 +186,10 @@ final class PrimaryView {
 
   /** Whether the member could be elected now. */
   boolean isElectable(Member member) {
-    return member.voting() && member.priority() > 0 && isCaughtUp(member);
+    return member.voting()
+        && member.priority() > 0
+        && isCaughtUp(member)
+        && !MemberPods.isGone(snapshot, member);
   }
 
   /** The member that is this pod, by its full or shortened name, not by its address. */

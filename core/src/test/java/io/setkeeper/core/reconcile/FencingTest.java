@@ -6,6 +6,7 @@ import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.StatefulSetView;
@@ -147,6 +148,14 @@ class FencingTest {
         .isEqualTo(recorded(5));
     Expect.action(lostBeside(removedBy(7)), Action.Freeze.class);
     Expect.action(lostBeside(Optional.empty()), Action.Freeze.class);
+  }
+
+  @Test
+  void aRemovedMemberWithALaterWriteKeepsTheSetWaiting() {
+    Mongod ahead =
+        new Mongod.Removed(
+            removedBy(3), new OpTime(Scene.HEAD.term(), Scene.HEAD.seconds() + 1, 1));
+    Expect.action(lostBeside(removedBy(3)).mongod(3, ahead), Action.Freeze.class);
   }
 
   /** Version 7 is lost, unless it is the config of the removed mongo-3. */

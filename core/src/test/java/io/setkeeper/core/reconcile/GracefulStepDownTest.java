@@ -123,6 +123,12 @@ class GracefulStepDownTest {
   }
 
   @Test
+  void itDoesNotHandOverToAMemberWhosePodIsGone() {
+    Scene alone = Scene.wholeSetOf(3).terminating(0).down(1).withoutPod(2);
+    assertThat(alone.decision().reason().rule()).isNotEqualTo("hand-over-before-leaving");
+  }
+
+  @Test
   void itDoesNotHandOverToSomebodyWhoWasScaledAway() {
     Scene alone = Scene.wholeSetOf(2).replicas(1).terminating(0).terminating(1);
     assertThat(alone.decision().reason().rule()).isNotEqualTo("hand-over-before-leaving");

@@ -214,4 +214,11 @@ class MemberRemovalTest {
   private static Scene withBackup() {
     return Scene.wholeSetOf(2).member(Member.voter(7, HostPort.parse(BACKUP))).highestId(7);
   }
+
+  @Test
+  void aMemberWhosePodIsGoneDoesNotCountForTheMajorityAfterARemoval() {
+    Expect.action(Scene.wholeSetOf(3).replicas(2), Action.Reconfig.class);
+    assertThat(Scene.wholeSetOf(3).replicas(2).withoutPod(1).decision().reason().what())
+        .doesNotStartWith("Removing");
+  }
 }

@@ -51,6 +51,16 @@ class PreStopCheckTest {
   }
 
   @Test
+  void aMemberWhosePodIsGoneDoesNotCountThoughItsLastHeartbeatIsRecent() {
+    isShut(leaving(3, 1).withoutPod(2), "no healthy majority");
+  }
+
+  @Test
+  void aPrimaryWhosePodIsGoneAcceptsNoWrites() {
+    isShut(leaving(5, 1).withoutPod(0), "no other member");
+  }
+
+  @Test
   void aSecondaryMayEndWhereAMajorityStays() {
     isGranted(leaving(3, 2));
   }

@@ -50,6 +50,7 @@ class SeedsOnceViolatingTest {
     "910000000554, no-vote-without-data",
     "771226156013, one-initiation",
     "881226026450, whole-in-the-end",
+    "992226089620, departures-leave-a-majority",
   })
   void holdNow(long seed, String violated) {
     Result result = Simulation.run(seed, KeeperMutation.NONE, Trace.silent());
