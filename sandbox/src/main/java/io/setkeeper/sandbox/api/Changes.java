@@ -103,10 +103,15 @@ final class Changes {
   }
 
   void delete(Exchange exchange, Target target) throws IOException {
-    DeleteOptions options = Queries.delete(exchange);
+    ObjectNode body = exchange.object().orElseGet(Json::object);
+    DeleteOptions options = Queries.delete(exchange, body);
     Deleted deleted =
         store.delete(
-            target.type(), target.namespace(), target.name(), options, Queries.mode(exchange));
+            target.type(),
+            target.namespace(),
+            target.name(),
+            options,
+            Queries.mode(exchange, body));
     exchange.send(
         deleted.gone()
             ? Statuses.deleted(target.type(), deleted.object())
@@ -114,8 +119,9 @@ final class Changes {
   }
 
   void deleteAll(Exchange exchange, Target target) throws IOException {
-    DeleteOptions options = Queries.delete(exchange);
-    Mode mode = Queries.mode(exchange);
+    ObjectNode body = exchange.object().orElseGet(Json::object);
+    DeleteOptions options = Queries.delete(exchange, body);
+    Mode mode = Queries.mode(exchange, body);
     ObjectNode list = Json.object();
     list.put("kind", target.type().kind() + "List");
     list.put("apiVersion", target.served().apiVersion());

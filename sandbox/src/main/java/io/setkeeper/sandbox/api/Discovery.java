@@ -163,6 +163,10 @@ final class Discovery {
         resource.put("kind", "PodPortForwardOptions");
         verbs.add("create").add("get");
       }
+      case EVICTION -> {
+        resource.put("group", "policy").put("version", "v1").put("kind", "Eviction");
+        verbs.add("create");
+      }
     }
     return resource;
   }

@@ -6,30 +6,38 @@ import io.setkeeper.sandbox.store.DeleteOptions.Propagation;
 import io.setkeeper.sandbox.store.Mode;
 import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.StatusException;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
 
 /** The options of write requests, from the query and the body. */
 final class Queries {
   private Queries() {}
 
   static Mode mode(Exchange exchange) {
-    return switch (exchange.query("dryRun")) {
+    return mode(exchange.query("dryRun"));
+  }
+
+  /** The mode of a delete request. kubectl sends {@code dryRun} with the options in the body. */
+  static Mode mode(Exchange exchange, JsonNode body) {
+    String query = exchange.query("dryRun");
+    JsonNode sent = body.path("dryRun");
+    return mode(query.isEmpty() ? (sent.isArray() ? sent.path(0) : sent).asString("") : query);
+  }
+
+  private static Mode mode(String dryRun) {
+    return switch (dryRun) {
       case "" -> Mode.STORE;
       case "All" -> Mode.DRY_RUN;
       default ->
           throw StatusException.of(
               Reason.BAD_REQUEST,
-              "dryRun: Unsupported value: \"%s\": supported values: \"All\""
-                  .formatted(exchange.query("dryRun")));
+              "dryRun: Unsupported value: \"%s\": supported values: \"All\"".formatted(dryRun));
     };
   }
 
   /** The options of a delete request. The query takes precedence over the body. */
-  static DeleteOptions delete(Exchange exchange) throws IOException {
-    ObjectNode body = exchange.object().orElseGet(Json::object);
+  static DeleteOptions delete(Exchange exchange, JsonNode body) {
     String grace = either(exchange.query("gracePeriodSeconds"), body, "gracePeriodSeconds");
     String propagation = either(exchange.query("propagationPolicy"), body, "propagationPolicy");
     String orphan = either(exchange.query("orphanDependents"), body, "orphanDependents");
@@ -50,7 +58,7 @@ final class Queries {
         given(Json.text(body, "preconditions", "resourceVersion")));
   }
 
-  private static String either(String query, ObjectNode body, String property) {
+  private static String either(String query, JsonNode body, String property) {
     return query.isEmpty() ? Json.text(body, property) : query;
   }
 

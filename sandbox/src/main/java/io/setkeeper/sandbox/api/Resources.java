@@ -15,6 +15,7 @@ final class Resources {
   private final Reads reads;
   private final Changes changes;
   private final Scales scales;
+  private final Evictions evictions;
   private final Logs logs;
   private final PortForwards forwards;
 
@@ -24,6 +25,7 @@ final class Resources {
     reads = new Reads(store, new Tables(settings.clock()));
     changes = new Changes(store, settings.clock());
     scales = new Scales(store);
+    evictions = new Evictions(store);
     logs = new Logs(store, settings.state().resolve("pods"));
   }
 
@@ -41,6 +43,13 @@ final class Resources {
       case "scale" -> {
         demand(target, Subresource.SCALE);
         scales.serve(exchange, target);
+      }
+      case "eviction" -> {
+        demand(target, Subresource.EVICTION);
+        if (!exchange.method().equals("POST")) {
+          throw notAllowed();
+        }
+        evictions.create(exchange, target);
       }
       case "log" -> {
         demand(target, Subresource.LOG);

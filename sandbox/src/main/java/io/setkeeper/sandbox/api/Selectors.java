@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
 
 /** The parser of label and field selectors in a query. */
 final class Selectors {
@@ -43,31 +42,19 @@ final class Selectors {
     Matcher set = SET.matcher(part);
     if (set.matches()) {
       List<String> values = List.of(set.group(3).strip().split("\\s*,\\s*", -1));
-      return label(set.group(1), values, set.group(2).equals("in"));
+      return Selector.label(set.group(1), values, set.group(2).equals("in"));
     }
     Matcher equality = EQUALITY.matcher(part);
     if (equality.matches()) {
-      return label(equality.group(1), List.of(equality.group(3)), !equality.group(2).equals("!="));
+      return Selector.label(
+          equality.group(1), List.of(equality.group(3)), !equality.group(2).equals("!="));
     }
     Matcher exists = EXISTS.matcher(part);
     if (exists.matches()) {
-      boolean wanted = exists.group(1).isEmpty();
-      String key = exists.group(2);
-      return object -> Json.at(object, "metadata", "labels").has(key) == wanted;
+      return Selector.hasLabel(exists.group(2), exists.group(1).isEmpty());
     }
     throw StatusException.of(
         Reason.BAD_REQUEST, "unable to parse requirement: found '%s'".formatted(part));
-  }
-
-  /**
-   * A selector for one label. An object without the label matches {@code notin} and {@code !=}, but
-   * never {@code in} or {@code =}.
-   */
-  private static Selector label(String key, List<String> values, boolean within) {
-    return object -> {
-      JsonNode value = Json.at(object, "metadata", "labels").path(key);
-      return (value.isString() && values.contains(value.asString())) == within;
-    };
   }
 
   static Selector fields(ResourceType type, String text) {

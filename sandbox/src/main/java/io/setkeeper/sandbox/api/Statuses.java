@@ -44,6 +44,11 @@ final class Statuses {
     return status;
   }
 
+  /** The response to a request that returns no object. */
+  static ObjectNode success(int code) {
+    return empty().put("status", "Success").put("code", code);
+  }
+
   private static ObjectNode empty() {
     ObjectNode status = Json.object();
     status.put("kind", "Status").put("apiVersion", "v1").putObject("metadata");

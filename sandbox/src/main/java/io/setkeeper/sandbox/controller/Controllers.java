@@ -67,6 +67,11 @@ public final class Controllers implements AutoCloseable {
         () -> List.of(all.endpoints()));
     all.add(
         writer,
+        "disruption",
+        List.of(Kinds.POD_DISRUPTION_BUDGET, Kinds.POD, Kinds.STATEFUL_SET),
+        all::budgets);
+    all.add(
+        writer,
         "certificates",
         List.of(Kinds.NAMESPACE, Kinds.CONFIG_MAP),
         () ->
@@ -119,6 +124,17 @@ public final class Controllers implements AutoCloseable {
             list(Kinds.POD, ""),
             list(Kinds.ENDPOINTS, ""),
             list(Kinds.ENDPOINT_SLICE, "")));
+  }
+
+  private List<List<Change>> budgets() {
+    return list(Kinds.POD_DISRUPTION_BUDGET, "").stream()
+        .map(
+            budget ->
+                BudgetStatus.decide(
+                    budget,
+                    list(Kinds.POD, Json.namespace(budget)),
+                    list(Kinds.STATEFUL_SET, Json.namespace(budget))))
+        .toList();
   }
 
   private List<ObjectNode> list(ResourceType type, String namespace) {

@@ -1,5 +1,6 @@
 package io.setkeeper.sandbox.kinds;
 
+import static io.setkeeper.sandbox.store.Subresource.EVICTION;
 import static io.setkeeper.sandbox.store.Subresource.LOG;
 import static io.setkeeper.sandbox.store.Subresource.PORTFORWARD;
 import static io.setkeeper.sandbox.store.Subresource.SCALE;
@@ -37,7 +38,7 @@ public final class Kinds {
       Entry.of(CORE, "v1", "Pod")
           .shortly("po")
           .inAll()
-          .with(STATUS, LOG, PORTFORWARD)
+          .with(STATUS, LOG, PORTFORWARD, EVICTION)
           .selectable(
               "spec.nodeName",
               "spec.restartPolicy",
@@ -157,6 +158,7 @@ public final class Kinds {
       Entry.of("policy", "v1", "PodDisruptionBudget")
           .shortly("pdb")
           .with(STATUS)
+          .rules(new BudgetRules())
           .columns(WorkloadColumns.DISRUPTION_BUDGET)
           .done();
 

@@ -1,5 +1,6 @@
 package io.setkeeper.sandbox.node;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.controller.Change;
 import io.setkeeper.sandbox.controller.Loop;
@@ -120,7 +121,8 @@ public final class Node implements AutoCloseable {
     names.refresh();
     NodeObject.write(store, settings, clock);
     node.loop("names", List.of(Kinds.POD, Kinds.SERVICE), node::rename);
-    node.loop("scheduler", List.of(Kinds.POD, Kinds.PERSISTENT_VOLUME_CLAIM), node::schedule);
+    node.loop(
+        "scheduler", List.of(Kinds.POD, Kinds.PERSISTENT_VOLUME_CLAIM, Kinds.NODE), node::schedule);
     node.watch(Kinds.POD, node::pod);
     node.watch(Kinds.CONFIG_MAP, event -> node.runners.values().forEach(PodRunner::nudge));
     node.watch(Kinds.SECRET, node::secret);
@@ -142,10 +144,15 @@ public final class Node implements AutoCloseable {
     Map<String, ObjectNode> claims =
         store.list(Kinds.PERSISTENT_VOLUME_CLAIM, "", Selector.ALL).items().stream()
             .collect(Collectors.toMap(Meta::key, Function.identity()));
+    String name = context.settings().name();
     return Scheduler.decide(
         store.list(Kinds.POD, "", Selector.ALL).items(),
         claims,
-        context.settings().name(),
+        name,
+        store
+            .find(Kinds.NODE, "", name)
+            .filter(node -> Fields.flag(node, "spec", "unschedulable"))
+            .isPresent(),
         context.clock().instant());
   }
 

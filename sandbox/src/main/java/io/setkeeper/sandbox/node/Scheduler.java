@@ -12,12 +12,13 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The scheduler. It assigns pods to the node as soon as their claims are bound. There is only one
- * node, so node selectors, affinity and resource requests are ignored. Otherwise a set that spreads
- * its pods over several nodes would never start.
+ * The scheduler. It assigns pods to the node as soon as their claims are bound, unless the node is
+ * cordoned. There is only one node, so node selectors, affinity and resource requests are ignored.
+ * Otherwise a set that spreads its pods over several nodes would never start.
  */
 final class Scheduler {
   private static final String COMPONENT = "default-scheduler";
+  private static final String CORDONED = "0/1 nodes are available: 1 node(s) were unschedulable";
 
   private Scheduler() {}
 
@@ -27,12 +28,17 @@ final class Scheduler {
    * @param pods all pods
    * @param claims all claims by namespace/name
    * @param node the node's name
+   * @param cordoned whether the node takes no new pods
    */
   static List<List<Change>> decide(
-      List<ObjectNode> pods, Map<String, ObjectNode> claims, String node, Instant now) {
+      List<ObjectNode> pods,
+      Map<String, ObjectNode> claims,
+      String node,
+      boolean cordoned,
+      Instant now) {
     return pods.stream()
         .filter(pod -> Json.text(pod, "spec", "nodeName").isEmpty() && !Json.terminating(pod))
-        .map(pod -> one(pod, claims, node, now))
+        .map(pod -> cordoned ? unschedulable(pod, CORDONED, now) : one(pod, claims, node, now))
         .toList();
   }
 

@@ -16,6 +16,7 @@ public enum Reason {
   EXPIRED(410, "Expired"),
   UNSUPPORTED_MEDIA_TYPE(415, "UnsupportedMediaType"),
   INVALID(422, "Invalid"),
+  TOO_MANY_REQUESTS(429, "TooManyRequests"),
   INTERNAL_ERROR(500, "InternalError");
 
   private final int code;

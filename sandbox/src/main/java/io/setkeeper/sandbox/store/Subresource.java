@@ -5,5 +5,6 @@ public enum Subresource {
   STATUS,
   SCALE,
   LOG,
-  PORTFORWARD
+  PORTFORWARD,
+  EVICTION
 }

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.setkeeper.sandbox.Yaml;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.kube.Pods;
+import io.setkeeper.sandbox.store.Part;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -53,6 +54,27 @@ class NodeTest {
     soon().untilAsserted(() -> assertThat(node.container("/ready")).isEqualTo("true"));
     assertThat(node.at("/status/podIP")).isEqualTo("127.79.1.10");
     assertThat(node.at("/status/phase")).isEqualTo("Running");
+  }
+
+  @Test
+  void aCordonedNodeTakesAPodOnlyWhenItIsUncordoned() {
+    cordon(true);
+    node.run("sleep 600", "");
+    soon().until(() -> node.at("/status/conditions/0/message").endsWith("were unschedulable"));
+    assertThat(node.at("/spec/nodeName")).isEmpty();
+
+    cordon(false);
+    awaitRunning();
+  }
+
+  private void cordon(boolean cordoned) {
+    node.store()
+        .change(
+            Kinds.NODE,
+            "",
+            "here",
+            Part.MAIN,
+            it -> it.putObject("spec").put("unschedulable", cordoned));
   }
 
   @Test

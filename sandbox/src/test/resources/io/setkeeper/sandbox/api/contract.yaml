@@ -77,6 +77,17 @@
   ask: GET /api/v1/namespaces/NS/configmaps/a
   code: 404
 
+- name: a deletion with a dry run in its body deletes nothing
+  given:
+    - ask: POST /api/v1/namespaces/NS/configmaps
+      send: {metadata: {name: a}}
+    - ask: DELETE /api/v1/namespaces/NS/configmaps/a
+      send: {dryRun: [All]}
+    - ask: DELETE /api/v1/namespaces/NS/configmaps
+      send: {dryRun: [All]}
+  ask: GET /api/v1/namespaces/NS/configmaps/a
+  code: 200
+
 - name: a second object with the same name is AlreadyExists
   given:
     - ask: POST /api/v1/namespaces/NS/configmaps

@@ -34,14 +34,8 @@ public record Commands(Place place, String namespace) {
 
   /** Prints an entry of a Secret. */
   public String secret(String name, String key) {
-    String cluster =
-        switch (place) {
-          case Place.Sandbox(var folder) ->
-              " --kubeconfig " + ShellWord.of("" + folder.kubeconfig());
-          case Place.Cluster(var context) -> context.options();
-        };
     return "kubectl get secret %s -o jsonpath='{.data.%s}' -n %s%s | base64 -d"
-        .formatted(name, key.replace(".", "\\."), namespace, cluster);
+        .formatted(name, key.replace(".", "\\."), namespace, kubectlOptions());
   }
 
   /** Gives the members other volumes. */
@@ -52,6 +46,18 @@ public record Commands(Place place, String namespace) {
   /** Gives a StatefulSet three pods. */
   String scale(String statefulSet) {
     return "setkeeper scale statefulset/%s --replicas=3%s".formatted(statefulSet, options());
+  }
+
+  /** Lets a cordoned node take pods again. */
+  String uncordon() {
+    return "kubectl uncordon NODE" + kubectlOptions();
+  }
+
+  private String kubectlOptions() {
+    return switch (place) {
+      case Place.Sandbox(var folder) -> " --kubeconfig " + ShellWord.of("" + folder.kubeconfig());
+      case Place.Cluster(var context) -> context.options();
+    };
   }
 
   private String options() {

@@ -36,7 +36,7 @@ final class PodProblems {
    * The problem of a pod that no node takes. It also waits for the volumes of its claims, and these
    * have problems of their own.
    */
-  static Optional<Problem> unscheduled(SetObjects set, JsonNode pod) {
+  static Optional<Problem> unscheduled(SetObjects set, JsonNode pod, Commands commands) {
     return Fields.objects(pod, "status", "conditions").stream()
         .filter(condition -> Json.text(condition, "reason").equals("Unschedulable"))
         .map(condition -> Json.text(condition, "message"))
@@ -45,9 +45,14 @@ final class PodProblems {
         .map(
             why ->
                 Problem.of(
-                    SetObjects.name(pod),
-                    "no node takes it: " + why,
-                    "Change what the pods of %s ask for, or give the cluster what they need"
-                        .formatted(set.name())));
+                    SetObjects.name(pod), "no node takes it: " + why, remedy(set, why, commands)));
+  }
+
+  private static String remedy(SetObjects set, String why, Commands commands) {
+    return why.contains("were unschedulable")
+        ? "Add a node that can take it, or let a cordoned one take pods again: "
+            + commands.uncordon()
+        : "Change what the pods of %s ask for, or give the cluster what they need"
+            .formatted(set.name());
   }
 }

@@ -69,7 +69,8 @@ public final class ProblemReader {
     return Stream.of(
             ClaimProblems.of(set),
             PodProblems.missing(set, commands).stream(),
-            set.pods().stream().flatMap(pod -> PodProblems.unscheduled(set, pod).stream()),
+            set.pods().stream()
+                .flatMap(pod -> PodProblems.unscheduled(set, pod, commands).stream()),
             set.pods().stream().flatMap(containers::of),
             set.pods().stream().flatMap(probes::of))
         .flatMap(problems -> problems);

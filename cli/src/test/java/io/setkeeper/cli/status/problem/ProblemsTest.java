@@ -160,9 +160,20 @@ class ProblemsTest {
     JsonNode early =
         pod(condition.formatted("pod has unbound immediate PersistentVolumeClaims: data"));
 
-    assertThat(PodProblems.unscheduled(set(List.of(tooBig)), tooBig).map(Problem::cause))
+    assertThat(PodProblems.unscheduled(set(List.of(tooBig)), tooBig, COMMANDS).map(Problem::cause))
         .contains("no node takes it: 0/3 nodes are available: 3 Insufficient cpu.");
-    assertThat(PodProblems.unscheduled(set(List.of(early)), early)).isEmpty();
+    assertThat(PodProblems.unscheduled(set(List.of(early)), early, COMMANDS)).isEmpty();
+  }
+
+  @Test
+  void aPodThatWaitsForACordonedNodeNamesTheCommand() {
+    JsonNode waiting =
+        pod("conditions: [{reason: Unschedulable, message: '1 node(s) were unschedulable'}]");
+
+    assertThat(
+            PodProblems.unscheduled(set(List.of(waiting)), waiting, COMMANDS).map(Problem::remedy))
+        .hasValueSatisfying(
+            remedy -> assertThat(remedy).contains("kubectl uncordon NODE --kubeconfig /srv/box/"));
   }
 
   @Test

@@ -1,0 +1,58 @@
+package io.setkeeper.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A drain of the sandbox's node with kubectl, while a client writes. */
+class KubectlDrainIT {
+  private final Setkeeper setkeeper = Setkeeper.inANewFolder();
+
+  @Test
+  void theBudgetLetsOnePodGoAndItComesBackWhenTheNodeIsUncordoned() {
+    try (setkeeper) {
+      String manifests = setkeeper.folder().resolve("manifests").toString();
+      var modernize = List.of("./setkeeper", "modernize", "examples/mongo", "-o", manifests);
+      Run.of(Setkeeper.checkout(), Map.of(), modernize).succeeded();
+      setkeeper.run("up", "--detach", "-f", manifests).succeeded();
+      String node = get("nodes", "{.items[0].metadata.name}");
+
+      List<Integer> acknowledged;
+      try (var writer = Client.PYMONGO.startWriting(setkeeper)) {
+        writer.awaitMore(20);
+        awaitAllowedDisruptions("1");
+        var drain = setkeeper.kubectl("drain", node, "--delete-emptydir-data", "--timeout=10s");
+        assertThat(drain.exitCode()).as(drain.toString()).isEqualTo(1);
+        assertThat(drain.err()).contains("would violate the pod's disruption budget");
+        await("a new pod that no node takes")
+            .atMost(Duration.ofMinutes(2))
+            .until(() -> get("pods", "{..message}").contains("were unschedulable"));
+        assertThat(get("pods", "{.items[*].status.phase}").split(" ", -1))
+            .containsExactlyInAnyOrder("Running", "Running", "Pending");
+        assertThat(setkeeper.run("status").all()).contains("kubectl uncordon");
+        awaitAllowedDisruptions("0");
+        writer.awaitMore(20);
+
+        setkeeper.kubectl("uncordon", node).succeeded();
+
+        awaitAllowedDisruptions("1");
+        acknowledged = writer.acknowledged();
+      }
+      assertThat(Client.PYMONGO.numbersFound(setkeeper)).containsAll(acknowledged);
+    }
+  }
+
+  private void awaitAllowedDisruptions(String wanted) {
+    await("allowed disruptions")
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> get("pdb", "{.items[*].status.disruptionsAllowed}"), wanted::equals);
+  }
+
+  private String get(String kind, String path) {
+    return setkeeper.kubectl("get", kind, "-o", "jsonpath=" + path).succeeded().out();
+  }
+}

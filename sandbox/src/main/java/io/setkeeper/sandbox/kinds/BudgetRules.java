@@ -1,0 +1,40 @@
+package io.setkeeper.sandbox.kinds;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.sandbox.store.Causes;
+import io.setkeeper.sandbox.store.Rules;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The rules for PodDisruptionBudgets. A mistyped budget would let all pods go, or none. */
+final class BudgetRules implements Rules {
+  private static final List<String> LIMITS = List.of("minAvailable", "maxUnavailable");
+  private static final List<String> OPERATORS = List.of("In", "NotIn", "Exists", "DoesNotExist");
+
+  @Override
+  public void validate(ObjectNode budget, Causes causes) {
+    JsonNode spec = Json.at(budget, "spec");
+    List<String> given = LIMITS.stream().filter(spec::hasNonNull).toList();
+    if (given.size() > 1) {
+      causes.forbidden("spec", "minAvailable and maxUnavailable cannot be both set");
+    }
+    for (String field : given) {
+      JsonNode limit = spec.path(field);
+      if (!limit.asString("").matches(limit.isNumber() ? "\\d{1,9}" : "0*(100|\\d{1,2})%")) {
+        causes.invalid(
+            "spec." + field,
+            limit,
+            "must be a number from 0 on, without quotes, or a percentage up to 100%");
+      }
+    }
+    List<ObjectNode> expressions = PodSpecs.objects(spec.path("selector"), "matchExpressions");
+    for (int i = 0; i < expressions.size(); i++) {
+      String operator = Json.text(expressions.get(i), "operator");
+      if (!OPERATORS.contains(operator)) {
+        causes.notSupported(
+            "spec.selector.matchExpressions[" + i + "].operator", operator, OPERATORS);
+      }
+    }
+  }
+}
