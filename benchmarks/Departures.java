@@ -3,9 +3,12 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * A benchmark for what a client sees while the pods of a set end on purpose: one, several at once,
- * a rolling restart, and a smaller {@code spec.replicas}.
+ * a drain, a rolling restart, and a smaller {@code spec.replicas}.
  *
  * <p>{@link OnCluster} includes it. By itself it uses a sandbox. Run it from a built checkout with
  * JDK 25 and nothing else running: {@code java -cp 'cli/target/dist/lib/*'
@@ -114,6 +117,7 @@ public final class Departures {
         () -> replaced(secondaries().reversed(), 1));
     underWrites(
         "two secondaries are deleted 6 s apart, the lower first", () -> replaced(secondaries(), 6));
+    underWrites("a drain evicts all pods", this::drain);
     underWrites(
         "rolling restart of the StatefulSet",
         () -> {
@@ -152,6 +156,27 @@ public final class Departures {
       before.add(uids.get(pod));
       kubernetes.pods().inNamespace(namespace).withName(pod).delete();
     }
+    awaitAnew(before);
+  }
+
+  /**
+   * Asks for the eviction of each pod until the disruption budget allows it. The only node is not
+   * cordoned, so that it takes the new pods as another node would.
+   */
+  private void drain() throws Exception {
+    Set<String> before = Set.copyOf(uids().values());
+    List<String> left = new ArrayList<>(names());
+    RequestConfig once =
+        new RequestConfigBuilder(kubernetes.getConfiguration().getRequestConfig())
+            .withRequestRetryBackoffLimit(0)
+            .build();
+    var pods = kubernetes.newClient(once).adapt(KubernetesClient.class).pods();
+    harness.await(
+        "evictions",
+        () -> {
+          left.removeIf(pod -> pods.inNamespace(namespace).withName(pod).evict());
+          return left.isEmpty();
+        });
     awaitAnew(before);
   }
 
