@@ -3,10 +3,14 @@ package io.setkeeper.cli.status.problem;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** The problems of pods that are missing, or that get no node. Pure. */
 final class PodProblems {
+  private static final Pattern ALL_CORDONED =
+      Pattern.compile("0/(\\d+) nodes are available: \\1 node\\(s\\) were unschedulable");
+
   private PodProblems() {}
 
   /** The problem of a StatefulSet without pods, or with too few. */
@@ -49,9 +53,8 @@ final class PodProblems {
   }
 
   private static String remedy(SetObjects set, String why, Commands commands) {
-    return why.contains("were unschedulable")
-        ? "Add a node that can take it, or let a cordoned one take pods again: "
-            + commands.uncordon()
+    return ALL_CORDONED.matcher(why).lookingAt()
+        ? "Let a cordoned node take pods again: " + commands.uncordon()
         : "Change what the pods of %s ask for, or give the cluster what they need"
             .formatted(set.name());
   }

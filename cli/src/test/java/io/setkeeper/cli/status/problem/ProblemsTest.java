@@ -166,14 +166,16 @@ class ProblemsTest {
   }
 
   @Test
-  void aPodThatWaitsForACordonedNodeNamesTheCommand() {
-    JsonNode waiting =
-        pod("conditions: [{reason: Unschedulable, message: '1 node(s) were unschedulable'}]");
+  void theRemedyIsToUncordonOnlyIfAllNodesAreCordoned() {
+    assertThat(remedy("0/1 nodes are available: 1 node(s) were unschedulable"))
+        .contains("kubectl uncordon NODE --kubeconfig /srv/box/");
+    assertThat(remedy("0/5 nodes are available: 1 node(s) were unschedulable, 4 Insufficient cpu."))
+        .startsWith("Change what the pods");
+  }
 
-    assertThat(
-            PodProblems.unscheduled(set(List.of(waiting)), waiting, COMMANDS).map(Problem::remedy))
-        .hasValueSatisfying(
-            remedy -> assertThat(remedy).contains("kubectl uncordon NODE --kubeconfig /srv/box/"));
+  private static String remedy(String unschedulable) {
+    JsonNode pod = pod("conditions: [{reason: Unschedulable, message: '" + unschedulable + "'}]");
+    return PodProblems.unscheduled(set(List.of(pod)), pod, COMMANDS).orElseThrow().remedy();
   }
 
   @Test
