@@ -11,6 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class BudgetRules implements Rules {
   private static final List<String> LIMITS = List.of("minAvailable", "maxUnavailable");
   private static final List<String> OPERATORS = List.of("In", "NotIn", "Exists", "DoesNotExist");
+  private static final List<String> POLICIES = List.of("AlwaysAllow", "IfHealthyBudget");
 
   @Override
   public void validate(ObjectNode budget, Causes causes) {
@@ -30,11 +31,27 @@ final class BudgetRules implements Rules {
     }
     List<ObjectNode> expressions = PodSpecs.objects(spec.path("selector"), "matchExpressions");
     for (int i = 0; i < expressions.size(); i++) {
-      String operator = Json.text(expressions.get(i), "operator");
-      if (!OPERATORS.contains(operator)) {
-        causes.notSupported(
-            "spec.selector.matchExpressions[" + i + "].operator", operator, OPERATORS);
-      }
+      expression(expressions.get(i), "spec.selector.matchExpressions[" + i + "]", causes);
+    }
+    String policy = Json.text(spec, "unhealthyPodEvictionPolicy");
+    if (!policy.isEmpty() && !POLICIES.contains(policy)) {
+      causes.notSupported("spec.unhealthyPodEvictionPolicy", policy, POLICIES);
+    }
+  }
+
+  private static void expression(JsonNode expression, String at, Causes causes) {
+    if (Json.text(expression, "key").isEmpty()) {
+      causes.required(at + ".key", "");
+    }
+    String operator = Json.text(expression, "operator");
+    boolean compares = operator.equals("In") || operator.equals("NotIn");
+    boolean hasValues = !expression.path("values").isEmpty();
+    if (!OPERATORS.contains(operator)) {
+      causes.notSupported(at + ".operator", operator, OPERATORS);
+    } else if (compares && !hasValues) {
+      causes.required(at + ".values", "the operator " + operator + " needs values");
+    } else if (!compares && hasValues) {
+      causes.forbidden(at + ".values", "the operator " + operator + " takes no values");
     }
   }
 }

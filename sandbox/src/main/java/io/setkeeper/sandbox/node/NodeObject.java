@@ -22,6 +22,13 @@ final class NodeObject {
     if (store.find(Kinds.NODE, "", settings.name()).isEmpty()) {
       store.create(Kinds.NODE, node);
     }
+    // A cordon ends with the sandbox. Otherwise no pod would start the next time.
+    store.change(
+        Kinds.NODE,
+        "",
+        settings.name(),
+        Part.MAIN,
+        stored -> Json.with(stored, "spec").remove("unschedulable"));
     store.change(
         Kinds.NODE, "", settings.name(), Part.STATUS, stored -> status(stored, settings, clock));
   }

@@ -106,11 +106,15 @@ class EvictionsTest {
       delimiter = '|',
       textBlock =
           """
-          maxUnavailable: "1"                                    | spec.maxUnavailable
-          maxUnavailable: -1                                     | spec.maxUnavailable
-          minAvailable: "150%"                                   | spec.minAvailable
-          minAvailable: 2, maxUnavailable: 1                     | cannot be both set
-          selector: {matchExpressions: [{key: a, operator: in}]} | matchExpressions[0].operator
+          maxUnavailable: "1"                                                     | spec.maxUnavailable
+          maxUnavailable: -1                                                      | spec.maxUnavailable
+          minAvailable: "150%"                                                    | spec.minAvailable
+          minAvailable: 2, maxUnavailable: 1                                      | cannot be both set
+          unhealthyPodEvictionPolicy: always                                      | EvictionPolicy
+          selector: {matchExpressions: [{key: a, operator: in}]}                  | [0].operator
+          selector: {matchExpressions: [{key: a, operator: In}]}                  | needs values
+          selector: {matchExpressions: [{operator: Exists}]}                      | [0].key
+          selector: {matchExpressions: [{key: a, operator: Exists, values: [b]}]} | takes no values
           """)
   void aMistypedBudgetIsRefused(String spec, String named) {
     assertThatThrownBy(() -> budget("mongo", spec)).hasMessageContaining(named);

@@ -67,6 +67,18 @@ class NodeTest {
     awaitRunning();
   }
 
+  @Test
+  void aCordonEndsWithTheSandbox() throws IOException {
+    cordon(true);
+    node.close();
+    node = new TestNode(state);
+
+    node.run("sleep 600", "");
+
+    awaitRunning();
+    assertThat(node.at("/spec/nodeName")).isEqualTo("here");
+  }
+
   private void cordon(boolean cordoned) {
     node.store()
         .change(
