@@ -1,5 +1,6 @@
 package io.setkeeper.sandbox.kinds;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.store.Causes;
 import io.setkeeper.sandbox.store.Rules;
@@ -29,7 +30,7 @@ final class BudgetRules implements Rules {
             "must be a number from 0 on, without quotes, or a percentage up to 100%");
       }
     }
-    List<ObjectNode> expressions = PodSpecs.objects(spec.path("selector"), "matchExpressions");
+    List<ObjectNode> expressions = Fields.objects(spec, "selector", "matchExpressions");
     for (int i = 0; i < expressions.size(); i++) {
       expression(expressions.get(i), "spec.selector.matchExpressions[" + i + "]", causes);
     }

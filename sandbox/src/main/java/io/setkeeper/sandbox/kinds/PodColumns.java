@@ -6,6 +6,7 @@ import static io.setkeeper.sandbox.kinds.Columns.orNone;
 import static io.setkeeper.sandbox.kinds.Columns.text;
 import static io.setkeeper.sandbox.kinds.Columns.wide;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.store.Column;
 import java.time.Instant;
@@ -38,7 +39,7 @@ final class PodColumns {
   private PodColumns() {}
 
   private static List<ObjectNode> containers(ObjectNode pod) {
-    return PodSpecs.objects(pod.path("status"), "containerStatuses");
+    return Fields.objects(pod.path("status"), "containerStatuses");
   }
 
   private static String ready(ObjectNode pod) {

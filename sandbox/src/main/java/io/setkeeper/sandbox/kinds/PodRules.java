@@ -1,5 +1,6 @@
 package io.setkeeper.sandbox.kinds;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.store.Causes;
 import io.setkeeper.sandbox.store.Rules;
@@ -41,7 +42,7 @@ final class PodRules implements Rules {
    */
   private static String qualityOfService(ObjectNode spec) {
     boolean asks =
-        PodSpecs.objects(spec, "containers").stream()
+        Fields.objects(spec, "containers").stream()
             .anyMatch(
                 container ->
                     !Json.at(container, "resources", "requests").isEmpty()
@@ -84,7 +85,7 @@ final class PodRules implements Rules {
     ObjectNode spec = Json.with(pod.deepCopy(), "spec");
     spec.remove(List.of("activeDeadlineSeconds", "tolerations", "nodeName"));
     for (String list : List.of("containers", "initContainers")) {
-      PodSpecs.objects(spec, list).forEach(container -> container.remove("image"));
+      Fields.objects(spec, list).forEach(container -> container.remove("image"));
     }
     return spec;
   }

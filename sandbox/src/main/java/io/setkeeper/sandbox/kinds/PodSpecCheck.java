@@ -1,5 +1,6 @@
 package io.setkeeper.sandbox.kinds;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.store.Causes;
 import io.setkeeper.sandbox.store.NameRule;
@@ -27,18 +28,18 @@ record PodSpecCheck(String field, Causes causes) {
    * @param claims the names of volumes that are defined elsewhere: a StatefulSet's claim templates
    */
   void check(JsonNode spec, Set<String> claims) {
-    List<ObjectNode> containers = PodSpecs.objects(spec, "containers");
+    List<ObjectNode> containers = Fields.objects(spec, "containers");
     if (containers.isEmpty()) {
       causes.required(field + ".containers", "");
     }
     Set<String> volumes =
-        PodSpecs.objects(spec, "volumes").stream()
+        Fields.objects(spec, "volumes").stream()
             .map(volume -> Json.text(volume, "name"))
             .collect(Collectors.toCollection(HashSet::new));
     volumes.addAll(claims);
     Set<String> names = new HashSet<>();
     containers(containers, field + ".containers", volumes, names);
-    containers(PodSpecs.objects(spec, "initContainers"), field + ".initContainers", volumes, names);
+    containers(Fields.objects(spec, "initContainers"), field + ".initContainers", volumes, names);
     oneOf(spec, "restartPolicy", field, RESTART);
     if (Json.number(spec, 0, "terminationGracePeriodSeconds") < 0) {
       causes.invalid(
@@ -71,11 +72,11 @@ record PodSpecCheck(String field, Causes causes) {
       causes.required(at + ".image", "");
     }
     oneOf(container, "imagePullPolicy", at, PULL);
-    List<ObjectNode> ports = PodSpecs.objects(container, "ports");
+    List<ObjectNode> ports = Fields.objects(container, "ports");
     for (int i = 0; i < ports.size(); i++) {
       port(causes, ports.get(i).path("containerPort"), at + ".ports[" + i + "].containerPort");
     }
-    mounts(PodSpecs.objects(container, "volumeMounts"), at + ".volumeMounts", volumes);
+    mounts(Fields.objects(container, "volumeMounts"), at + ".volumeMounts", volumes);
   }
 
   private void mounts(List<ObjectNode> mounts, String at, Set<String> volumes) {

@@ -1,8 +1,8 @@
 package io.setkeeper.sandbox.kinds;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The default values of a pod's spec, in a Pod or in a pod template. */
@@ -17,9 +17,9 @@ final class PodSpecs {
     Json.preset(spec, "schedulerName", "default-scheduler");
     Json.preset(spec, "terminationGracePeriodSeconds", 30);
     Json.with(spec, "securityContext");
-    objects(spec, "containers").forEach(PodSpecs::container);
-    objects(spec, "initContainers").forEach(PodSpecs::container);
-    objects(spec, "volumes").forEach(PodSpecs::volume);
+    Fields.objects(spec, "containers").forEach(PodSpecs::container);
+    Fields.objects(spec, "initContainers").forEach(PodSpecs::container);
+    Fields.objects(spec, "volumes").forEach(PodSpecs::volume);
   }
 
   private static void container(ObjectNode container) {
@@ -27,8 +27,8 @@ final class PodSpecs {
     Json.preset(container, "terminationMessagePolicy", "File");
     Json.preset(container, "imagePullPolicy", pullPolicy(Json.text(container, "image")));
     Json.with(container, "resources");
-    objects(container, "ports").forEach(port -> Json.preset(port, "protocol", "TCP"));
-    for (ObjectNode variable : objects(container, "env")) {
+    Fields.objects(container, "ports").forEach(port -> Json.preset(port, "protocol", "TCP"));
+    for (ObjectNode variable : Fields.objects(container, "env")) {
       if (Json.at(variable, "valueFrom", "fieldRef") instanceof ObjectNode reference) {
         Json.preset(reference, "apiVersion", "v1");
       }
@@ -73,15 +73,5 @@ final class PodSpecs {
     String name = image.substring(image.lastIndexOf('/') + 1);
     boolean fixed = name.contains("@") || (name.contains(":") && !name.endsWith(":latest"));
     return fixed ? "IfNotPresent" : "Always";
-  }
-
-  /** The objects in a list; none if there is no list. */
-  static List<ObjectNode> objects(JsonNode parent, String property) {
-    return parent
-        .path(property)
-        .valueStream()
-        .filter(ObjectNode.class::isInstance)
-        .map(ObjectNode.class::cast)
-        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.sandbox.kinds;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.store.Causes;
 import io.setkeeper.sandbox.store.Rules;
@@ -32,7 +33,7 @@ final class ServiceRules implements Rules {
         Json.list(spec, "ipFamilies").add("IPv4");
       }
     }
-    for (ObjectNode port : PodSpecs.objects(spec, "ports")) {
+    for (ObjectNode port : Fields.objects(spec, "ports")) {
       Json.preset(port, "protocol", "TCP");
       if (!Json.has(port, "targetPort") && port.has("port")) {
         port.set("targetPort", port.path("port"));
@@ -57,7 +58,7 @@ final class ServiceRules implements Rules {
     if (!TYPES.contains(type)) {
       causes.notSupported("spec.type", type, TYPES);
     }
-    List<ObjectNode> ports = PodSpecs.objects(spec, "ports");
+    List<ObjectNode> ports = Fields.objects(spec, "ports");
     boolean headless = Json.text(spec, "clusterIP").equals("None");
     if (ports.isEmpty() && !headless && type.equals("ClusterIP")) {
       causes.required("spec.ports", "");

@@ -1,5 +1,6 @@
 package io.setkeeper.sandbox.kinds;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.store.Causes;
 import io.setkeeper.sandbox.store.Rules;
@@ -70,7 +71,7 @@ final class StatefulSetRules implements Rules {
     if (Json.at(spec, "template", "spec") instanceof ObjectNode pod) {
       PodSpecs.defaults(pod);
     }
-    for (ObjectNode claim : PodSpecs.objects(spec, "volumeClaimTemplates")) {
+    for (ObjectNode claim : Fields.objects(spec, "volumeClaimTemplates")) {
       Json.preset(claim, "apiVersion", "v1");
       Json.preset(claim, "kind", "PersistentVolumeClaim");
       Json.preset(Json.with(claim, "spec"), "volumeMode", "Filesystem");
@@ -91,7 +92,7 @@ final class StatefulSetRules implements Rules {
     new PodSpecCheck("spec.template.spec", causes)
         .check(
             pod,
-            PodSpecs.objects(spec, "volumeClaimTemplates").stream()
+            Fields.objects(spec, "volumeClaimTemplates").stream()
                 .map(Json::name)
                 .collect(Collectors.toSet()));
     String restart = Json.text(pod, "restartPolicy");

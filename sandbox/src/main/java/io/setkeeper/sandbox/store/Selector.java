@@ -16,14 +16,9 @@ public interface Selector extends Predicate<ObjectNode> {
 
   /** Selects the objects that have all these labels. */
   static Selector labels(Map<String, String> labels) {
-    return object -> {
-      JsonNode found = Json.at(object, "metadata", "labels");
-      return labels.entrySet().stream()
-          .allMatch(
-              label ->
-                  found.path(label.getKey()).isString()
-                      && label.getValue().equals(found.path(label.getKey()).asString()));
-    };
+    return object ->
+        labels.entrySet().stream()
+            .allMatch(one -> label(one.getKey(), List.of(one.getValue()), true).test(object));
   }
 
   /**
