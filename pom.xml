@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>testkit</module>
     <module>core</module>
     <module>manifests</module>
     <module>mongodb</module>
@@ -32,7 +33,10 @@
     <module>cli</module>
     <module>junit</module>
     <module>deploy/image</module>
+    <module>deploy/release</module>
     <module>deploy/chart-test</module>
+    <module>clients</module>
+    <module>e2e</module>
   </modules>
 
   <properties>
@@ -71,20 +75,27 @@
 
     <version.errorprone>2.52.0</version.errorprone>
     <version.google-java-format>1.37.0</version.google-java-format>
+    <version.jacoco>0.8.16</version.jacoco>
     <version.nullaway>0.14.3</version.nullaway>
 
-    <!-- `check` or `fix`. `mvn -N process-sources -Dformat=fix` formats every source file. -->
+    <!-- For the profile checks: `check` or `fix`. -->
     <format>check</format>
-    <format.skip>false</format.skip>
     <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</errorprone.options>
 
-    <!-- The JUnit tags that `mvn verify` includes and excludes. The profile stories swaps them. -->
-    <stories.in />
-    <stories.out>long</stories.out>
+    <!-- The tests named IT that run, as an expression of JUnit tags. CONTRIBUTING.md lists the tags. -->
+    <tags>smoke</tags>
+    <!-- The profile coverage sets this to the option that loads JaCoCo. -->
+    <jacoco.agent />
+    <test.jvm>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true</test.jvm>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.setkeeper</groupId>
         <artifactId>setkeeper-core</artifactId>
@@ -391,63 +402,173 @@
 
   <profiles>
     <profile>
-      <!-- `mvn verify -Pstories` runs only the end-to-end tests that take minutes. -->
-      <id>stories</id>
-      <properties>
-        <stories.in>long</stories.in>
-        <stories.out />
-      </properties>
+      <!-- The formatter, Error Prone and NullAway. `mvn -Pchecks -N process-sources -Dformat=fix` formats every source file. -->
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>env.SETKEEPER_CHECKS</name>
+          <value>yes</value>
+        </property>
+      </activation>
       <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skipTests>true</skipTests>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
+        <plugins>
+          <plugin>
+            <!-- The compiler skips classes that are up to date, also if it made them without the checks. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.testOutputDirectory}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.options}</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${version.errorprone}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${version.nullaway}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>formatter</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>com.google.googlejavaformat</groupId>
+                      <artifactId>google-java-format</artifactId>
+                      <version>${version.google-java-format}</version>
+                      <classifier>all-deps</classifier>
+                      <destFileName>google-java-format.jar</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}/format</outputDirectory>
+                  <silent>true</silent>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- The formatter runs in JDK 25, because Maven's own Java may be too old to parse the sources. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <inherited>false</inherited>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>java</executable>
+                  <arguments>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
+                    <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-cp</argument>
+                    <argument>${project.build.directory}/format/google-java-format.jar</argument>
+                    <argument>${project.basedir}/.build/Format.java</argument>
+                    <argument>${format}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <profile>
-      <!-- The archives and packages that install the command (docs/install.md). Of the tests, only those that install them run. -->
-      <id>release</id>
-      <properties>
-        <stories.in>release</stories.in>
-        <stories.out />
-      </properties>
-      <modules>
-        <module>deploy/release</module>
-      </modules>
+      <!-- JaCoCo in the JVMs of the tests. All modules add to one file, which `.ci/full coverage` reports. -->
+      <id>coverage</id>
+      <activation>
+        <property>
+          <name>env.SETKEEPER_COVERAGE</name>
+          <value>yes</value>
+        </property>
+      </activation>
       <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skipTests>true</skipTests>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${version.jacoco}</version>
+            <configuration>
+              <propertyName>jacoco.agent</propertyName>
+              <destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</destFile>
+              <dataFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</dataFile>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>io.setkeeper.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- The tests with kubectl, mongosh and pymongo. .ci/clients installs these, and .ci/run shows how to run the tests. -->
-      <id>clients</id>
-      <modules>
-        <module>clients</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- The end-to-end tests on a real Kubernetes. `e2e/cluster up` starts one, and -Dkubeconfig names another. -->
-      <id>e2e</id>
-      <modules>
-        <module>e2e</module>
-      </modules>
     </profile>
   </profiles>
 
@@ -492,35 +613,9 @@
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile,-serial,-path</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne ${errorprone.options}</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${version.errorprone}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${version.nullaway}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -532,7 +627,7 @@
               <!-- A test downloads nothing. -->
               <SETKEEPER_MONGOD>standin</SETKEEPER_MONGOD>
             </environmentVariables>
-            <argLine>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -Djava.awt.headless=true</argLine>
+            <argLine>${test.jvm} @{jacoco.agent}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -545,9 +640,8 @@
               <!-- A test downloads nothing. -->
               <SETKEEPER_MONGOD>standin</SETKEEPER_MONGOD>
             </environmentVariables>
-            <groups>${stories.in}</groups>
-            <excludedGroups>${stories.out}</excludedGroups>
-            <argLine>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -Djava.awt.headless=true</argLine>
+            <groups>${tags}</groups>
+            <argLine>${test.jvm} @{jacoco.agent}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
@@ -631,6 +725,10 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.6.3</version>
         <executions>
@@ -651,66 +749,6 @@
                   </excludes>
                 </requireReleaseDeps>
               </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>formatter</id>
-            <inherited>false</inherited>
-            <phase>validate</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.google.googlejavaformat</groupId>
-                  <artifactId>google-java-format</artifactId>
-                  <version>${version.google-java-format}</version>
-                  <classifier>all-deps</classifier>
-                  <destFileName>google-java-format.jar</destFileName>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}/format</outputDirectory>
-              <silent>true</silent>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- The formatter runs in JDK 25, because Maven's own Java may be too old to parse the sources. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>format</id>
-            <inherited>false</inherited>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${format.skip}</skip>
-              <executable>java</executable>
-              <arguments>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
-                <argument>--sun-misc-unsafe-memory-access=allow</argument>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/format/google-java-format.jar</argument>
-                <argument>${project.basedir}/.build/Format.java</argument>
-                <argument>${format}</argument>
-              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -24,7 +24,7 @@ class Format {
       return;
     }
     off.forEach(file -> System.err.println("not formatted: " + file));
-    System.err.println("Remedy: mvn -N process-sources -Dformat=fix");
+    System.err.println("Remedy: mvn -Pchecks -N process-sources -Dformat=fix");
     System.exit(1);
   }
 

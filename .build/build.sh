@@ -52,7 +52,7 @@ build() { # the arguments name what Maven builds
   find_maven
   set -o pipefail
   # Tests are neither compiled nor run. JAVA_HOME: so that Maven uses the JDK that was found here.
-  if ! (cd "$here" && JAVA_HOME=$jdk mvn -B -ntp "$@" -am -Dmaven.test.skip=true -Dformat.skip=true package 2>&1 </dev/null) |
+  if ! (cd "$here" && JAVA_HOME=$jdk mvn -B -ntp "$@" -am -Dmaven.test.skip=true package 2>&1 </dev/null) |
     tee "$log" | report; then
     grep -E '^\[ERROR\]' "$log" | sed 's/ -> \[Help [0-9]*\]$//' |
       grep -vE '^\[ERROR\] *(\[Help [0-9]+\].*|To see the full stack trace.*|Re-run Maven.*|For more information.*)?$' |

@@ -78,7 +78,7 @@
         <configuration>
           <!-- The two long test classes, for sets and recordings, mostly wait for elections, so they run in parallel. -->
           <forkCount>2</forkCount>
-          <argLine>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -Djava.awt.headless=true -Djdk.net.hosts.file=${project.basedir}/src/test/resources/replay/hosts</argLine>
+          <argLine>${test.jvm} @{jacoco.agent} -Djdk.net.hosts.file=${project.basedir}/src/test/resources/replay/hosts</argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -1,0 +1,112 @@
+package io.setkeeper.testkit;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A program or a right that not every machine has. {@code .ci/tools} installs the programs. */
+public enum Need {
+  /** A real mongod. The stand-in has no logins, no TLS, no transactions and no oplog. */
+  MONGOD("a real mongod: -Dstory.mongod=PATH"),
+  /** A real mongod of the major release before that of {@link #MONGOD}. */
+  FORMER_MONGOD("a mongod of the release before: -Dstory.formerMongod=PATH"),
+  /** The program that keeps the backups. */
+  RESTIC("restic on the PATH"),
+  /** The program that tests Prometheus' rules. */
+  PROMTOOL("promtool on the PATH, which Debian's package prometheus has"),
+  /** A program that installs packages of conda-forge. */
+  CONDA("micromamba on the PATH"),
+  /** The program that installs Debian packages. */
+  DPKG("dpkg on the PATH"),
+  /** A GlusterFS server, and the right to mount its volumes. */
+  GLUSTERFS("root, /dev/fuse and glusterd, which Debian's package glusterfs-server has"),
+  /** The right to create a mount namespace, to mount in it and to enter it. */
+  MOUNT_NAMESPACE("root, nsenter and the right to mount in a namespace of its own");
+
+  private final String what;
+
+  Need(String what) {
+    this.what = what;
+  }
+
+  /** What this machine lacks, as the end of a sentence; empty if the need is met. */
+  public Optional<String> lack() {
+    return find().isPresent() ? Optional.empty() : Optional.of("needs " + what);
+  }
+
+  /** The program that meets the need. Only for tests that declare it with {@link Needs}. */
+  public Path program() {
+    return find().orElseThrow(() -> new IllegalStateException("this test needs " + what));
+  }
+
+  /** The program that meets the need, if this machine has one. */
+  public Optional<Path> find() {
+    return switch (this) {
+      case MONGOD -> namedBy("story.mongod");
+      case FORMER_MONGOD -> namedBy("story.formerMongod");
+      case RESTIC -> onPath("restic");
+      case PROMTOOL -> onPath("promtool");
+      case CONDA -> onPath("micromamba");
+      case DPKG -> onPath("dpkg");
+      case GLUSTERFS ->
+          in(Stream.of("/usr/sbin", "/usr/local/sbin"), "glusterd")
+              .filter(_ -> isRoot() && Files.exists(Path.of("/dev/fuse")));
+      case MOUNT_NAMESPACE -> onPath("nsenter").filter(_ -> isRoot() && mayMount());
+    };
+  }
+
+  /** The first program of this name on the PATH. */
+  public static Optional<Path> onPath(String name) {
+    String path = System.getenv().getOrDefault("PATH", "");
+    return in(Arrays.stream(path.split(File.pathSeparator, -1)), name);
+  }
+
+  private static Optional<Path> in(Stream<String> folders, String name) {
+    return folders.map(folder -> Path.of(folder, name)).filter(Files::isExecutable).findFirst();
+  }
+
+  /** A program that was named must be there: a mistyped path is no reason to skip a test. */
+  private static Optional<Path> namedBy(String property) {
+    String value = System.getProperty(property, "");
+    if (value.isEmpty()) {
+      return Optional.empty();
+    }
+    Path program = Path.of(value);
+    if (!program.isAbsolute() || !Files.isRegularFile(program) || !Files.isExecutable(program)) {
+      throw new IllegalArgumentException(
+          "-D%s=%s must be the absolute path of a program".formatted(property, value));
+    }
+    return Optional.of(program);
+  }
+
+  private static boolean isRoot() {
+    return "root".equals(System.getProperty("user.name"));
+  }
+
+  private static boolean mayMount() {
+    try {
+      return new ProcessBuilder(
+                  "unshare",
+                  "--mount",
+                  "--propagation=private",
+                  "mount",
+                  "-t",
+                  "tmpfs",
+                  "own",
+                  "/run")
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start()
+              .waitFor()
+          == 0;
+    } catch (IOException noUnshare) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+}
