@@ -23,15 +23,15 @@ public final class ClusterReader {
   }
 
   /**
-   * Reads everything as the API server has it now. This takes five requests, and one for each node
-   * that is not known yet.
+   * Reads everything as the API server has it now. This takes five requests, one for each further
+   * page of a list, and one for each node that is not known yet.
    */
   public ClusterView read() {
     zones.retry();
     try {
       Optional<GenericKubernetesResource> statefulSet =
           api.get(Kind.STATEFUL_SET, scope.statefulSet());
-      List<GenericKubernetesResource> pods = api.list(Kind.POD, scope.podLabels());
+      List<GenericKubernetesResource> pods = api.list(scope.pods());
       return new ClusterView(
           StateMapper.statefulSet(statefulSet, true),
           StateMapper.pods(pods, scope, zones::of),
@@ -62,7 +62,7 @@ public final class ClusterReader {
   /** Only an initiation needs the claims. If they can't be listed, everything else still works. */
   private List<Claim> claims(GenericKubernetesResource statefulSet) {
     try {
-      return StateMapper.claims(api.list(Kind.CLAIM, Map.of()), statefulSet);
+      return StateMapper.claims(api.list(Selection.claims(statefulSet)), statefulSet);
     } catch (ApiFailure e) {
       return List.of(Claim.unlisted(e.words()));
     }

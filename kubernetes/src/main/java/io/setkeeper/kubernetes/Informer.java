@@ -2,7 +2,6 @@ package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
@@ -29,14 +28,14 @@ final class Informer implements AutoCloseable {
   Informer(
       Kind kind,
       String namespace,
-      Informable<GenericKubernetesResource> what,
+      SharedIndexInformer<GenericKubernetesResource> unstarted,
       LongSupplier nanos,
       Runnable onChange) {
     this.nanos = nanos;
     this.openAt = nanos.getAsLong();
     this.unread = kind.resource() + " of namespace " + namespace + " have not been read yet";
     this.informer =
-        what.runnableInformer(0)
+        unstarted
             .exceptionHandler(
                 (started, e) -> {
                   trouble = Optional.of(words(kind, namespace, e));

@@ -54,24 +54,19 @@ public final class InformerCache implements AutoCloseable {
         new Informer(
             Kind.STATEFUL_SET,
             scope.namespace(),
-            api.resources(Kind.STATEFUL_SET).withField("metadata.name", scope.statefulSet()),
+            api.informer(Kind.STATEFUL_SET, scope.statefulSet()),
             nanos,
             () -> {
               statefulSetCache.watched();
               onChange.run();
             });
     this.pods =
-        new Informer(
-            Kind.POD,
-            scope.namespace(),
-            api.resources(Kind.POD).withLabels(scope.podLabels()),
-            nanos,
-            onChange);
+        new Informer(Kind.POD, scope.namespace(), api.informer(scope.pods()), nanos, onChange);
     this.configMap =
         new Informer(
             Kind.CONFIG_MAP,
             scope.namespace(),
-            api.resources(Kind.CONFIG_MAP).withField("metadata.name", scope.recordName()),
+            api.informer(Kind.CONFIG_MAP, scope.recordName()),
             nanos,
             onChange);
     watches().forEach(Informer::start);

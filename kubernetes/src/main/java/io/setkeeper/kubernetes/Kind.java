@@ -49,6 +49,12 @@ enum Kind {
     return group.isEmpty() ? plural : plural + "." + group;
   }
 
+  /** The path of the objects in a namespace, below the API server's address. */
+  String path(String namespace) {
+    return "%s/%s/namespaces/%s/%s"
+        .formatted(group.isEmpty() ? "api" : "apis", apiVersion(), namespace, plural);
+  }
+
   ResourceDefinitionContext context() {
     return new ResourceDefinitionContext.Builder()
         .withGroup(group.isEmpty() ? null : group)

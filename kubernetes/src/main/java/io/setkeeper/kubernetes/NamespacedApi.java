@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.impl.ListerWatcher;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,15 +18,18 @@ import java.util.function.Supplier;
 
 /**
  * The objects of one namespace on the API server. Every failure is an {@link ApiFailure} with a
- * message for people.
+ * message for people. Every list and watch names one object or a {@link Selection}, so no caller
+ * holds what belongs to others.
  */
 final class NamespacedApi {
   private final KubernetesClient client;
   private final String namespace;
+  private final Lister lister;
 
   NamespacedApi(KubernetesClient client, String namespace) {
     this.client = client;
     this.namespace = namespace;
+    this.lister = new Lister(client, namespace);
   }
 
   /** Reads one object; empty if it does not exist. */
@@ -32,10 +37,24 @@ final class NamespacedApi {
     return call("get", kind, name, () -> resources(kind).withName(name).get());
   }
 
-  /** Lists all objects that have the labels. */
-  List<GenericKubernetesResource> list(Kind kind, Map<String, String> labels) throws ApiFailure {
-    return call("list", kind, "", () -> resources(kind).withLabels(labels).list().getItems())
-        .orElse(List.of());
+  /** Lists the selected objects. */
+  List<GenericKubernetesResource> list(Selection selection) throws ApiFailure {
+    return call("list", selection.kind(), "", () -> lister.list(selection).getItems())
+        .orElseThrow();
+  }
+
+  /** An informer of the selected objects. It has not started yet. */
+  @SuppressWarnings("unchecked") // each of the client's operations is the source of its informers
+  SharedIndexInformer<GenericKubernetesResource> informer(Selection selection) {
+    var labelled =
+        (ListerWatcher<GenericKubernetesResource, ?>)
+            resources(selection.kind()).withLabels(selection.labels());
+    return new SelectionSource(selection, lister, labelled).informer();
+  }
+
+  /** An informer of one object. It has not started yet. */
+  SharedIndexInformer<GenericKubernetesResource> informer(Kind kind, String name) {
+    return resources(kind).withField("metadata.name", name).runnableInformer(0);
   }
 
   GenericKubernetesResource create(Kind kind, GenericKubernetesResource object) throws ApiFailure {
@@ -58,7 +77,7 @@ final class NamespacedApi {
     call("patch", kind, name, () -> resources(kind).withName(name).patch(merge, json));
   }
 
-  NonNamespaceOperation<
+  private NonNamespaceOperation<
           GenericKubernetesResource,
           GenericKubernetesResourceList,
           Resource<GenericKubernetesResource>>

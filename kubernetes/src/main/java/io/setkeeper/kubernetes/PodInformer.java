@@ -38,8 +38,7 @@ public final class PodInformer implements AutoCloseable {
                       Kind.POD,
                       namespace,
                       new NamespacedApi(client, namespace)
-                          .resources(Kind.POD)
-                          .withLabels(labels(object)),
+                          .informer(Selection.pods(statefulSet, labels(object))),
                       System::nanoTime,
                       onChange);
               pods.start();

@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param namespace the namespace of the StatefulSet
  * @param statefulSet the name of the StatefulSet
- * @param podLabels the labels that all its pods have; if empty, all pods of the namespace are read
+ * @param podLabels the labels that all its pods have; if empty, only their names tell
  * @param service the governing Service, which gives the pods their host names
  * @param domain the cluster's domain, cluster.local by default
  * @param port the port of every mongod
@@ -28,6 +28,10 @@ public record SetScope(
   /** The member's host in the replica-set config. It stays the same when the pod is replaced. */
   public HostPort host(String pod) {
     return new HostPort("%s.%s.%s.svc.%s".formatted(pod, service, namespace, domain), port);
+  }
+
+  Selection pods() {
+    return Selection.pods(statefulSet, podLabels);
   }
 
   /** The name of the set's record and of its Lease. */

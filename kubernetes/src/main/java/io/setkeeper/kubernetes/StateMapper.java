@@ -135,21 +135,22 @@ final class StateMapper {
   /** The claims from the StatefulSet's templates: {@code <template>-<statefulset>-<ordinal>}. */
   static List<Claim> claims(
       List<GenericKubernetesResource> objects, GenericKubernetesResource statefulSet) {
-    String name = statefulSet.getMetadata().getName();
-    List<String> templates =
-        Fields.objects(statefulSet, "spec", "volumeClaimTemplates").stream()
-            .flatMap(
-                template ->
-                    template.get("metadata") instanceof Map<?, ?> metadata
-                        ? Stream.of(String.valueOf(metadata.get("name")))
-                        : Stream.empty())
-            .toList();
+    List<String> prefixes = claimPrefixes(statefulSet);
     return objects.stream()
-        .flatMap(
-            object ->
-                templates.stream()
-                    .flatMap(template -> claim(object, template + "-" + name).stream()))
+        .flatMap(object -> prefixes.stream().flatMap(prefix -> claim(object, prefix).stream()))
         .sorted(Comparator.comparingInt(Claim::ordinal).thenComparing(Claim::name))
+        .toList();
+  }
+
+  /** The names of the StatefulSet's claims without the ordinal, one for each template. */
+  static List<String> claimPrefixes(GenericKubernetesResource statefulSet) {
+    String name = statefulSet.getMetadata().getName();
+    return Fields.objects(statefulSet, "spec", "volumeClaimTemplates").stream()
+        .flatMap(
+            template ->
+                template.get("metadata") instanceof Map<?, ?> metadata
+                    ? Stream.of(metadata.get("name") + "-" + name)
+                    : Stream.empty())
         .toList();
   }
 

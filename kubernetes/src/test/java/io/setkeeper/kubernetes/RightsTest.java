@@ -165,7 +165,9 @@ class RightsTest {
   @EnumSource(names = {"STATEFUL_SET", "POD", "CONFIG_MAP"})
   void anInformerReportsThatItMayListButNotWatch(Kind kind) {
     api.forbids("watch " + kind.context().getPlural());
-    var objects = new NamespacedApi(client, "default").resources(kind);
+    NamespacedApi namespace = new NamespacedApi(client, "default");
+    var objects =
+        kind == Kind.POD ? namespace.informer(SCOPE.pods()) : namespace.informer(kind, "mongo");
     try (Informer watch = new Informer(kind, "default", objects, System::nanoTime, () -> {})) {
       watch.start();
       PATIENCE.until(

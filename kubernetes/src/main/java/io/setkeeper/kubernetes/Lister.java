@@ -1,0 +1,110 @@
+package io.setkeeper.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListMeta;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.utils.URLUtils;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A reader of lists whose memory does not depend on the rest of the namespace. The client's own
+ * lists hold the whole answer. This one reads it as a stream ({@link ListPage}), so it also works
+ * with a server that ignores {@code limit} or the wish for only metadata.
+ *
+ * <p>The pages of a list show one moment, and that is no earlier than the first request, because
+ * the request names no resourceVersion. If any page fails, the whole list fails.
+ */
+record Lister(KubernetesClient client, String namespace) {
+  /** The number of objects in a page, as kubectl asks for. */
+  static final long PAGE = 500;
+
+  private static final String WHOLE = "application/json";
+  private static final String METADATA =
+      "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1," + WHOLE;
+
+  /** How many bytes of an error's body are read. A Status is much shorter. */
+  private static final int LONGEST_ERROR = 4096;
+
+  /**
+   * Lists the selected objects.
+   *
+   * @throws KubernetesClientException if the API server refuses, or its answer is not complete
+   */
+  GenericKubernetesResourceList list(Selection selection) {
+    List<GenericKubernetesResource> items = new ArrayList<>();
+    ListMeta metadata = new ListMeta();
+    String next = "";
+    do {
+      ListPage page = page(selection, next);
+      page.items().forEach(item -> items.add(object(item)));
+      metadata.setResourceVersion(page.resourceVersion());
+      next = page.next();
+    } while (!next.isEmpty());
+    GenericKubernetesResourceList list = new GenericKubernetesResourceList();
+    list.setMetadata(metadata);
+    list.setItems(items);
+    return list;
+  }
+
+  private GenericKubernetesResource object(ObjectNode item) {
+    return client.getKubernetesSerialization().convertValue(item, GenericKubernetesResource.class);
+  }
+
+  private ListPage page(Selection selection, String token) {
+    HttpRequest.Builder request =
+        client
+            .getHttpClient()
+            .newHttpRequestBuilder()
+            .uri(uri(selection, token))
+            .header("Accept", selection.onlyMetadata() ? METADATA : WHOLE);
+    Duration patience = Duration.ofMillis(client.getConfiguration().getRequestTimeout());
+    try (ResponseBody body = ResponseBody.of(client.getHttpClient(), request, patience)) {
+      if (body.code() != HttpURLConnection.HTTP_OK) {
+        String text = new String(body.readNBytes(LONGEST_ERROR), UTF_8);
+        throw new KubernetesClientException(message(text), body.code(), null);
+      }
+      return ListPage.read(body, selection.names());
+    } catch (IOException e) {
+      throw new KubernetesClientException("the list can't be read", e);
+    }
+  }
+
+  private String uri(Selection selection, String token) {
+    String labels =
+        selection.labels().entrySet().stream()
+            .map(label -> label.getKey() + "=" + label.getValue())
+            .collect(Collectors.joining(","));
+    return URLUtils.join(client.getMasterUrl().toString(), selection.kind().path(namespace))
+        + "?limit="
+        + PAGE
+        + parameter("labelSelector", labels)
+        + parameter("continue", token);
+  }
+
+  private static String parameter(String name, String value) {
+    return value.isEmpty() ? "" : "&" + name + "=" + URLEncoder.encode(value, UTF_8);
+  }
+
+  /** The message of a Status, or else the text itself: a proxy answers in its own way. */
+  private static String message(String error) {
+    try {
+      return JsonMapper.shared().readTree(error).path("message").stringValue(error.strip());
+    } catch (JacksonException e) {
+      return error.strip();
+    }
+  }
+}

@@ -1,0 +1,201 @@
+package io.setkeeper.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A fake API server whose namespace is full of other people's objects. Those of the set "mongo" are
+ * at the beginning, in the middle and at the end of each list. Every pod has the set's labels, and
+ * no claim has. The watch of the pods brings a crowd of further pods, and then mongo-2.
+ */
+final class CrowdedApi implements AutoCloseable {
+  /** What the server does with a list. */
+  enum Lists {
+    IN_PAGES,
+    IN_ONE_PIECE,
+    SECOND_PAGE_EXPIRES,
+    CUT_OFF,
+    FALLING_SILENT,
+    ENDLESS_ERROR
+  }
+
+  private static final String FAT = "x".repeat(10_000);
+
+  private final HttpServer server;
+  private final Lists lists;
+  private final int crowd;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /**
+   * Starts the server.
+   *
+   * @param crowd how many foreign objects of 10 kB each kind has
+   * @param lists how the claims are listed; other kinds have no failures
+   */
+  CrowdedApi(int crowd, Lists lists) throws IOException {
+    this.crowd = crowd;
+    this.lists = lists;
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+    server.createContext("/", this::handle);
+    server.start();
+  }
+
+  int port() {
+    return server.getAddress().getPort();
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+    server.stop(0);
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    String resource = exchange.getRequestURI().getPath().replaceFirst(".*/namespaces/default/", "");
+    Map<String, String> query = query(exchange);
+    try (exchange) {
+      if (resource.equals("statefulsets/mongo")) {
+        try (Writer out = answer(exchange, 200)) {
+          out.write(object("statefulsets", "mongo"));
+        }
+      } else if (resource.contains("/")) {
+        exchange.sendResponseHeaders(404, -1);
+      } else if (query.containsKey("watch")) {
+        watch(exchange, resource);
+      } else {
+        list(exchange, resource, query);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void list(HttpExchange exchange, String resource, Map<String, String> query)
+      throws IOException, InterruptedException {
+    Lists way = resource.equals("persistentvolumeclaims") ? lists : Lists.IN_PAGES;
+    // A real token is opaque, too, and needs escaping.
+    int from = Integer.parseInt(query.getOrDefault("continue", "a+&0").substring(3));
+    if (way == Lists.SECOND_PAGE_EXPIRES && from > 0) {
+      try (Writer out = answer(exchange, 410)) {
+        out.write("{\"kind\": \"Status\", \"message\": \"the token is too old\"}");
+      }
+      return;
+    }
+    if (way == Lists.ENDLESS_ERROR) {
+      Writer out = answer(exchange, 502);
+      while (closed.getCount() > 0) {
+        out.write(FAT);
+      }
+      return;
+    }
+    List<String> names = names(resource, query.getOrDefault("fieldSelector", ""));
+    int to =
+        lists == Lists.IN_ONE_PIECE || !query.containsKey("limit")
+            ? names.size()
+            : Math.min(names.size(), from + Integer.parseInt(query.get("limit")));
+    try (Writer out = answer(exchange, 200)) {
+      boolean isLast = to == names.size() || way == Lists.CUT_OFF;
+      out.write(
+          "{\"metadata\": {\"resourceVersion\": \"1\", \"continue\": \"%s\"}, \"items\": ["
+              .formatted(isLast ? "" : "a+&" + to));
+      for (int i = from; i < to; i++) {
+        out.write((i == from ? "" : ",") + object(resource, names.get(i)));
+      }
+      if (way == Lists.FALLING_SILENT) {
+        out.flush();
+        closed.await();
+      } else if (way != Lists.CUT_OFF) {
+        out.write("]}");
+      }
+    }
+  }
+
+  private List<String> names(String resource, String fieldSelector) {
+    List<String> own =
+        switch (resource) {
+          case "persistentvolumeclaims" ->
+              List.of("data-mongo-0", "logs-mongo-1", "data-mongo-4711");
+          case "pods" -> List.of("mongo-0", "mongo-1", "mongo-17");
+          default -> List.of("first", "mongo", "last");
+        };
+    // The neighbours' names begin like the set's own.
+    String neighbour = own.getFirst() + "-";
+    return Stream.of(
+            Stream.of(own.get(0)),
+            others(neighbour + "a-", crowd / 2),
+            Stream.of(own.get(1)),
+            others(neighbour, crowd / 2),
+            Stream.of(own.get(2)))
+        .flatMap(part -> part)
+        .filter(name -> fieldSelector.isEmpty() || fieldSelector.equals("metadata.name=" + name))
+        .toList();
+  }
+
+  private static Stream<String> others(String prefix, int count) {
+    return IntStream.range(0, count).mapToObj(i -> prefix + i);
+  }
+
+  /** Refuses the websocket, as {@link FakeApi} does. */
+  private void watch(HttpExchange exchange, String resource)
+      throws IOException, InterruptedException {
+    try (Writer out = answer(exchange, 200)) {
+      if (exchange.getRequestHeaders().containsKey("Sec-WebSocket-Key")) {
+        return;
+      }
+      if (resource.equals("pods")) {
+        for (String name : Stream.concat(others("late-", crowd), Stream.of("mongo-2")).toList()) {
+          out.write("{\"type\": \"ADDED\", \"object\": " + object(resource, name) + "}\n");
+        }
+      }
+      out.flush();
+      closed.await();
+    }
+  }
+
+  private static String object(String resource, String name) {
+    String spec =
+        resource.equals("statefulsets")
+            ? "\"replicas\": 3, \"volumeClaimTemplates\": [{\"metadata\": {\"name\": \"data\"}},"
+                + " {\"metadata\": {\"name\": \"logs\"}}]"
+            : "";
+    String labels =
+        resource.equals("pods")
+            ? "\"role\": \"mongo\", \"statefulset.kubernetes.io/pod-name\": \"" + name + "\""
+            : "";
+    return """
+    {"apiVersion": "v1", "kind": "Any", "metadata": {"name": "%1$s", "namespace": "default", \
+    "uid": "uid-%1$s", "resourceVersion": "1", "labels": {%2$s}, \
+    "annotations": {"of-%1$s": "%3$s"}}, "spec": {%4$s}}\
+    """
+        .formatted(name, labels, FAT, spec);
+  }
+
+  private static Map<String, String> query(HttpExchange exchange) {
+    return Stream.of(String.valueOf(exchange.getRequestURI().getRawQuery()).split("&", -1))
+        .map(parameter -> parameter.split("=", 2))
+        .filter(pair -> pair.length == 2)
+        .collect(Collectors.toMap(pair -> pair[0], pair -> URLDecoder.decode(pair[1], UTF_8)));
+  }
+
+  private static Writer answer(HttpExchange exchange, int code) throws IOException {
+    exchange.getResponseHeaders().set("Content-Type", "application/json");
+    exchange.sendResponseHeaders(code, 0);
+    return new OutputStreamWriter(exchange.getResponseBody(), UTF_8);
+  }
+}

@@ -1,0 +1,59 @@
+package io.setkeeper.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.core.state.Claim;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that the set's claims are either all found or unknown. */
+class ListerTest {
+  @Test
+  void claimsWithoutLabelsAreFoundOnEveryPageAndAtAnyOrdinal() throws IOException {
+    assertThat(claims(CrowdedApi.Lists.IN_PAGES, Duration.ofMinutes(1)))
+        .containsExactly(
+            new Claim("data-mongo-0", 0, "uid-data-mongo-0"),
+            new Claim("logs-mongo-1", 1, "uid-logs-mongo-1"),
+            new Claim("data-mongo-4711", 4711, "uid-data-mongo-4711"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SECOND_PAGE_EXPIRES, 410 the token is too old",
+    "CUT_OFF, Unexpected end-of-input",
+    "ENDLESS_ERROR, 502 xxx"
+  })
+  void aListThatFailsLeavesTheClaimsUnknown(CrowdedApi.Lists lists, String why) throws IOException {
+    assertUnknown(claims(lists, Duration.ofMinutes(1)), why);
+  }
+
+  @Test
+  void aServerThatFallsSilentWithinAListLeavesTheClaimsUnknown() {
+    // On a busy machine, an earlier request may run into the short time limit.
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertUnknown(
+                    claims(CrowdedApi.Lists.FALLING_SILENT, Duration.ofSeconds(1)),
+                    "stopped halfway"));
+  }
+
+  private static void assertUnknown(List<Claim> claims, String why) {
+    assertThat(claims).singleElement().matches(claim -> !claim.listed());
+    assertThat(claims.getFirst().name()).contains("list persistentvolumeclaims", why);
+  }
+
+  private static List<Claim> claims(CrowdedApi.Lists lists, Duration patience) throws IOException {
+    try (CrowdedApi api = new CrowdedApi((int) Lister.PAGE, lists);
+        KubernetesClient client = ReadingProgram.client(api.port(), patience)) {
+      return new ClusterReader(client, ReadingProgram.SCOPE).read().claims();
+    }
+  }
+}
