@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,12 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
  * The adoption of a set that the old sidecar formed. Setkeeper's container takes the place of the
  * old one. This replaces each pod once, and changes nothing else.
  */
+@Tag("long")
 @Order(1)
 class AdoptionIT {
   private static final String ELSEWHERE = "elsewhere.example:27017";
 
   @Test
-  @Needs(Needs.Thing.ADDRESSES)
+  @Tag("cluster")
+  @ClusterNeeds(ClusterNeeds.Thing.ADDRESSES)
   void aSetNamedByItsPodsNamesIsKeptAsItIs(@TempDir Path folder) throws Exception {
     try (MongoSet set = MongoSet.in(Target.fromProperties(), "adoption", "mongo")) {
       Legacy legacy = Legacy.start(set, 3, folder);
@@ -41,7 +44,8 @@ class AdoptionIT {
   }
 
   @Test
-  @Needs(Needs.Thing.ADDRESSES)
+  @Tag("cluster")
+  @ClusterNeeds(ClusterNeeds.Thing.ADDRESSES)
   void aSetNamedByItsPodsAddressesIsRenamedFirst(@TempDir Path folder) throws Exception {
     try (MongoSet set = MongoSet.in(Target.fromProperties(), "adoption-ip", "mongo")) {
       Legacy legacy = Legacy.start(set, 3, folder);

@@ -1,6 +1,5 @@
 package io.setkeeper.e2e;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -9,13 +8,11 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import org.bson.Document;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,38 +24,12 @@ final class BackedUp {
 
   private BackedUp() {}
 
-  /** Applies it. Where there can be no backups, the test is left out. */
   static MongoSet applied(String namespace, Path folder) throws IOException {
-    Target target = Target.fromProperties();
-    need(!target.mongodImage().contains("standin"), "a real mongod: .ci/e2e --mongod FILE");
-    boolean isSandbox = target.isSandbox();
-    if (isSandbox) {
-      need(Run.any(List.of("sh", "-c", "command -v restic")).exitCode() == 0, "restic");
-    } else {
-      need(target.node().isPresent(), "a folder on the node of e2e/cluster, or a sandbox");
-      need(
-          Files.exists(target.checkout().resolve("deploy/image/target/setkeeper-backup.tar")),
-          "the image of the backup process, for which the build needs restic");
-    }
+    boolean isSandbox = Target.fromProperties().sandbox().isPresent();
     Path repository =
         (isSandbox ? folder : Path.of("/tmp/setkeeper-e2e-backups"))
             .resolve(UUID.randomUUID().toString());
     return Recipe.backedUp(namespace, folder, REPOSITORY, it -> onTheNode(it, repository));
-  }
-
-  /** Leaves the test out if the members are stand-ins. A sandbox can run them for any image. */
-  static void needRealMongods(MongoSet set) {
-    Document build = set.mongods().run(set.pod(set.primary()), new Document("buildInfo", 1));
-    need(
-        !build.get("buildEnvironment", new Document()).isEmpty(),
-        "a real mongod: .ci/e2e --mongod FILE");
-  }
-
-  private static void need(boolean isThere, String what) {
-    if (!isThere) {
-      System.out.println("Left out: BackupIT needs " + what);
-    }
-    assumeTrue(isThere, what);
   }
 
   /** Puts the repository where the pods of all namespaces find it. */

@@ -31,6 +31,7 @@ import tools.jackson.databind.JsonNode;
  * The test of backups: a shop writes through a failover, and then somebody drops its orders. {@code
  * -De2e.backupSeconds=} says for how long it writes before that.
  */
+@ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.BACKUPS})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupIT {
@@ -48,7 +49,6 @@ class BackupIT {
     set = BackedUp.applied("backup", folder);
     setkeeper = Setkeeper.of(set);
     set.awaitWhole(3, 3);
-    BackedUp.needRealMongods(set);
     MongoSet.patiently("a copy").until(this::report, it -> !it.path("windows").isEmpty());
     try (ProxiedClient live = ProxiedClient.of(setkeeper, "connect");
         Shop open = Shop.open(live.client())) {

@@ -18,8 +18,7 @@ record Connected(Process process, String uri) {
   static Connected open(MongoSet set) throws IOException {
     Path log = Files.createTempFile("setkeeper-e2e-connect", ".log");
     ProcessBuilder builder =
-        new ProcessBuilder(
-            Setkeeper.of(set).command(List.of("connect", "statefulset/" + set.name())));
+        Setkeeper.of(set).process(List.of("connect", "statefulset/" + set.name()));
     Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     String uri =
         await("a connection string of ./setkeeper connect")

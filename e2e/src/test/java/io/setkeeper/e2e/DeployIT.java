@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The test of the files in deploy/ for this version of Kubernetes, applied with the cluster's own
  * kubectl.
  */
-@Needs(Needs.Thing.KUBECTL)
+@ClusterNeeds(ClusterNeeds.Thing.KUBECTL)
 class DeployIT {
   @Test
   void theOverlayFormsASetAndItsServiceLeadsToThePrimary(@TempDir Path folder) throws Exception {

@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tests of what {@code status} and an Event say about a mongod that fails. */
-@Needs(Needs.Thing.MONGOD)
+@Tag("cluster")
+@ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.KUBELET})
 class FailureIT {
   private static final String FOLDER = "/trial";
 
@@ -34,6 +36,7 @@ class FailureIT {
   }
 
   @Test
+  @Tag("long")
   void anExpiredCertificateIsNamedWithItsDates() throws IOException {
     Authority authority = Authority.in(folder);
     Secret secret =
@@ -60,7 +63,8 @@ class FailureIT {
   }
 
   @Test
-  @Needs(Needs.Thing.SMALL_VOLUMES)
+  @Tag("long")
+  @ClusterNeeds(ClusterNeeds.Thing.SMALL_VOLUMES)
   void aFullVolumeIsNamed() throws IOException {
     Consumer<PodSpec> onATinyVolume =
         pod -> {
@@ -79,6 +83,7 @@ class FailureIT {
   }
 
   @Test
+  @Tag("long")
   void aLackOfMemoryIsNamedWithTheLimit() throws IOException {
     var little =
         new ResourceRequirementsBuilder().addToLimits("memory", new Quantity("24Mi")).build();
@@ -88,7 +93,8 @@ class FailureIT {
   }
 
   @Test
-  @Needs(Needs.Thing.RELEASES)
+  @Tag("long")
+  @ClusterNeeds(ClusterNeeds.Thing.RELEASES)
   void dataOfAnotherReleaseIsNamed() throws IOException {
     List<String> newestFirst = Target.fromProperties().releaseImages().reversed();
     try (MongoSet set =

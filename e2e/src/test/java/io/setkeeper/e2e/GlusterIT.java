@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Kubernetes' own plugin serves the class, and later Setkeeper's provisioner. One test uses a class
  * that the plugin never serves.
  */
-@Needs(Needs.Thing.STORAGE)
+@Tag("cluster")
+@ClusterNeeds(ClusterNeeds.Thing.STORAGE)
 @Order(1)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GlusterIT {
@@ -90,6 +92,7 @@ class GlusterIT {
   }
 
   @Test
+  @Tag("long")
   void aStorageMachineThatIsCutOffCostsItsMemberAndNoAcknowledgedWrite() throws Exception {
     String primary = set.primary();
     int machine = pool.machineOf(volumeOf(set, primary));
@@ -110,6 +113,7 @@ class GlusterIT {
   }
 
   @Test
+  @Tag("long")
   void aServiceThatIsKilledDuringACreationLeavesNoHalfMadeVolume() {
     int before = pool.volumes().size();
     PersistentVolumeClaim claim = claim("spare");
@@ -125,6 +129,7 @@ class GlusterIT {
   }
 
   @Test
+  @Tag("long")
   void withoutThePluginTheProvisionerAndTheNodeDriverServeTheClass(@TempDir Path folder)
       throws Exception {
     try (MongoSet other =

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,8 @@ import tools.jackson.databind.node.MissingNode;
  * The test of the contents of the sidecar's image. It reads the tarball that was loaded into the
  * cluster.
  */
-@Needs(Needs.Thing.TARBALLS)
+@Tag("cluster")
+@ClusterNeeds(ClusterNeeds.Thing.TARBALLS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImageIT {
   private static final String JARS = "opt/setkeeper/lib/";

@@ -29,14 +29,27 @@ record Interruptions(MongoSet set) {
           .build();
 
   /**
-   * Runs a command three times. The first call is killed while it waits for a pod that does not
-   * start. The second one must stop there, and say why. The third one must finish the work.
+   * Interrupts a command, and then lets it finish its work. A sandbox starts every pod, whatever it
+   * asks for, so there the command is only killed.
    *
    * @return the output of the last call
    */
   String survivedBy(String... words) throws IOException {
-    Setkeeper setkeeper = Setkeeper.of(set);
+    Setkeeper setkeeper = Setkeeper.direct(set);
     set.awaitReady(3);
+    if (set.target().sandbox().isPresent()) {
+      setkeeper.killAt("Replacing the ", words);
+    } else {
+      holdUpTheFirstPod(setkeeper, words);
+    }
+    return setkeeper.ok(words);
+  }
+
+  /**
+   * Runs a command twice. The first call is killed while it waits for a pod that does not start.
+   * The second one must stop there, and say why. Then the pod gets a successor that starts.
+   */
+  private void holdUpTheFirstPod(Setkeeper setkeeper, String... words) throws IOException {
     List<String> before = set.uids();
     set.apply(TOO_MUCH_MEMORY);
     try {
@@ -54,6 +67,5 @@ record Interruptions(MongoSet set) {
     assertThat(replaced).hasSize(1);
 
     set.delete(replaced.getFirst().getMetadata().getName());
-    return setkeeper.ok(words);
   }
 }

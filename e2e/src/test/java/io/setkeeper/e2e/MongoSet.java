@@ -212,7 +212,10 @@ final class MongoSet implements AutoCloseable {
 
   /** Waits for a primary that answers, and returns the set as it reports it. */
   Seen seen() {
-    return patiently("a primary that answers").until(this::now, Optional::isPresent).orElseThrow();
+    return patiently("a primary that answers")
+        .pollDelay(Duration.ZERO)
+        .until(this::now, Optional::isPresent)
+        .orElseThrow();
   }
 
   /** Returns the pod of the primary, in a set that has one. */

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,8 +23,9 @@ import org.junit.jupiter.api.parallel.Isolated;
  * The tests with failures of the node and of the API server. They run only on {@code e2e/cluster},
  * which owns both.
  */
+@Tag("cluster")
 @Isolated("it stops the API server")
-@Needs(Needs.Thing.NODE)
+@ClusterNeeds(ClusterNeeds.Thing.NODE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NodeIT {
   private static final Duration OUTAGE = Duration.ofMinutes(1);
@@ -49,6 +51,7 @@ class NodeIT {
   }
 
   @Test
+  @Tag("long")
   void withoutAnApiServerForAMinuteTheSetTakesWritesAllTheTime() throws Exception {
     Seen before = set.awaitWhole(3, 3);
     try (Writer writer = Writer.start(set, "no-api")) {
@@ -72,6 +75,7 @@ class NodeIT {
   }
 
   @Test
+  @Tag("long")
   void aKubeletThatIsRestartedChangesNothing() throws Exception {
     Seen before = set.awaitWhole(3, 3);
     List<String> uids = set.uids();
@@ -124,6 +128,7 @@ class NodeIT {
   }
 
   @Test
+  @Tag("long")
   void aKilledSidecarIsRestartedAndContinues() {
     String primary = set.primary();
     int restarts = set.restarts(primary, "mongo-sidecar");

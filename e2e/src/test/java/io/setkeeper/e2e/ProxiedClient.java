@@ -24,7 +24,8 @@ record ProxiedClient(Process process, String said, MongoClient client) implement
   static ProxiedClient of(Setkeeper setkeeper, String... words) throws IOException {
     Path log = Files.createTempFile("setkeeper-e2e", ".log");
     Process process =
-        new ProcessBuilder(setkeeper.command(List.of(words)))
+        setkeeper
+            .process(List.of(words))
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();

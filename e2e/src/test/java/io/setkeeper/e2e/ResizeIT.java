@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
  * The tests of {@code ./setkeeper resize}, with a StorageClass whose volumes can grow and one whose
  * volumes can't. The command is killed while there is no StatefulSet, or about then.
  */
-@Needs(Needs.Thing.MONGOD)
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 class ResizeIT {
   private static final String SIZE = "200Gi";
 
   @Test
-  @Needs(Needs.Thing.GROWTH)
+  @ClusterNeeds(ClusterNeeds.Thing.GROWTH)
   void volumesGrowAndTheNewStatefulSetTakesOverTheRunningPods(@TempDir Path folder)
       throws Exception {
     try (MongoSet set = onClass("growing", true, folder)) {
@@ -112,7 +112,8 @@ class ResizeIT {
   private static void killWhileItIsReplaced(MongoSet set, String former, String... words)
       throws IOException {
     Process process =
-        new ProcessBuilder(Setkeeper.of(set).command(List.of(words)))
+        Setkeeper.direct(set)
+            .process(List.of(words))
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();

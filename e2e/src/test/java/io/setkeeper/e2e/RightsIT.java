@@ -14,11 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tests of sidecars without rights, on clusters that enforce RBAC. */
-@Needs(Needs.Thing.RIGHTS)
+@Tag("cluster")
+@ClusterNeeds(ClusterNeeds.Thing.RIGHTS)
 class RightsIT {
   @Test
   void withoutTheRoleNoSetIsInitiatedAndWithItTheSetForms(@TempDir Path folder) throws Exception {
@@ -49,7 +51,8 @@ class RightsIT {
    * the module kubernetes shows what a sidecar does without each right.
    */
   @Test
-  @Needs(Needs.Thing.NODE)
+  @Tag("long")
+  @ClusterNeeds(ClusterNeeds.Thing.NODE)
   void everyVerbOfTheRoleIsAskedFor(@TempDir Path folder) throws Exception {
     Target target = Target.fromProperties();
     Path recipe = Recipe.modernized(target, "verbs", folder);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tests of {@code setkeeper rotate}, in a set with a key file, a login and TLS. */
-@Needs(Needs.Thing.MONGOD)
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(2)
 class RotationIT {

@@ -29,34 +29,34 @@ final class Run {
    * Returns the output of a program that must succeed, run with additional environment variables.
    */
   static String ok(Map<String, String> environment, List<String> command) {
-    Result result = any(environment, command);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
+    return ok(builder);
+  }
+
+  /** Returns the output of a process that must succeed. */
+  static String ok(ProcessBuilder builder) {
+    Result result = any(builder);
     assertThat(result.exitCode())
-        .as("%s: %s%s", String.join(" ", command), result.output(), result.errors())
+        .as("%s: %s%s", String.join(" ", builder.command()), result.output(), result.errors())
         .isZero();
     return result.output();
   }
 
-  static Result any(List<String> command) {
-    return any(Map.of(), command);
-  }
-
-  private static Result any(Map<String, String> environment, List<String> command) {
+  /** Runs a process. Its standard input is empty, unless the builder names a file. */
+  static Result any(ProcessBuilder builder) {
     try {
       Path output = Files.createTempFile("setkeeper-e2e", ".out");
       Path errors = Files.createTempFile("setkeeper-e2e", ".err");
       try {
-        ProcessBuilder builder =
-            new ProcessBuilder(command)
-                .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
-                .redirectOutput(output.toFile())
-                .redirectError(errors.toFile());
-        builder.environment().putAll(environment);
-        Process process = builder.start();
+        Process process =
+            builder.redirectOutput(output.toFile()).redirectError(errors.toFile()).start();
+        process.getOutputStream().close();
         boolean ended = process.waitFor(LONGEST_MINUTES, TimeUnit.MINUTES);
         if (!ended) {
           process.destroyForcibly();
         }
-        assertThat(ended).as("%s ended", String.join(" ", command)).isTrue();
+        assertThat(ended).as("%s ended", String.join(" ", builder.command())).isTrue();
         return new Result(process.exitValue(), text(output), text(errors));
       } finally {
         Files.delete(output);

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The tests of rollouts with mistakes in the Secrets, in a set with a key file and TLS. The new
  * mongods start but can't join.
  */
-@Needs(Needs.Thing.MONGOD)
+@Tag("long")
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(4)
 class SecuredRolloutIT {

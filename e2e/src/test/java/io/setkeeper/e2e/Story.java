@@ -9,7 +9,12 @@ interface Story {
 
   /** Plays a story while a client writes. No write may fail or get lost. */
   static void underAWriter(MongoSet set, String name, Story story) throws Exception {
-    try (Writer writer = Writer.start(set, name)) {
+    underAWriter(Route.to(set), name, story);
+  }
+
+  /** Does the same with a client that takes this route. */
+  static void underAWriter(Route route, String name, Story story) throws Exception {
+    try (Writer writer = Writer.start(route, name)) {
       story.play();
       writer.awaitMore(20);
       Writer.Result result = writer.finish();

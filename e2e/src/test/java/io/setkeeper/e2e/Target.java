@@ -5,6 +5,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.VersionInfo;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -40,11 +43,14 @@ record Target(
     Path checkout = Path.of(property("setkeeper.checkout", "..")).toAbsolutePath().normalize();
     String given = property("kubeconfig", "");
     Optional<Node> node = given.isEmpty() ? Optional.of(new Node(checkout)) : Optional.empty();
+    Path kubeconfig = node.map(Node::kubeconfig).orElseGet(() -> Path.of(given));
     return new Target(
         checkout,
-        node.map(Node::kubeconfig).orElseGet(() -> Path.of(given)),
+        kubeconfig,
         node,
-        property("e2e.mongodImage", "setkeeper/standin:" + VERSION),
+        property(
+            "e2e.mongodImage",
+            sandboxOf(kubeconfig).isPresent() ? "mongo" : "setkeeper/standin:" + VERSION),
         Stream.of(property("e2e.releaseImages", "").split(",", -1))
             .filter(image -> !image.isEmpty())
             .toList(),
@@ -69,10 +75,25 @@ record Target(
     }
   }
 
-  /** Returns whether the cluster is a sandbox, which has no kubelet and no RBAC. */
-  boolean isSandbox() {
-    try (KubernetesClient client = client()) {
-      return client.getKubernetesVersion().getGitVersion().contains("setkeeper");
+  /** Returns the state folder if the cluster is a sandbox, which has no kubelet and no RBAC. */
+  Optional<Path> sandbox() {
+    return sandboxOf(kubeconfig);
+  }
+
+  private static Optional<Path> sandboxOf(Path kubeconfig) {
+    return Optional.ofNullable(kubeconfig.toAbsolutePath().getParent())
+        .filter(folder -> Files.exists(folder.resolve("server.json")));
+  }
+
+  /** Returns whether the members are real mongods. A sandbox runs its own for every image. */
+  boolean hasRealMongod() {
+    Optional<Path> sandbox = sandbox();
+    try {
+      return sandbox.isPresent()
+          ? !Files.readString(sandbox.get().resolve("mongod")).startsWith("standin")
+          : !mongodImage.contains("standin");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

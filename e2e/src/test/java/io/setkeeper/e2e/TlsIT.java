@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The tests of {@code setkeeper tls} and {@code rotate certificates}. A set that runs without TLS
  * gets it, gets other certificates, and gives it back.
  */
-@Needs(Needs.Thing.MONGOD)
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The tests of {@code setkeeper upgrade}, while a client writes. A set of the old sidecar with the
  * first of several major releases is adopted, and taken to the last one.
  */
-@Needs(Needs.Thing.RELEASES)
+@ClusterNeeds(ClusterNeeds.Thing.RELEASES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1)

@@ -13,11 +13,13 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tests of the {@code ./setkeeper} verbs on a set in a cluster, run as a user does. */
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VerbsIT {
   private static final List<List<String>> VERBS =
@@ -71,7 +73,7 @@ class VerbsIT {
 
   @Test
   void aDriverAtTheProxiesLosesNothingWhileThePrimaryIsDeletedAndTheSetIsScaled() throws Exception {
-    try (Writer writer = Writer.atTheProxies(set, "proxies")) {
+    try (Writer writer = Writer.start(Route.throughConnect(set), "proxies")) {
       set.deleteAndAwaitAnew(set.primary());
       writer.awaitMore(20);
       scale(5);
@@ -92,7 +94,8 @@ class VerbsIT {
   }
 
   @Test
-  @Needs(Needs.Thing.KUBECTL)
+  @Tag("cluster")
+  @ClusterNeeds(ClusterNeeds.Thing.KUBECTL)
   void itIsAPluginOfKubectl(@TempDir Path bin) throws IOException {
     Path link = bin.resolve("kubectl-setkeeper");
     Files.createSymbolicLink(link, setkeeper.checkout().resolve("setkeeper"));
@@ -114,7 +117,8 @@ class VerbsIT {
   }
 
   @Test
-  @Needs(Needs.Thing.RIGHTS)
+  @Tag("cluster")
+  @ClusterNeeds(ClusterNeeds.Thing.RIGHTS)
   void aUserWithoutRightsSeesWhichAreMissingAndNothingIsChanged(@TempDir Path folder)
       throws IOException {
     Setkeeper stranger = setkeeper.as(Stranger.kubeconfig(set, folder));

@@ -12,12 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 
 /**
  * A client that writes consecutive numbers, with {@code w: majority} and retryable writes. It is a
- * separate process. It runs in the cluster's network if the tests can reach it, and otherwise
- * connects through {@code ./setkeeper connect}.
+ * separate process.
  */
 final class Writer implements AutoCloseable {
   private final Path log;
@@ -41,72 +39,43 @@ final class Writer implements AutoCloseable {
     this.proxies = proxies;
   }
 
-  /** Starts a client, and waits until it writes. */
+  /** Starts a client on the usual route, and waits until it writes. */
   static Writer start(MongoSet set, String collection) {
-    return set.target()
-        .node()
-        .map(node -> start(collection, inside(set), Optional.empty(), node::inside))
-        .orElseGet(() -> atTheProxies(set, collection));
+    return start(Route.to(set), collection);
   }
 
-  /** Starts a client on this machine in any case, like a client on a user's laptop. */
-  static Writer atTheProxies(MongoSet set, String collection) {
-    try {
-      Connected proxies = Connected.open(set);
-      return start(
-          collection, proxies.uri(), Optional.of(proxies.process()), UnaryOperator.identity());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static Writer start(
-      String collection, String uri, Optional<Process> proxies, UnaryOperator<List<String>> where) {
+  /** Starts a client, and waits until it writes. */
+  static Writer start(Route route, String collection) {
+    List<String> command = new ArrayList<>(route.launcher());
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(route.options());
+    command.addAll(
+        List.of(
+            // Many writers run beside the sets, so each must be frugal.
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-cp",
+            System.getProperty("java.class.path"),
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
+            // A replaced pod has another IP.
+            "-Dsun.net.inetaddr.ttl=1",
+            "-Dsun.net.inetaddr.negative.ttl=0",
+            WriterMain.class.getName(),
+            route.uri(),
+            collection));
     try {
       Path log = Files.createTempFile("setkeeper-e2e-writer", ".log");
-      List<String> java =
-          List.of(
-              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-              // Many writers run beside the sets, so each must be frugal.
-              "-XX:TieredStopAtLevel=1",
-              "-XX:+UseSerialGC",
-              "-cp",
-              System.getProperty("java.class.path"),
-              "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
-              // A replaced pod has another IP.
-              "-Dsun.net.inetaddr.ttl=1",
-              "-Dsun.net.inetaddr.negative.ttl=0",
-              WriterMain.class.getName(),
-              uri,
-              collection);
       Process process =
-          new ProcessBuilder(where.apply(java))
+          new ProcessBuilder(command)
               .redirectErrorStream(true)
               .redirectOutput(log.toFile())
               .start();
-      Writer writer = new Writer(log, process, proxies);
+      Writer writer = new Writer(log, process, route.proxies());
       writer.awaitMore(5);
       return writer;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /**
-   * Returns a connection string with names that resolve in the cluster. Three members are enough to
-   * find the others.
-   */
-  private static String inside(MongoSet set) {
-    StringBuilder hosts = new StringBuilder();
-    for (int i = 0; i < 3; i++) {
-      hosts
-          .append(i == 0 ? "" : ",")
-          .append(
-              "%s-%d.%s.%s.svc.cluster.local:27017"
-                  .formatted(set.name(), i, set.name(), set.namespace()));
-    }
-    String login = set.login().isEmpty() ? "" : set.login() + "@";
-    return "mongodb://%s%s/?replicaSet=rs0".formatted(login, hosts);
   }
 
   private List<String> lines() {

@@ -2,14 +2,11 @@ package io.setkeeper.cli.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
-import io.setkeeper.cli.base.ChildProcess;
-import io.setkeeper.cli.base.Environment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,20 +28,6 @@ import tools.jackson.databind.JsonNode;
 record BackedUpSet(Command setkeeper, Path repository) {
   static BackedUpSet in(Path folder) {
     return new BackedUpSet(new Command(folder, folder.resolve("state")), folder.resolve("backups"));
-  }
-
-  /** Leaves out a story, and says so, unless there are a real mongod, restic and these programs. */
-  static void isNeededBy(Class<?> story, String... programs) {
-    RealMongod.isNeededBy(story);
-    Stream.concat(Stream.of("restic"), Stream.of(programs))
-        .forEach(it -> need(story, it, ChildProcess.isInstalled(it, Environment.ofProcess())));
-  }
-
-  static void need(Class<?> story, String what, boolean isThere) {
-    if (!isThere) {
-      System.out.println("Left out: %s needs %s".formatted(story.getSimpleName(), what));
-    }
-    assumeTrue(isThere, what);
   }
 
   /** Starts it, and waits for the first copy. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Processes that end in the middle of a copy, while a client writes. */
+@Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupCopyIT {
@@ -31,7 +34,6 @@ class BackupCopyIT {
   @BeforeAll
   static void up() {
     set = BackedUpSet.in(folder);
-    BackedUpSet.isNeededBy(BackupCopyIT.class);
     set.up(Command.MONGOD);
   }
 

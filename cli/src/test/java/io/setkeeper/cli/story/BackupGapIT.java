@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,13 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An oplog that rolls over while nothing archives it. */
+@Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
 class BackupGapIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
   void theGapIsToldAndRefusedAndTheSecondsAroundItCanBeRead() throws IOException {
-    BackedUpSet.isNeededBy(BackupGapIT.class);
     BackedUpSet set = BackedUpSet.in(folder);
     Path file = set.modernized().resolve("statefulset-mongo.yaml");
     Files.writeString(

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores of a real mongod that are not easy, and a repository that fails in every way. */
+@Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupIT {
@@ -35,7 +38,6 @@ class BackupIT {
   @BeforeAll
   static void up() throws IOException {
     set = BackedUpSet.in(folder);
-    BackedUpSet.isNeededBy(BackupIT.class);
     // With the cache that a sandbox gives it, mongod 8.0 may refuse the largest document.
     Path file = set.modernized().resolve("statefulset-mongo.yaml");
     Files.writeString(
@@ -160,12 +162,12 @@ class BackupIT {
   /** restic writes a lock before all else, so the folder of the locks stands for the whole disk. */
   @Test
   @Order(6)
+  @Needs(Need.MOUNT_NAMESPACE)
   void aFullRepositoryIsToldAndCanStillBeRestoredFrom() throws IOException {
     String locks = set.repository().resolve("locks").toString();
-    BackedUpSet.need(
-        BackupIT.class,
-        "the right to mount a small disk",
-        BackedUpSet.run("mount", "-t", "tmpfs", "-o", "nr_inodes=1", "full", locks).code() == 0);
+    Command.Result mounted =
+        BackedUpSet.run("mount", "-t", "tmpfs", "-o", "nr_inodes=1", "full", locks);
+    assertThat(mounted.code()).as(mounted.said()).isZero();
     try {
       assertThat(set.ordersAt(archived())).contains("meanwhile");
       awaitTrouble("no space left on device");

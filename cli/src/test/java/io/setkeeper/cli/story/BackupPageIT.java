@@ -3,6 +3,9 @@ package io.setkeeper.cli.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Skips;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,23 +14,36 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of docs/backup.md. A shell runs them in the order of the page, on a sandbox. */
+@Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
 class BackupPageIT {
   private static final Pattern BLOCK = Pattern.compile("(?s)```sh\\n(.*?)```");
   private static final DateTimeFormatter IN_A_NAME =
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneId.systemDefault());
 
+  @RegisterExtension
+  static final ExecutionCondition PROGRAMS_OF_THE_PAGE =
+      context ->
+          Skips.unless(
+              context,
+              Stream.of("kubectl", "openssl", "mongodump", "mongorestore")
+                  .filter(program -> Need.onPath(program).isEmpty())
+                  .map(program -> "needs " + program + " on the PATH")
+                  .findFirst());
+
   @TempDir private Path home = Path.of("");
 
   @Test
   void theCommandsOfThePageBringBackADroppedCollection() throws IOException {
-    BackedUpSet.isNeededBy(BackupPageIT.class, "kubectl", "openssl", "mongodump", "mongorestore");
     List<String> blocks =
         BLOCK
             .matcher(Files.readString(Path.of("../docs/backup.md")))

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,23 +17,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Backups through an upgrade. {@code -Dstory.formerMongod=} names a mongod of the major release
- * before, 6.0 or later.
- */
+/** Backups through an upgrade. The former release must be 6.0 or later. */
+@Needs({Need.MONGOD, Need.FORMER_MONGOD, Need.RESTIC})
 @Tag("long")
 class BackupUpgradeIT {
-  private static final String FORMER = System.getProperty("story.formerMongod", "");
   @TempDir private static Path folder = Path.of("");
   private static BackedUpSet set = BackedUpSet.in(folder);
 
   @BeforeAll
   static void up() {
     set = BackedUpSet.in(folder);
-    BackedUpSet.isNeededBy(BackupUpgradeIT.class);
-    BackedUpSet.need(
-        BackupUpgradeIT.class, "a second mongod (-Dstory.formerMongod=)", !FORMER.isEmpty());
-    set.up(FORMER, "-f", set.modernized().toString());
+    set.up(Need.FORMER_MONGOD.program().toString(), "-f", set.modernized().toString());
   }
 
   @AfterAll
@@ -41,7 +37,7 @@ class BackupUpgradeIT {
 
   @Test
   void theSecondsBeforeAnUpgradeCanBeReadAfterIt() throws IOException {
-    MongoVersion former = Versions.release(Path.of(FORMER)).orElseThrow();
+    MongoVersion former = Versions.release(Need.FORMER_MONGOD.program()).orElseThrow();
     Instant oldest = orderWithFeatures(former, new MongoVersion(former.major() - 1, 0), "oldest");
     Instant old = orderWithFeatures(former, former, "old");
 

@@ -2,6 +2,8 @@ package io.setkeeper.cli.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Rotations of the members' certificate and CA under a writer. */
+@Needs(Need.MONGOD)
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CertificateRotationIT {
@@ -33,7 +36,6 @@ class CertificateRotationIT {
 
   @BeforeAll
   static void aSetWithTls() throws IOException {
-    RealMongod.isNeededBy(CertificateRotationIT.class);
     setkeeper = new Command(folder, folder.resolve("state"));
     former = Authority.in(folder, "former");
     Path manifest = folder.resolve("with-tls.yaml");

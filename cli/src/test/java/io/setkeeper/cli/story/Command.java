@@ -2,6 +2,7 @@ package io.setkeeper.cli.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Need;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,10 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param variables environment variables of the process, such as the login for the mongods
  */
 record Command(Path home, Path state, Map<String, String> variables) {
-  /**
-   * The value of {@code --mongod} in the stories: {@code -Dstory.mongod=}, or else the stand-in.
-   */
-  static final String MONGOD = System.getProperty("story.mongod", "standin");
+  /** The value of {@code --mongod} in the stories: the real mongod, or else the stand-in. */
+  static final String MONGOD = Need.MONGOD.find().map(Path::toString).orElse("standin");
 
   private static final Path DIST = Path.of(System.getProperty("setkeeper.dist"));
   private static final long PATIENCE_SECONDS = 240;

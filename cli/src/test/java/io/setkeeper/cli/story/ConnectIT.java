@@ -19,6 +19,7 @@ import java.util.stream.StreamSupport;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -28,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The verbs that work on a cluster. The cluster is the sandbox, used through its kubeconfig: the
  * verbs know only its API server, which forwards every byte to a mongod.
  */
+@Tag("long")
 class ConnectIT {
   @TempDir private static Path folder = Path.of("");
   private static Command setkeeper = new Command(folder, folder);

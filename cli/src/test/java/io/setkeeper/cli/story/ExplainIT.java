@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The explanation of a set before anything is done to it. */
+@Tag("long")
 class ExplainIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   @TempDir private static Path folder = Path.of("");

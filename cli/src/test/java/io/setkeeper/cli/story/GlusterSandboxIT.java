@@ -1,29 +1,25 @@
 package io.setkeeper.cli.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
-import io.setkeeper.glusterfs.local.GlusterProcesses;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bson.Document;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recipe with real GlusterFS volumes behind its StorageClass. */
+@Tag("long")
+@Needs(Need.GLUSTERFS)
 class GlusterSandboxIT {
   @TempDir private Path folder = Path.of("");
-
-  @BeforeEach
-  void hasGlusterfs() {
-    String lack = GlusterProcesses.lack().orElse("");
-    assumeTrue(lack.isEmpty(), "GlusterFS " + lack);
-  }
 
   @Test
   void theClaimsAreGlusterVolumesWhichOutliveTheSandboxAndItsCrash() throws Exception {

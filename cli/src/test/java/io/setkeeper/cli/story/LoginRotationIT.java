@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rotations of the members' key and of the sidecars' password under a writer. */
+@Needs(Need.MONGOD)
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LoginRotationIT {
@@ -34,7 +37,6 @@ class LoginRotationIT {
 
   @BeforeAll
   static void aSetThatRequiresALogin() throws IOException {
-    RealMongod.isNeededBy(LoginRotationIT.class);
     setkeeper =
         new Command(
             folder,

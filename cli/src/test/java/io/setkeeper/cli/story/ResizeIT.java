@@ -7,6 +7,8 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.ResourceType;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Other volumes for a set under a writer. The command is killed in the middle, and goes on. */
+@Needs(Need.MONGOD)
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ResizeIT {
@@ -28,7 +31,6 @@ class ResizeIT {
 
   @BeforeAll
   static void aSetWhoseVolumesCanGrow() {
-    RealMongod.isNeededBy(ResizeIT.class);
     setkeeper = new Command(folder, folder.resolve("state"));
     Path manifests = folder.resolve("manifests");
     Command.Result made =

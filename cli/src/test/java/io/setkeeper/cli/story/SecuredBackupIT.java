@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Backups of a real mongod as they are on a cluster: added by {@code modernize}, with a login and
  * TLS.
  */
+@Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
 class SecuredBackupIT {
   private static String old(Authority authority) {
@@ -85,7 +88,6 @@ class SecuredBackupIT {
 
   @BeforeEach
   void up() throws IOException {
-    BackedUpSet.isNeededBy(SecuredBackupIT.class);
     setkeeper =
         new Command(
             folder,

@@ -9,6 +9,8 @@ import io.setkeeper.cli.cluster.Ref;
 import io.setkeeper.cli.tls.TlsSecret;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /** TLS for a set that runs without it, under writers that connect as pods do. */
+@Needs(Need.MONGOD)
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TlsIT {
@@ -42,7 +45,6 @@ class TlsIT {
 
   @BeforeAll
   static void aSetWithoutTls() {
-    RealMongod.isNeededBy(TlsIT.class);
     setkeeper = new Command(folder, folder.resolve("state"));
     Path manifests = folder.resolve("manifests");
     Command.Result made =

@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two sandboxes side by side, with manifests from another folder. */
+@Tag("long")
 class TwoSandboxesIT {
   @TempDir private Path folder = Path.of("");
 

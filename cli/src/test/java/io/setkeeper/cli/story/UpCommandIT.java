@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class UpCommandIT {
   }
 
   @Test
+  @Tag("long")
   void severalAtOnceDoNotMeet() throws Exception {
     Process one = up("sh", "-c", SAY).start();
     Process two = up("sh", "-c", SAY).start();
@@ -66,6 +68,7 @@ class UpCommandIT {
   }
 
   @Test
+  @Tag("long")
   void aSignalEndsTheCommandAndThenTheReplicaSet() throws Exception {
     Process process = up("sh", "-c", SAY + "; exec sleep 1000").start();
     try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
@@ -81,6 +84,7 @@ class UpCommandIT {
    * Its own teardown may delete the sandbox, and its arguments may look like files of arguments.
    */
   @Test
+  @Tag("long")
   void theCommandMayDeleteTheSandboxAndStillDecidesTheExitCode() throws IOException {
     Path data = Files.writeString(folder.resolve("data"), "--no-such-option");
     Command.Result result =

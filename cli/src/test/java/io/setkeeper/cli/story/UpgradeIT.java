@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.bson.Document;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * version of the former release, as after an upgrade, and is upgraded from a series to one version
  * of it.
  */
+@Needs(Need.MONGOD)
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpgradeIT {
@@ -31,7 +34,6 @@ class UpgradeIT {
 
   @BeforeAll
   static void aSetWithTheFeaturesOfTheFormerRelease() throws IOException {
-    RealMongod.isNeededBy(UpgradeIT.class);
     setkeeper = new Command(folder, folder.resolve("state"));
     Path manifests = folder.resolve("manifests");
     Command.Result made =
