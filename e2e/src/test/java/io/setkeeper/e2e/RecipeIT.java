@@ -13,9 +13,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The tests of the recipe's set of three members. The set is formed once. Then its pods are
@@ -70,16 +72,41 @@ class RecipeIT {
   }
 
   @Test
+  void theCommandReportsTheMembersTheirNamesAndTheSidecarsLog() {
+    Setkeeper setkeeper = Setkeeper.direct(set);
+
+    JsonNode status = setkeeper.awaitHealthy();
+
+    assertThat(status.path("set").asString()).isEqualTo("rs0");
+    assertThat(status.path("members").valueStream().map(m -> m.path("state").asString()))
+        .containsExactlyInAnyOrder("PRIMARY", "SECONDARY", "SECONDARY");
+    assertThat(status.path("keeper").path("writer")).isEqualTo(status.path("primary"));
+    assertThat(setkeeper.ok("uri", "--internal").strip())
+        .startsWith("mongodb://mongo-0.mongo.recipe.svc.cluster.local:27017,mongo-1.")
+        .endsWith("/?replicaSet=rs0");
+    assertThat(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")).contains("mongo-0");
+  }
+
+  @Test
   void aDeletedPrimaryComesBackAndNoWriteIsLost() throws Exception {
     String primary = set.primary();
     Map<String, Integer> ids = set.ids();
-    Writer.Result result = underWrites("deleted", () -> set.deleteAndAwaitAnew(primary));
+    String uid = set.pod(primary).getMetadata().getUid();
+
+    Writer.Result result =
+        underWrites(
+            "deleted",
+            () -> {
+              Setkeeper.direct(set).ok("delete", "pod/" + primary);
+              awaitAllAnew(List.of(uid));
+            });
     Figures.print("the primary's pod deleted", result);
     assertThat(result.missing()).isEmpty();
     assertThat(set.ids()).isEqualTo(ids);
   }
 
   @Test
+  @Tag("long")
   void podsThatAreAllDeletedAtOnceComeBackAsTheSetThatTheyWere() throws Exception {
     Seen before = set.awaitWhole(3, 3);
     List<String> uids = set.uids();
@@ -97,6 +124,7 @@ class RecipeIT {
   }
 
   @Test
+  @Tag("long")
   void aRollingRestartFailsNoRetryableWrite() throws Exception {
     List<String> uids = set.uids();
     Writer.Result result =
@@ -117,6 +145,7 @@ class RecipeIT {
    * does not create a pod above one that is terminating.
    */
   @Test
+  @Tag("long")
   void aSecondaryThatIsDeletedWhileAnotherIsAwayGoesOnUntilItIsNotNeeded() throws Exception {
     Seen before = set.awaitWhole(3, 3);
     List<Pod> secondaries =
@@ -169,6 +198,7 @@ class RecipeIT {
   }
 
   @Test
+  @Tag("long")
   void aMemberWhoseVolumeIsGoneSyncsAnewUnderItsId() throws Exception {
     String wiped = set.primary().equals("mongo-2") ? "mongo-1" : "mongo-2";
     Map<String, Integer> ids = set.ids();

@@ -8,6 +8,9 @@ import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -15,22 +18,26 @@ import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** The story of the recipe in one sandbox. Each test begins with three healthy members. */
-class RecipeIT {
+/**
+ * A sandbox whose processes are started again, stopped and killed. Each test begins with three
+ * healthy members.
+ */
+@Tag("long")
+class SandboxProcessesIT {
   @TempDir private static Path folder = Path.of("");
   private static Command setkeeper = new Command(folder, folder);
-  private static String formation = "";
   private JsonNode status = MissingNode.getInstance();
 
   @BeforeAll
   static void up() {
     setkeeper = new Command(folder, folder.resolve("state"));
-    formation = setkeeper.up();
+    setkeeper.up();
   }
 
   @AfterAll
@@ -43,7 +50,7 @@ class RecipeIT {
     status = setkeeper.status();
     if (!areThreePods(status)) {
       setkeeper.ok("scale", "statefulset/mongo", "--replicas=3");
-      status = setkeeper.awaitStatus(RecipeIT::areThreePods);
+      status = setkeeper.awaitStatus(SandboxProcessesIT::areThreePods);
     }
   }
 
@@ -85,58 +92,12 @@ class RecipeIT {
   }
 
   @Test
-  void theFormationIsReportedAsInTheRecipe() {
-    assertThat(formation)
-        .contains(
-            "storageclass.storage.k8s.io/fast created",
-            "service/mongo created",
-            "statefulset.apps/mongo created",
-            "pod/mongo-0 2/2 Running",
-            "pod/mongo-2 2/2 Running",
-            "rs0 is healthy: 3 members, 3 votes",
-            "mongodb://127.0.0.1:");
-  }
-
-  @Test
-  void oneMemberIsPrimaryAndTheOthersAreSecondary() {
-    assertThat(status.path("set").asString()).isEqualTo("rs0");
-    assertThat(status.path("members").valueStream().map(m -> m.path("state").asString()))
-        .containsExactlyInAnyOrder("PRIMARY", "SECONDARY", "SECONDARY");
-    assertThat(status.path("keeper").path("writer")).isEqualTo(status.path("primary"));
-    assertThat(status.path("processes")).hasSize(6);
-  }
-
-  @Test
-  void theNamesInsideAreThoseOfTheRecipe() {
-    assertThat(setkeeper.ok("uri", "--internal"))
-        .startsWith("mongodb://mongo-0.mongo.default.svc.cluster.local:27017,mongo-1.")
-        .endsWith("/?replicaSet=rs0");
-  }
-
-  @Test
   void aSecondUpReportsTheRunningSandboxAndKeepsChanges() {
     setkeeper.ok("scale", "statefulset/mongo", "--replicas=4");
     String said = setkeeper.ok("up", "--detach", "--timeout", "180");
 
     assertThat(said).contains("running already", "kept with 4 replicas, not 3");
     assertThat(setkeeper.status().path("members")).hasSize(4);
-  }
-
-  @Test
-  void theSidecarsLogExists() {
-    assertThat(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")).contains("mongo-0");
-  }
-
-  @Test
-  void deletingThePrimarysPodLosesNoAcknowledgedWrite() throws Exception {
-    String primary = status.path("primary").asString();
-    try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "deleted")) {
-      setkeeper.ok("delete", "pod/" + primary);
-      writer.awaitMore(20);
-      awaitVoters(3);
-
-      assertThat(writer.finish()).containsAll(writer.acknowledged());
-    }
   }
 
   @Test
@@ -163,15 +124,6 @@ class RecipeIT {
                     .filter(pid -> pid != before)
                     .isPresent());
     assertThat(voters(after)).isEqualTo(3);
-  }
-
-  @Test
-  void membersFollowAScalingToFiveAndBack() {
-    setkeeper.ok("scale", "statefulset/mongo", "--replicas=5");
-    awaitVoters(5);
-    setkeeper.ok("scale", "statefulset/mongo", "--replicas=3");
-
-    assertThat(awaitVoters(3).path("members")).hasSize(3);
   }
 
   @Test
@@ -206,10 +158,9 @@ class RecipeIT {
 
   private static long serverPid() {
     try {
-      return Long.parseLong(
-          java.nio.file.Files.readString(setkeeper.state().resolve("ready")).strip());
-    } catch (java.io.IOException e) {
-      throw new java.io.UncheckedIOException(e);
+      return Long.parseLong(Files.readString(setkeeper.state().resolve("ready")).strip());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
