@@ -12,7 +12,7 @@
   <name>Setkeeper e2e</name>
   <description>End-to-end tests of the recipe on a real Kubernetes, which e2e/cluster starts or -Dkubeconfig names.</description>
 
-  <!-- No dependency on Setkeeper's modules. The tests check the result in mongod and Kubernetes, and run ./setkeeper as a user does. -->
+  <!-- The tests check the result in mongod and Kubernetes, and run ./setkeeper as a user does. Of core they use only the invariants. -->
   <dependencies>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -47,6 +47,11 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-core</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -173,6 +173,24 @@ final class MongoSet implements AutoCloseable {
     client.pods().inNamespace(namespace).withName(podName).delete();
   }
 
+  /** Kills the process of a container with SIGKILL, on e2e/cluster or in a sandbox. */
+  void kill(String podName, String container) {
+    if (target.sandbox().isEmpty()) {
+      target.node().orElseThrow().killContainer(pod(podName), container);
+      return;
+    }
+    Optional<ProcessHandle> process =
+        Setkeeper.direct(this)
+            .status()
+            .path("processes")
+            .valueStream()
+            .filter(it -> it.path("pod").asString().equals(podName))
+            .filter(it -> it.path("container").asString().equals(container))
+            .findFirst()
+            .flatMap(it -> ProcessHandle.of(it.path("pid").asLong()));
+    assertThat(process.map(ProcessHandle::destroyForcibly)).contains(true);
+  }
+
   /** Deletes the claims of a pod. Its volumes are deleted once the pod is gone. */
   void deleteClaimsOf(String podName) {
     client.persistentVolumeClaims().inNamespace(namespace).list().getItems().stream()

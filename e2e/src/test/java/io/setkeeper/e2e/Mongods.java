@@ -84,6 +84,22 @@ final class Mongods implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns the config with its {@code commitmentStatus}. Empty unless this pod's mongod is the
+   * primary.
+   */
+  Optional<Document> askPrimaryForConfig(Pod pod) {
+    try {
+      return Optional.of(
+          run(pod, new Document("replSetGetConfig", 1).append("commitmentStatus", true)));
+    } catch (MongoCommandException notPrimary) {
+      return Optional.empty();
+    } catch (MongoException | KubernetesClientException e) {
+      forget(pod);
+      return Optional.empty();
+    }
+  }
+
   /** Runs a command on this pod's mongod. */
   Document run(Pod pod, Document command) {
     return way(pod).mongo().getDatabase("admin").runCommand(command);

@@ -90,6 +90,18 @@ final class Recipe {
     return create(target, namespace, "", files, List.of(), asItIs -> {});
   }
 
+  /** Applies the recipe's three files as they are. Only a sandbox still accepts them. */
+  static MongoSet unchanged(String namespace) {
+    Target target = Target.fromProperties();
+    return create(
+        target,
+        namespace,
+        "",
+        target.checkout().resolve("examples/mongo"),
+        List.of(),
+        asItIs -> {});
+  }
+
   private static MongoSet create(
       Target target,
       String namespace,

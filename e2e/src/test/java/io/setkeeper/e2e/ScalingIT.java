@@ -4,32 +4,110 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test of scaling from three to five and seven members and back, while a client writes. */
+/** The tests of scaling while a client writes. Every config on the way must keep the invariants. */
 class ScalingIT {
+  @TempDir private Path folder = Path.of("");
+
   @Test
-  void noAcknowledgedWriteIsLostAndRemainingMembersKeepTheirIds(@TempDir Path folder)
-      throws Exception {
-    try (MongoSet set = Recipe.applied("scaling", folder)) {
-      set.awaitWhole(3, 3);
+  void fromThreeToFiveAndBackNoWriteFailsAndRemainingMembersKeepTheirIds() throws Exception {
+    try (MongoSet set = Recipe.applied("scaling", folder);
+        ConfigWatch watch = watchOnceFormed(set)) {
       Map<String, Integer> ids = set.ids();
+
       Story.underAWriter(
           set,
-          "three to seven and back",
+          "three to five and back",
           () -> {
-            scale(set, 5);
-            scale(set, 7);
-            scale(set, 3);
+            scale(set, watch, 5, 5);
+            scale(set, watch, 3, 3);
           });
+
       assertThat(set.ids()).isEqualTo(ids);
+      assertThat(watch.violations()).isEmpty();
       MongoSet.patiently("three pods").until(() -> set.pods().size() == 3);
     }
   }
 
-  private static void scale(MongoSet set, int replicas) {
-    set.scale(replicas);
-    set.awaitWhole(replicas, replicas);
+  @Test
+  @Tag("long")
+  @ClusterNeeds(ClusterNeeds.Thing.LOCAL_PODS)
+  void fromThreeToNineToOneAndBackNoWriteIsLostAndVotesAreNeverEvenAtRest() throws Exception {
+    try (MongoSet set = Recipe.applied("scaling-far", folder);
+        ConfigWatch watch = watchOnceFormed(set);
+        Writer writer = Writer.start(set, "scaling")) {
+      Map<String, Integer> ids = set.ids();
+
+      scale(set, watch, 5, 5);
+      scale(set, watch, 7, 7);
+      scale(set, watch, 9, 7);
+      twoOfNineComeBackUnderTheirIds(set, watch);
+      scale(set, watch, 3, 3);
+      writer.awaitMore(20);
+      assertThat(set.ids()).isEqualTo(ids);
+      assertThat(writer.failed()).isEmpty();
+      MongoSet.patiently("three pods").until(() -> set.pods().size() == 3);
+
+      toOneAndBackNothingIsLost(set, watch, writer, "three to nine, to one and back");
+    }
+  }
+
+  /**
+   * Without the preStop hook, a mongod ends before the set has removed it. The majority of the last
+   * two voters is then lost if the primary's sidecar does not remove it within the election
+   * timeout.
+   */
+  @Test
+  @Tag("long")
+  @Tag("sandbox")
+  @ClusterNeeds(ClusterNeeds.Thing.SANDBOX)
+  void theUnchangedRecipeScalesToOneAndBack() throws Exception {
+    try (MongoSet set = Recipe.unchanged("scaling-unchanged");
+        ConfigWatch watch = watchOnceFormed(set);
+        Writer writer = Writer.start(set, "scaling")) {
+      toOneAndBackNothingIsLost(set, watch, writer, "without the hook, three to one and back");
+    }
+  }
+
+  private static ConfigWatch watchOnceFormed(MongoSet set) {
+    set.awaitWhole(3, 3);
+    return ConfigWatch.start(set);
+  }
+
+  private static void twoOfNineComeBackUnderTheirIds(MongoSet set, ConfigWatch watch) {
+    Map<String, Integer> ids = set.ids();
+    int restarts = set.restarts("mongo-4", "mongo");
+    String deleted = set.pod("mongo-5").getMetadata().getUid();
+
+    set.kill("mongo-4", "mongo");
+    Setkeeper.direct(set).ok("delete", "pod/mongo-5");
+
+    MongoSet.patiently("mongo-4's mongod anew")
+        .until(() -> set.restarts("mongo-4", "mongo") > restarts);
+    MongoSet.patiently("mongo-5 anew")
+        .until(set::uids, now -> now.size() == 9 && !now.contains(deleted));
+    watch.awaitAtRest(9, 7);
+    assertThat(set.ids()).isEqualTo(ids);
+  }
+
+  private static void toOneAndBackNothingIsLost(
+      MongoSet set, ConfigWatch watch, Writer writer, String story) throws Exception {
+    watch.awaitAtRest(3, 3);
+    scale(set, watch, 1, 1);
+    scale(set, watch, 3, 3);
+
+    writer.awaitMore(20);
+    Writer.Result result = writer.finish();
+    Figures.print(story, result);
+    assertThat(result.missing()).isEmpty();
+    assertThat(watch.violations()).isEmpty();
+  }
+
+  private static void scale(MongoSet set, ConfigWatch watch, int replicas, int voters) {
+    Setkeeper.direct(set).ok("scale", "statefulset/mongo", "--replicas=" + replicas);
+    watch.awaitAtRest(replicas, voters);
   }
 }

@@ -90,6 +90,11 @@ final class Writer implements AutoCloseable {
     return lines().stream().filter(line -> line.startsWith("ok ")).count();
   }
 
+  /** Returns the writes that have failed so far, with their errors. */
+  List<String> failed() {
+    return lines().stream().filter(line -> line.startsWith("failed ")).toList();
+  }
+
   /** Waits for this many more acknowledged writes. */
   void awaitMore(int writes) {
     long wanted = acknowledged() + writes;
@@ -109,7 +114,6 @@ final class Writer implements AutoCloseable {
     List<String> lines = lines();
     assertThat(lines).as("it read back what it wrote").contains("done");
     List<Long> missing = new ArrayList<>();
-    List<String> failed = new ArrayList<>();
     long longest = 0;
     long last = -1;
     for (String line : lines) {
@@ -120,12 +124,11 @@ final class Writer implements AutoCloseable {
           longest = last < 0 ? longest : Math.max(longest, at - last);
           last = at;
         }
-        case "failed" -> failed.add(line);
         case "missing" -> missing.add(Long.parseLong(words[1]));
         default -> {}
       }
     }
-    return new Result(acknowledged(), missing, failed, longest);
+    return new Result(acknowledged(), missing, failed(), longest);
   }
 
   @Override
