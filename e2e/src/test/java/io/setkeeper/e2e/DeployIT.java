@@ -8,37 +8,81 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The test of the files in deploy/ for this version of Kubernetes, applied with the cluster's own
- * kubectl.
- */
-@ClusterNeeds(ClusterNeeds.Thing.KUBECTL)
+/** The tests of the files in deploy/, applied as a user does. */
+@Tag("long")
 class DeployIT {
+  @TempDir private Path folder = Path.of("");
+
   @Test
-  void theOverlayFormsASetAndItsServiceLeadsToThePrimary(@TempDir Path folder) throws Exception {
+  @Tag("cluster")
+  @ClusterNeeds(ClusterNeeds.Thing.KUBECTL)
+  void kubectlAppliesTheOverlayForThisVersionOfKubernetes() throws IOException {
     Target target = Target.fromProperties();
     try (MongoSet set = MongoSet.in(target, "deployed", "mongo")) {
       Path own = kustomization(target, folder);
+
       String ignored = Kubectl.ok(target, Map.of(), "apply", "-k", own.toString());
-      set.awaitWhole(3, 3);
-      MongoSet.patiently("the Service mongo-primary leads to the primary's pod alone")
-          .untilAsserted(
-              () -> assertThat(behind(set, "mongo-primary")).containsExactly(set.primary()));
-      String uid = set.pod("mongo-0").getMetadata().getUid();
-      set.statefulSet().rolling().restart();
-      MongoSet.patiently("mongo-0, the last one, anew")
-          .until(
-              () ->
-                  set.findPod("mongo-0")
-                      .filter(pod -> !pod.getMetadata().getUid().equals(uid))
-                      .isPresent());
-      set.awaitWhole(3, 3);
-      MongoSet.patiently("the Service follows the primary")
-          .untilAsserted(
-              () -> assertThat(behind(set, "mongo-primary")).containsExactly(set.primary()));
+
+      formsAndItsServiceFollowsThePrimary(set);
+    }
+  }
+
+  @Test
+  @Tag("sandbox")
+  @ClusterNeeds(ClusterNeeds.Thing.SANDBOX)
+  void upAppliesTheManifests() throws IOException {
+    Target target = Target.fromProperties();
+    try (MongoSet set = MongoSet.in(target, "deployed", "mongo")) {
+      copyManifests(set);
+
+      Run.ok(
+          List.of(
+              target.checkout().resolve("setkeeper").toString(),
+              "up",
+              "--detach",
+              "--timeout=10m",
+              "--filename=" + folder,
+              "--state=" + target.sandbox().orElseThrow()));
+
+      assertThat(Setkeeper.direct(set).status().path("members")).hasSize(3);
+      formsAndItsServiceFollowsThePrimary(set);
+    }
+  }
+
+  private static void formsAndItsServiceFollowsThePrimary(MongoSet set) {
+    set.awaitWhole(3, 3);
+    MongoSet.patiently("the Service mongo-primary leads to the primary's pod alone")
+        .untilAsserted(
+            () -> assertThat(behind(set, "mongo-primary")).containsExactly(set.primary()));
+
+    String uid = set.pod("mongo-0").getMetadata().getUid();
+    set.statefulSet().rolling().restart();
+    MongoSet.patiently("mongo-0, the last one, anew")
+        .until(
+            () ->
+                set.findPod("mongo-0")
+                    .filter(pod -> !pod.getMetadata().getUid().equals(uid))
+                    .isPresent());
+    set.awaitWhole(3, 3);
+    MongoSet.patiently("the Service follows the primary")
+        .untilAsserted(
+            () -> assertThat(behind(set, "mongo-primary")).containsExactly(set.primary()));
+  }
+
+  /** Copies deploy/manifests, with the set's namespace in each object. */
+  private void copyManifests(MongoSet set) throws IOException {
+    try (Stream<Path> files = Files.list(set.target().checkout().resolve("deploy/manifests"))) {
+      for (Path file : files.filter(it -> !it.endsWith("kustomization.yaml")).toList()) {
+        Files.writeString(
+            folder.resolve(file.getFileName()),
+            Files.readString(file)
+                .replaceAll("(?m)^metadata:$", "$0\n  namespace: " + set.namespace()));
+      }
     }
   }
 
