@@ -15,68 +15,149 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The tests of {@code ./setkeeper resize}, with a StorageClass whose volumes can grow and one whose
- * volumes can't. The command is killed while there is no StatefulSet, or about then.
+ * The tests of {@code ./setkeeper resize}, while a client writes. The set has a StorageClass of its
+ * own, whose volumes can grow until the last test.
  */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ResizeIT {
-  private static final String SIZE = "200Gi";
+  private static final String STORAGE_CLASS = "e2e-resize";
+
+  private MongoSet set;
+  private Setkeeper setkeeper;
+
+  @BeforeAll
+  void apply(@TempDir Path folder) throws IOException {
+    allowGrowth(true);
+    set =
+        Recipe.applied(
+            "resize",
+            folder,
+            it -> {
+              it.getSpec().getTemplate().getSpec().setTerminationGracePeriodSeconds(180L);
+              it.getSpec()
+                  .getVolumeClaimTemplates()
+                  .forEach(claim -> claim.getSpec().setStorageClassName(STORAGE_CLASS));
+            });
+    setkeeper = Setkeeper.direct(set);
+    set.awaitWhole(3, 3);
+    set.awaitReady(3);
+  }
+
+  @AfterAll
+  void end() {
+    if (set != null) {
+      set.close();
+    }
+  }
 
   @Test
+  @Order(1)
   @ClusterNeeds(ClusterNeeds.Thing.GROWTH)
-  void volumesGrowAndTheNewStatefulSetTakesOverTheRunningPods(@TempDir Path folder)
-      throws Exception {
-    try (MongoSet set = onClass("growing", true, folder)) {
-      List<String> pods = set.uids();
-      List<String> revisions = revisions(set);
-      String former = set.statefulSet().get().getMetadata().getUid();
-      Story.underAWriter(
-          set,
-          "bigger volumes",
-          () -> {
-            killWhileItIsReplaced(set, former, "resize", "--storage", SIZE);
-            Setkeeper.of(set).ok("resize", "--storage", SIZE);
-          });
-      StatefulSet now = set.statefulSet().get();
-      assertThat(now.getMetadata().getUid()).isNotEqualTo(former);
-      MongoSet.patiently("the new StatefulSet owns the pods").until(() -> owns(now, set.pods()));
-      assertThat(set.uids()).isEqualTo(pods);
-      assertThat(revisions(set)).isEqualTo(revisions);
-      assertThat(claims(set)).allMatch(claim -> capacity(claim).equals(SIZE));
-    }
+  void volumesGrowAndTheNewStatefulSetTakesOverTheRunningPods() throws Exception {
+    String[] resize = {"resize", "--storage", "200Gi"};
+
+    growsUnderItsPods(
+        "200Gi",
+        () -> {
+          setkeeper.killAt("mongo-1", resize);
+          assertThat(setkeeper.ok(resize)).contains("storage: 200Gi");
+        });
+
+    assertThat(setkeeper.ok(resize)).contains("There is nothing to do");
   }
 
   @Test
-  void whereVolumesCantGrowTheMembersMoveOntoNewOnes(@TempDir Path folder) throws Exception {
-    try (MongoSet set = onClass("moving", false, folder)) {
-      Map<String, Integer> ids = set.ids();
-      List<String> before =
-          claims(set).stream().map(claim -> claim.getMetadata().getUid()).toList();
-      Run.Result refused = Setkeeper.of(set).run(List.of("resize", "--storage", SIZE));
-      assertThat(refused.exitCode()).isEqualTo(2);
-      assertThat(refused.errors()).contains("can't grow", "--new-volumes");
-      Story.underAWriter(
-          set,
-          "new volumes",
-          () -> new Interruptions(set).survivedBy("resize", "--storage", SIZE, "--new-volumes"));
-      set.awaitWhole(3, 3);
-      assertThat(set.ids()).isEqualTo(ids);
-      assertThat(claims(set))
-          .hasSize(3)
-          .allMatch(claim -> capacity(claim).equals(SIZE))
-          .noneMatch(claim -> before.contains(claim.getMetadata().getUid()));
-    }
+  @Tag("long")
+  @Order(2)
+  @ClusterNeeds(ClusterNeeds.Thing.GROWTH)
+  void aCommandThatIsKilledWhileThereIsNoStatefulSetGoesOn() throws Exception {
+    String[] resize = {"resize", "--storage", "300Gi"};
+    String former = set.statefulSet().get().getMetadata().getUid();
+
+    growsUnderItsPods(
+        "300Gi",
+        () -> {
+          killWhileItIsReplaced(set, former, resize);
+          setkeeper.ok(resize);
+        });
   }
 
-  /** Applies the recipe with a StorageClass of its own, which has the cluster's provisioner. */
-  private static MongoSet onClass(String namespace, boolean mayGrow, Path folder)
-      throws IOException {
+  @Test
+  @Tag("long")
+  @Order(3)
+  void whereVolumesCantGrowTheMembersMoveOntoNewOnesWhichMayBeSmaller() throws Exception {
+    allowGrowth(false);
+    Map<String, Integer> ids = set.ids();
+    List<String> claims = claimUids();
+
+    Run.Result refused = setkeeper.run(List.of("resize", "--storage", "400Gi"));
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.errors()).contains("can't grow", "--new-volumes");
+
+    Story.underAWriter(
+        set,
+        "new volumes",
+        () -> {
+          assertThat(
+                  new Interruptions(set).survivedBy("resize", "--storage", "50Gi", "--new-volumes"))
+              .contains("storage: 50Gi");
+          assertThat(set.seen().members()).allMatch(member -> member.votes() == 1);
+        });
+
+    set.awaitWhole(3, 3);
+    assertThat(set.ids()).isEqualTo(ids);
+    allHave("50Gi");
+    assertThat(claimUids()).doesNotContainAnyElementsOf(claims);
+  }
+
+  /** Checks that a growth replaces the StatefulSet, and neither pods nor claims. */
+  private void growsUnderItsPods(String size, Story growth) throws Exception {
+    List<String> pods = set.uids();
+    List<String> claims = claimUids();
+    List<String> revisions = revisions(set);
+    String former = set.statefulSet().get().getMetadata().getUid();
+
+    Story.underAWriter(set, "volumes of " + size, growth);
+
+    StatefulSet now = set.statefulSet().get();
+    assertThat(now.getMetadata().getUid()).isNotEqualTo(former);
+    MongoSet.patiently("the new StatefulSet owns the pods").until(() -> owns(now, set.pods()));
+    assertThat(set.uids()).isEqualTo(pods);
+    assertThat(claimUids()).isEqualTo(claims);
+    assertThat(revisions(set)).isEqualTo(revisions);
+    allHave(size);
+  }
+
+  private void allHave(String size) {
+    assertThat(claims(set)).extracting(ResizeIT::capacity).containsExactly(size, size, size);
+    assertThat(set.client().apps().statefulSets().inNamespace(set.namespace()).list().getItems())
+        .hasSize(1);
+    assertThat(set.statefulSet().get().getSpec().getVolumeClaimTemplates())
+        .extracting(
+            claim -> String.valueOf(claim.getSpec().getResources().getRequests().get("storage")))
+        .containsExactly(size);
+  }
+
+  private List<String> claimUids() {
+    return claims(set).stream().map(claim -> claim.getMetadata().getUid()).sorted().toList();
+  }
+
+  /** Writes the set's StorageClass, which has the cluster's provisioner. */
+  private static void allowGrowth(boolean mayGrow) {
     Target target = Target.fromProperties();
-    String name = "e2e-" + namespace;
     try (KubernetesClient client = target.client()) {
       StorageClass present =
           client.storage().v1().storageClasses().withName(target.storageClass()).get();
@@ -85,7 +166,7 @@ class ResizeIT {
               .resource(
                   new StorageClassBuilder()
                       .withNewMetadata()
-                      .withName(name)
+                      .withName(STORAGE_CLASS)
                       .endMetadata()
                       .withProvisioner(present.getProvisioner())
                       .withParameters(present.getParameters())
@@ -94,19 +175,6 @@ class ResizeIT {
                       .build())
               .createOr(NonDeletingOperation::update);
     }
-    MongoSet set =
-        Recipe.applied(
-            namespace,
-            folder,
-            it -> {
-              it.getSpec().getTemplate().getSpec().setTerminationGracePeriodSeconds(180L);
-              it.getSpec()
-                  .getVolumeClaimTemplates()
-                  .forEach(claim -> claim.getSpec().setStorageClassName(name));
-            });
-    set.awaitWhole(3, 3);
-    set.awaitReady(3);
-    return set;
   }
 
   private static void killWhileItIsReplaced(MongoSet set, String former, String... words)
