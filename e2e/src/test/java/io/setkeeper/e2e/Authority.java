@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * A certificate authority for a single test, made with the JDK's keytool.
@@ -46,6 +48,28 @@ record Authority(Path store) {
   /** Returns the same with a certificate that has expired. */
   String issueExpired(String name) {
     return issue(name, "-1y");
+  }
+
+  /**
+   * Returns the options for the JVM of a client that trusts the authority and has a certificate of
+   * it.
+   */
+  List<String> clientOptions() throws IOException, GeneralSecurityException {
+    String alias = UUID.randomUUID().toString();
+    generate(alias, "client", "-signer", ITSELF);
+    KeyStore keys = keys();
+    KeyStore own = KeyStore.getInstance("PKCS12");
+    own.load(null, null);
+    own.setCertificateEntry(ITSELF, keys.getCertificate(ITSELF));
+    own.setKeyEntry(alias, keys.getKey(alias, PASSWORD), PASSWORD, keys.getCertificateChain(alias));
+    Path file = store.resolveSibling(alias + ".p12");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      own.store(out, PASSWORD);
+    }
+    return Stream.of("-Djavax.net.ssl.keyStore", "-Djavax.net.ssl.trustStore")
+        .flatMap(
+            option -> Stream.of(option + "=" + file, option + "Password=" + new String(PASSWORD)))
+        .toList();
   }
 
   private String issue(String name, String start) {

@@ -118,6 +118,8 @@ final class Mongods implements AutoCloseable {
                 .applyConnectionString(
                     new ConnectionString(
                         "mongodb://%s%s/?directConnection=true".formatted(login, address)))
+                // With this name, `setkeeper tls` does not count the tests among the clients.
+                .applicationName("setkeeper-e2e")
                 .applyToClusterSettings(
                     c -> c.serverSelectionTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS))
                 .applyToSocketSettings(

@@ -63,6 +63,24 @@ record Route(String uri, List<String> launcher, List<String> options, Optional<P
     }
   }
 
+  /** Returns the same for a client that tells the members its name. */
+  Route named(String application) {
+    return new Route(uri + "&appName=" + application, launcher, options, proxies);
+  }
+
+  /**
+   * Returns the same with TLS.
+   *
+   * @param stores the options that give the JVM its certificates
+   */
+  Route withTls(List<String> stores) {
+    return new Route(
+        uri + "&tls=true",
+        launcher,
+        Stream.concat(options.stream(), stores.stream()).toList(),
+        proxies);
+  }
+
   private static String withLogin(MongoSet set, String uri) {
     return set.login().isEmpty() ? uri : uri.replace("://", "://" + set.login() + "@");
   }
