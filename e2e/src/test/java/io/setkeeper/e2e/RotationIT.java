@@ -2,12 +2,16 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,15 +46,54 @@ class RotationIT {
   @Test
   void theMembersGetAnotherKeyInSpiteOfInterruptions() throws Exception {
     Story.underAWriter(
-        set, "another key file", () -> new Interruptions(set).survivedBy("rotate", "key-file"));
+        set,
+        "another key file",
+        () ->
+            assertThat(new Interruptions(set).survivedBy("rotate", "key-file"))
+                .contains("has begun already", "with the new key"));
 
     set.awaitWhole(3, 3);
   }
 
+  /** The command's own login is the one whose password changes. */
   @Test
+  void aRotationToAGivenPasswordThatWasKilledGoesOn(@TempDir Path folder) throws Exception {
+    String next = "battery-staple";
+    String[] rotate = {"rotate", "password", "--password-stdin"};
+    Setkeeper setkeeper =
+        Setkeeper.direct(set)
+            .with(Map.of("MONGODB_USERNAME", Secured.USER, "MONGODB_PASSWORD", Secured.PASSWORD))
+            .reading(Files.writeString(folder.resolve("password"), next + "\n"));
+    set.awaitReady(3);
+
+    Story.underAWriter(
+        set,
+        "a given password",
+        () -> {
+          setkeeper.killAt("Replacing the pods", rotate);
+          Run.Result result = setkeeper.run(List.of(rotate));
+          String said = result.output() + result.errors();
+          assertThat(result.exitCode()).as(said).isZero();
+          assertThat(said)
+              .contains("has begun already", "with the new password")
+              .doesNotContain(next);
+        });
+
+    Pod primary = set.pod(set.awaitWhole(3, 3).self());
+    try (Mongods mongods = new Mongods(set.client(), Secured.USER + ":" + next)) {
+      assertThat(mongods.run(primary, new Document("ping", 1))).containsEntry("ok", 1.0);
+    }
+  }
+
+  @Test
+  @Tag("long")
   void theSidecarsGetAnotherPasswordInSpiteOfInterruptions() throws Exception {
     Story.underAWriter(
-        set, "another password", () -> new Interruptions(set).survivedBy("rotate", "password"));
+        set,
+        "another password",
+        () ->
+            assertThat(new Interruptions(set).survivedBy("rotate", "password"))
+                .contains("has begun already", "with the new password"));
 
     set.awaitWhole(3, 3);
   }

@@ -31,9 +31,13 @@ record Secured(MongoSet set, Authority authority) {
   /** The content of the key file. */
   static final String KEY = "the members know each other by this";
 
+  /** The sidecars' user. */
+  static final String USER = "keeper";
+
+  /** The first password of that user. */
+  static final String PASSWORD = "correct-horse";
+
   private static final String NAME = "access";
-  private static final String USER = "keeper";
-  private static final String PASSWORD = "correct-horse";
 
   static Secured applied(String namespace, Path folder) throws IOException {
     Authority authority = Authority.in(folder);
