@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -31,6 +32,7 @@ import tools.jackson.databind.JsonNode;
  * The test of backups: a shop writes through a failover, and then somebody drops its orders. {@code
  * -De2e.backupSeconds=} says for how long it writes before that.
  */
+@Order(0)
 @ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.BACKUPS})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -101,6 +103,7 @@ class BackupIT {
   }
 
   @Test
+  @Order(3)
   void theSecondBeforeTheAccidentIsRestoredIntoANewSet() throws IOException {
     String said = setkeeper.ok("restore", "--to", beforeTheAccident.toString());
 
@@ -112,8 +115,11 @@ class BackupIT {
     }
   }
 
+  /** This comes first, while the offer has not expired. */
   @Test
-  void thatSecondCanBeReadButNeitherClientsNorTtlIndexesChangeIt() throws IOException {
+  @Tag("long")
+  @Order(1)
+  void noTtlIndexChangesThatSecond() throws IOException {
     String namespace;
     try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString());
         ProxiedClient live = ProxiedClient.of(setkeeper, "connect")) {
@@ -121,17 +127,45 @@ class BackupIT {
       MongoSet.patiently("the end of the offer")
           .until(() -> offers(live.client()).countDocuments() == 0);
 
+      assertThat(offers(past.client()).countDocuments()).isOne();
+      assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
+    }
+    awaitTheEndOf(namespace);
+  }
+
+  @Test
+  @Order(2)
+  void thatSecondCanBeReadButNoClientChangesIt() throws IOException {
+    String namespace;
+    try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString());
+        ProxiedClient live = ProxiedClient.of(setkeeper, "connect")) {
+      namespace = namespace(past.said());
+
       assertThatThrownBy(() -> offers(past.client()).deleteMany(new Document()))
           .hasMessageContaining("NotWritablePrimary");
+
       assertThat(offers(past.client()).countDocuments()).isOne();
       assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
       assertThat(shop.differences(live.client(), beforeTheAccident)).isNotEmpty();
     }
-    MongoSet.patiently("the end of the copy")
-        .until(() -> set.client().namespaces().withName(namespace).get() == null);
+    awaitTheEndOf(namespace);
   }
 
   @Test
+  @Order(4)
+  void aSecondThatCantBeHadIsRefusedWithThoseThatCan() {
+    Run.Result refused =
+        Setkeeper.direct(set).run(List.of("restore", "--to", "2001-02-03 04:05:06"));
+
+    assertThat(refused.exitCode()).as(refused.errors()).isEqualTo(2);
+    assertThat(refused.errors())
+        .contains("rs0 can't be restored to 3 February 2001 04:05:06")
+        .contains("It can be restored to any second from");
+  }
+
+  /** This comes late, so that the proof runs beside the other tests. */
+  @Test
+  @Order(5)
   void everyProofFindsIdenticalData() {
     MongoSet.patiently("a proof that began after the failover")
         .until(
@@ -146,7 +180,8 @@ class BackupIT {
 
   /** No pod is left that could say which seconds the repository has. */
   @Test
-  @Order(Integer.MAX_VALUE)
+  @Tag("long")
+  @Order(6)
   void aSetWithoutAnyPodIsRestoredToo() throws IOException {
     MongoSet.patiently("the archive")
         .until(
@@ -163,6 +198,11 @@ class BackupIT {
     }
     assertThat(setkeeper.run(List.of("restore", "--to", "2001-02-03 04:05:06")).errors())
         .contains("It can be restored to any second from");
+  }
+
+  private void awaitTheEndOf(String namespace) {
+    MongoSet.patiently("the end of the copy")
+        .until(() -> set.client().namespaces().withName(namespace).get() == null);
   }
 
   private static String namespace(String said) {

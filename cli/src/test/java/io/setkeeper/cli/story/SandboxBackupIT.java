@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores of a real mongod that are not easy, and a repository that fails in every way. */
+/** Restores in a sandbox that are not easy, and a repository that fails in every way. */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class BackupIT {
+class SandboxBackupIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   @TempDir private static Path folder = Path.of("");
   private static BackedUpSet set = BackedUpSet.in(folder);
@@ -53,14 +53,6 @@ class BackupIT {
 
   @Test
   @Order(1)
-  void aSecondThatCantBeHadIsRefusedWithThoseThatCan() {
-    assertThat(refused("2001-02-03 04:05:06"))
-        .contains("rs0 can't be restored to 3 February 2001 04:05:06")
-        .contains("It can be restored to any second from");
-  }
-
-  @Test
-  @Order(2)
   void anIndexBuildThatWaitedForAllMembersIsFinishedAndTheLargestDocumentIsThere()
       throws Exception {
     Instant during;
@@ -96,7 +88,7 @@ class BackupIT {
   }
 
   @Test
-  @Order(3)
+  @Order(2)
   void aRestoreThatIsBrokenOffOrKilledLeavesNothingAndTheNextOneGoesOn() throws Exception {
     String second = archived().toString();
     long sidecar = Command.pid(set.setkeeper().status(), "mongo-0", "mongo-sidecar");
@@ -131,7 +123,7 @@ class BackupIT {
   }
 
   @Test
-  @Order(4)
+  @Order(3)
   void aWrongPasswordIsTold() throws IOException {
     Path file = set.repository().resolve("password");
     String password = Files.readString(file);
@@ -145,7 +137,7 @@ class BackupIT {
   }
 
   @Test
-  @Order(5)
+  @Order(4)
   void whatIsWrittenWhileTheRepositoryIsAwayIsArchivedLater() throws IOException {
     Path config = set.repository().resolve("config");
     Path away = Files.move(config, folder.resolve("away"));
@@ -161,7 +153,7 @@ class BackupIT {
 
   /** restic writes a lock before all else, so the folder of the locks stands for the whole disk. */
   @Test
-  @Order(6)
+  @Order(5)
   @Needs(Need.MOUNT_NAMESPACE)
   void aFullRepositoryIsToldAndCanStillBeRestoredFrom() throws IOException {
     String locks = set.repository().resolve("locks").toString();
@@ -177,7 +169,7 @@ class BackupIT {
   }
 
   @Test
-  @Order(7)
+  @Order(6)
   void afterAllThatTheNextCopyProvesTheOneBeforeIt() {
     assertThat(set.nextProof()).isEmpty();
     assertThat(set.setkeeper().ok("status"))
@@ -186,7 +178,7 @@ class BackupIT {
   }
 
   @Test
-  @Order(8)
+  @Order(7)
   void theCopyBeforeADamagedOneRestoresItsSeconds() throws IOException {
     assertThat(set.nextProof()).isEmpty();
     Instant second = set.order("after the copy");
@@ -200,7 +192,7 @@ class BackupIT {
   }
 
   @Test
-  @Order(9)
+  @Order(8)
   void oneChangedByteOfTheArchiveFailsTheNextProof() {
     // The repository may just be pruned.
     String file =
