@@ -57,10 +57,11 @@
     <version.jackson>3.2.3</version.jackson>
     <version.jetty>12.1.14</version.jetty>
     <version.jib>0.28.1</version.jib>
-    <version.jqwik>1.10.1</version.jqwik>
     <version.jspecify>1.0.0</version.jspecify>
     <version.jsr305>3.0.2</version.jsr305>
-    <version.junit>5.14.4</version.junit>
+    <version.junit>6.1.3</version.junit>
+    <!-- The module junit is built for this one. -->
+    <version.junit5>5.14.4</version.junit5>
     <version.micrometer>1.17.2</version.micrometer>
     <version.mongodb>5.14.0</version.mongodb>
     <version.mongo-java-server>1.47.0</version.mongo-java-server>
@@ -381,11 +382,6 @@
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
         <version>${version.awaitility}</version>
-      </dependency>
-      <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${version.jqwik}</version>
       </dependency>
       <dependency>
         <groupId>com.marcnuri.helm-java</groupId>

@@ -14,11 +14,6 @@
 
   <dependencies>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-testkit</artifactId>
       <scope>test</scope>

@@ -13,8 +13,9 @@
   <description>A MongoDB replica set for JUnit tests.</description>
 
   <properties>
-    <!-- Applications' tests run on older versions too. -->
+    <!-- Applications' tests run on older versions of Java and of JUnit too. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <version.junit>${version.junit5}</version.junit>
   </properties>
 
   <!-- The program itself is inside the jar, in files. Its libraries never meet those of an application. -->

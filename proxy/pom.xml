@@ -32,11 +32,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-testkit</artifactId>
       <scope>test</scope>

@@ -1,12 +1,10 @@
 package io.setkeeper.backup.history;
 
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.testkit.Any;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
 
 /**
  * The oplog of a replica set with some copies and some archived stretches. Entries are numbered.
@@ -22,13 +20,17 @@ record AnyHistory(List<Integer> copies, List<Range> stretches) {
 
   record Range(int from, int to) {}
 
-  static Arbitrary<AnyHistory> any() {
-    Arbitrary<Integer> entry = Arbitraries.integers().between(0, ENTRIES - 1);
-    Arbitrary<Range> range =
-        Combinators.combine(entry, Arbitraries.integers().between(0, 9))
-            .as((from, more) -> new Range(from, Math.min(ENTRIES - 1, from + more)));
-    return Combinators.combine(entry.list().ofMaxSize(4), range.list().ofMaxSize(8))
-        .as(AnyHistory::new);
+  static AnyHistory of(Any any) {
+    return new AnyHistory(any.list(0, 4, AnyHistory::entry), any.list(0, 8, AnyHistory::range));
+  }
+
+  static int entry(Any any) {
+    return any.number(0, ENTRIES - 1);
+  }
+
+  private static Range range(Any any) {
+    int from = entry(any);
+    return new Range(from, Math.min(ENTRIES - 1, from + any.number(0, 9)));
   }
 
   static OpTime position(int entry) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.testkit.Property;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,45 +17,47 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 class BackupsTest {
-  @Provide
-  Arbitrary<AnyHistory> histories() {
-    return AnyHistory.any();
+  private static final int TRIES = 2_000;
+
+  @Test
+  void aSecondCanBeRestoredIfACopyAndEveryEntrySinceAreThere() {
+    Property.sample(
+            TRIES,
+            any -> {
+              AnyHistory history = any.value(AnyHistory::of);
+              int entry = AnyHistory.entry(any);
+              List<Plan> plans = history.backups().plans(second(entry));
+
+              assertThat(!plans.isEmpty()).isEqualTo(history.isRestorable(second(entry)));
+              plans.forEach(BackupsTest::assertConnected);
+              assertThat(plans.reversed()).extracting(plan -> plan.copy().at()).isSorted();
+              any.count(plans.isEmpty() ? "no plan" : "a plan");
+            })
+        .requireMoreThan(50, "no plan", "a plan");
   }
 
-  @Provide
-  Arbitrary<Integer> entries() {
-    return Arbitraries.integers().between(0, ENTRIES - 1);
-  }
+  @Test
+  void aPlanLeadsFromACopyToAnyEntryThatTheArchiveConnectsWithIt() {
+    Property.sample(
+            TRIES,
+            any -> {
+              AnyHistory history = any.value(AnyHistory::of);
+              int entry = AnyHistory.entry(any);
+              Backups backups = history.backups();
+              for (int at : history.copies()) {
+                Optional<Plan> plan =
+                    backups.plan(new Copy("copy", SET, position(at)), Limit.at(position(entry)));
 
-  @Property
-  void aSecondCanBeRestoredIfACopyAndEveryEntrySinceAreThere(
-      @ForAll("histories") AnyHistory history, @ForAll("entries") int entry) {
-    List<Plan> plans = history.backups().plans(second(entry));
-
-    assertThat(!plans.isEmpty()).isEqualTo(history.isRestorable(second(entry)));
-    plans.forEach(BackupsTest::assertConnected);
-    assertThat(plans.reversed()).extracting(plan -> plan.copy().at()).isSorted();
-  }
-
-  @Property
-  void aPlanLeadsFromACopyToAnyEntryThatTheArchiveConnectsWithIt(
-      @ForAll("histories") AnyHistory history, @ForAll("entries") int entry) {
-    Backups backups = history.backups();
-    for (int at : history.copies()) {
-      Optional<Plan> plan =
-          backups.plan(new Copy("copy", SET, position(at)), Limit.at(position(entry)));
-
-      assertThat(plan.isPresent()).isEqualTo(entry <= at || history.isWhole(at, entry));
-      plan.ifPresent(BackupsTest::assertConnected);
-    }
+                assertThat(plan.isPresent()).isEqualTo(entry <= at || history.isWhole(at, entry));
+                plan.ifPresent(BackupsTest::assertConnected);
+                any.count(
+                    plan.isEmpty() ? "no plan" : entry <= at ? "the copy alone" : "with oplog");
+              }
+            })
+        .requireMoreThan(50, "no plan", "the copy alone", "with oplog");
   }
 
   private static void assertConnected(Plan plan) {
@@ -66,14 +69,21 @@ class BackupsTest {
     }
   }
 
-  @Property
-  void theWindowsHaveExactlyTheSecondsThatCanBeRestored(@ForAll("histories") AnyHistory history) {
-    List<Window> windows = history.backups().windows();
+  @Test
+  void theWindowsHaveExactlyTheSecondsThatCanBeRestored() {
+    Property.sample(
+            TRIES,
+            any -> {
+              AnyHistory history = any.value(AnyHistory::of);
+              List<Window> windows = history.backups().windows();
 
-    assertThat(seconds(windows)).isEqualTo(restorable(history.backups()));
-    for (int i = 1; i < windows.size(); i++) {
-      assertThat(windows.get(i).from()).isGreaterThan(windows.get(i - 1).to() + 1);
-    }
+              assertThat(seconds(windows)).isEqualTo(restorable(history.backups()));
+              for (int i = 1; i < windows.size(); i++) {
+                assertThat(windows.get(i).from()).isGreaterThan(windows.get(i - 1).to() + 1);
+                any.count("a gap");
+              }
+            })
+        .requireMoreThan(20, "a gap");
   }
 
   private static Set<Long> seconds(List<Window> windows) {
@@ -90,20 +100,29 @@ class BackupsTest {
         .collect(Collectors.toSet());
   }
 
-  @Property
-  void deletingWhatIsDispensableLosesNoSecondOfThePeriodThatIsKept(
-      @ForAll("histories") AnyHistory history, @ForAll("entries") int keptFrom) {
-    Backups backups = history.backups();
-    Instant now = Instant.ofEpochSecond(second(ENTRIES));
-    Duration kept = Duration.ofSeconds(second(ENTRIES) - second(keptFrom));
-    List<String> ids = backups.dispensable(SET, now, kept);
-    Backups left = backups.without(ids);
+  @Test
+  void deletingWhatIsDispensableLosesNoSecondOfThePeriodThatIsKept() {
+    Property.sample(
+            TRIES,
+            any -> {
+              AnyHistory history = any.value(AnyHistory::of);
+              int keptFrom = AnyHistory.entry(any);
+              Backups backups = history.backups();
+              Instant now = Instant.ofEpochSecond(second(ENTRIES));
+              Duration kept = Duration.ofSeconds(second(ENTRIES) - second(keptFrom));
+              List<String> ids = backups.dispensable(SET, now, kept);
+              Backups left = backups.without(ids);
 
-    Set<Long> before = restorable(backups);
-    before.removeIf(second -> second < second(keptFrom));
-    assertThat(restorable(left)).containsAll(before);
-    assertThat(left.archived(SET)).isEqualTo(backups.archived(SET));
-    assertThat(left.dispensable(SET, now, kept)).isEmpty();
+              Set<Long> before = restorable(backups);
+              before.removeIf(second -> second < second(keptFrom));
+              assertThat(restorable(left)).containsAll(before);
+              assertThat(left.archived(SET)).isEqualTo(backups.archived(SET));
+              assertThat(left.dispensable(SET, now, kept)).isEmpty();
+              if (!ids.isEmpty() && !before.isEmpty()) {
+                any.count("deleted beside seconds to keep");
+              }
+            })
+        .requireMoreThan(50, "deleted beside seconds to keep");
   }
 
   @Test

@@ -10,16 +10,12 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.testkit.Any;
+import io.setkeeper.testkit.Property;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 class CopySourceTest {
@@ -68,38 +64,42 @@ class CopySourceTest {
     assertThat(source(VOTER, VOTER, VOTER)).isEmpty();
   }
 
-  @Provide
-  Arbitrary<List<Seen>> sets() {
-    Arbitrary<MemberState> states =
-        Arbitraries.of(
+  private static Seen other(Any any) {
+    List<MemberState> states =
+        List.of(
             MemberState.SECONDARY,
             MemberState.SECONDARY,
             MemberState.DOWN,
             MemberState.ARBITER,
             MemberState.STARTUP2);
-    return Combinators.combine(Arbitraries.integers().between(0, 1), states)
-        .as(Seen::new)
-        .list()
-        .ofMaxSize(6);
+    return new Seen(any.oneOf(List.of(0, 1)), any.oneOf(states));
   }
 
-  @Property
-  void withoutTheCopiedMemberAMajorityAcknowledgesWrites(@ForAll("sets") List<Seen> others) {
-    List<Seen> set = new ArrayList<>(others);
-    set.addFirst(PRIMARY);
-    source(set.toArray(Seen[]::new))
-        .ifPresent(
-            chosen -> {
-              long voters = set.stream().filter(seen -> seen.votes() == 1).count();
-              set.remove((int) chosen);
-              long left =
-                  set.stream().filter(seen -> seen.votes() == 1 && seen.state().readable()).count();
-              assertThat(chosen).isPositive();
-              assertThat(
-                      left > voters / 2
-                          || set.stream().filter(s -> s.votes() == 1).count() == voters)
-                  .isTrue();
-            });
+  @Test
+  void withoutTheCopiedMemberAMajorityAcknowledgesWrites() {
+    Property.sample(
+            5_000,
+            any -> {
+              List<Seen> set = new ArrayList<>(any.list(0, 6, CopySourceTest::other));
+              set.addFirst(PRIMARY);
+              source(set.toArray(Seen[]::new))
+                  .ifPresent(
+                      chosen -> {
+                        long voters = set.stream().filter(seen -> seen.votes() == 1).count();
+                        any.count(set.get(chosen).votes() == 1 ? "a voter" : "no voter");
+                        set.remove((int) chosen);
+                        long left =
+                            set.stream()
+                                .filter(seen -> seen.votes() == 1 && seen.state().readable())
+                                .count();
+                        assertThat(chosen).isPositive();
+                        assertThat(
+                                left > voters / 2
+                                    || set.stream().filter(s -> s.votes() == 1).count() == voters)
+                            .isTrue();
+                      });
+            })
+        .requireMoreThan(50, "a voter", "no voter");
   }
 
   private static Optional<Integer> source(Seen... members) {

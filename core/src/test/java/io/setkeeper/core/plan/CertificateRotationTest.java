@@ -3,9 +3,7 @@ package io.setkeeper.core.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.CertificateState.Trust;
-import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import io.setkeeper.testkit.Property;
 import org.junit.jupiter.api.Test;
 
 class CertificateRotationTest {
@@ -39,10 +37,15 @@ class CertificateRotationTest {
   }
 
   /** Pods are replaced in any order, and some restart by themselves between two steps. */
-  @Property
-  void atEveryMomentAnyTwoMembersTrustEachOther(@ForAll long seed) {
-    CertifiedSet set = new CertifiedSet(new Random(seed), 3);
-    set.rotate();
-    assertThat(set.members()).allMatch(new CertifiedSet.Files(CertifiedSet.NEW, Trust.NEW)::equals);
+  @Test
+  void atEveryMomentAnyTwoMembersTrustEachOther() {
+    Property.sample(
+        1_000,
+        any -> {
+          CertifiedSet set = new CertifiedSet(any.random(), 3);
+          set.rotate();
+          assertThat(set.members())
+              .allMatch(new CertifiedSet.Files(CertifiedSet.NEW, Trust.NEW)::equals);
+        });
   }
 }

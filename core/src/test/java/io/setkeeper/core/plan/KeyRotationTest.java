@@ -3,10 +3,8 @@ package io.setkeeper.core.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.MemberKeys;
+import io.setkeeper.testkit.Property;
 import java.util.List;
-import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class KeyRotationTest {
@@ -44,14 +42,18 @@ class KeyRotationTest {
   }
 
   /** Pods are replaced in any order, and some restart by themselves between two steps. */
-  @Property
-  void atEveryMomentAnyTwoMembersAcceptEachOther(@ForAll long seed) {
-    KeyedSet set = new KeyedSet(new Random(seed), 3);
-    for (int rotation = 0; rotation < 3; rotation++) {
-      String before = set.file().newest();
-      set.rotate(before::equals);
-      assertThat(set.file().keys()).doesNotContain(before).hasSize(1);
-      assertThat(set.members()).allMatch(set.file()::equals);
-    }
+  @Test
+  void atEveryMomentAnyTwoMembersAcceptEachOther() {
+    Property.sample(
+        1_000,
+        any -> {
+          KeyedSet set = new KeyedSet(any.random(), 3);
+          for (int rotation = 0; rotation < 3; rotation++) {
+            String before = set.file().newest();
+            set.rotate(before::equals);
+            assertThat(set.file().keys()).doesNotContain(before).hasSize(1);
+            assertThat(set.members()).allMatch(set.file()::equals);
+          }
+        });
   }
 }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.plan.Recreation.Saved;
 import io.setkeeper.core.plan.Recreation.State;
 import io.setkeeper.core.plan.Recreation.Step;
+import io.setkeeper.testkit.Any;
+import io.setkeeper.testkit.Property;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class RecreationTest {
@@ -56,16 +56,19 @@ class RecreationTest {
             Step.DONE);
   }
 
-  @Property
-  void fromEveryStateWithSomethingSavedTheStatefulSetIsThereInTheEnd(
-      @ForAll boolean exists,
-      @ForAll boolean ends,
-      @ForAll boolean fits,
-      @ForAll boolean ownsClaims,
-      @ForAll boolean isCurrent) {
-    Saved saved = isCurrent ? Saved.CURRENT : Saved.OUTDATED;
+  private static State withSomethingSaved(Any any) {
+    Saved saved = any.oneOf(List.of(Saved.CURRENT, Saved.OUTDATED));
+    return new State(any.flag(), any.flag(), any.flag(), any.flag(), saved);
+  }
 
-    assertThat(steps(new State(exists, ends, fits, ownsClaims, saved))).endsWith(Step.DONE);
+  @Test
+  void fromEveryStateWithSomethingSavedTheStatefulSetIsThereInTheEnd() {
+    Property.enumerate(
+        any -> {
+          State from = any.value(RecreationTest::withSomethingSaved);
+
+          assertThat(steps(from)).endsWith(Step.DONE);
+        });
   }
 
   @Test

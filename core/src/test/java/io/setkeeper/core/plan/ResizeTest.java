@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.Resize.Volume;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.testkit.Any;
+import io.setkeeper.testkit.Property;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class ResizeTest {
@@ -67,22 +66,27 @@ class ResizeTest {
             .toList());
   }
 
+  private static World anyWorld(Any any) {
+    int size = any.number(3, 7);
+    return world(size, any.number(0, size - 1), any.number(0, (1 << size) - 1));
+  }
+
   /** A command that is killed after each step, and called again, makes the same steps. */
-  @Property
-  void whereverItIsInterruptedTheRestOfThePlanIsLeft(
-      @ForAll @IntRange(min = 3, max = 7) int size,
-      @ForAll @IntRange(min = 0, max = 6) int primary,
-      @ForAll @IntRange(min = 0, max = 127) int fitting,
-      @ForAll boolean grows) {
-    World now = world(size, primary % size, fitting);
-    List<ResizeStep> left = steps(now, grows);
-    while (!left.isEmpty()) {
-      now = now.after(left.getFirst());
-      List<ResizeStep> next = steps(now, grows);
-      assertThat(next).isEqualTo(left.subList(1, left.size()));
-      left = next;
-    }
-    assertThat(now.isAsWanted()).isTrue();
+  @Test
+  void whereverItIsInterruptedTheRestOfThePlanIsLeft() {
+    Property.enumerate(
+        any -> {
+          World now = any.value(ResizeTest::anyWorld);
+          boolean grows = any.flag();
+          List<ResizeStep> left = steps(now, grows);
+          while (!left.isEmpty()) {
+            now = now.after(left.getFirst());
+            List<ResizeStep> next = steps(now, grows);
+            assertThat(next).isEqualTo(left.subList(1, left.size()));
+            left = next;
+          }
+          assertThat(now.isAsWanted()).isTrue();
+        });
   }
 
   private static List<ResizeStep> steps(World now, boolean grows) {

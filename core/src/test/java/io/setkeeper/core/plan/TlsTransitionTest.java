@@ -2,22 +2,24 @@ package io.setkeeper.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Any;
+import io.setkeeper.testkit.Property;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.Size;
+import org.junit.jupiter.api.Test;
 
 /** The roads between the modes of TLS, and every mixture of pods on them. */
 class TlsTransitionTest {
   private static final TlsUse PLAIN = TlsUse.of(TlsMode.DISABLED);
+
+  /** The templates with which a set works. */
+  private static final List<TlsUse> WORKING =
+      Stream.of(TlsMode.values())
+          .flatMap(mode -> Stream.of(new TlsUse(mode, false), new TlsUse(mode, true)))
+          .filter(use -> accepts(use.mode(), use.sidecars()))
+          .toList();
 
   /** What MongoDB's manual says about the modes, once more. */
   private static boolean accepts(TlsMode mode, boolean tls) {
@@ -32,7 +34,8 @@ class TlsTransitionTest {
     return mode.compareTo(TlsMode.ALLOW) > 0;
   }
 
-  private static void everybodyReachesEverybody(List<TlsUse> pods, TlsUse template) {
+  private static void everybodyReachesEverybody(List<TlsUse> all, TlsUse template) {
+    List<TlsUse> pods = all.stream().distinct().toList();
     assertThat(pods)
         .allSatisfy(
             to -> {
@@ -42,52 +45,51 @@ class TlsTransitionTest {
             });
   }
 
-  /** The templates with which a set works. */
-  @Provide
-  Arbitrary<TlsUse> working() {
-    return Combinators.combine(Arbitraries.of(TlsMode.class), Arbitraries.of(true, false))
-        .as(TlsUse::new)
-        .filter(use -> accepts(use.mode(), use.sidecars()));
+  @Test
+  void everybodyReachesEverybodyWhileAnyStepReplacesThePods() {
+    Property.enumerate(
+        any -> {
+          TlsUse now = any.oneOf(WORKING);
+          TlsMode target = any.oneOf(TlsMode.class);
+          List<Boolean> replaced = any.list(1, 7, Any::flag);
+          TlsUse before = now;
+          for (TlsUse step : TlsTransition.steps(now, target)) {
+            TlsUse old = before;
+            everybodyReachesEverybody(
+                replaced.stream().map(isNew -> isNew ? step : old).toList(), step);
+            before = step;
+          }
+          assertThat(before).isEqualTo(TlsUse.of(target));
+        });
   }
 
-  @Property
-  void everybodyReachesEverybodyWhileAnyStepReplacesThePods(
-      @ForAll("working") TlsUse now,
-      @ForAll TlsMode target,
-      @ForAll @Size(min = 1, max = 7) List<Boolean> replaced) {
-    TlsUse before = now;
-    for (TlsUse step : TlsTransition.steps(now, target)) {
-      TlsUse old = before;
-      everybodyReachesEverybody(replaced.stream().map(isNew -> isNew ? step : old).toList(), step);
-      before = step;
-    }
-    assertThat(before).isEqualTo(TlsUse.of(target));
+  @Test
+  void anyStepCanBeTakenBackInItsMiddle() {
+    Property.enumerate(
+        any -> {
+          TlsUse now = any.oneOf(WORKING);
+          TlsMode target = any.oneOf(TlsMode.class);
+          TlsMode other = any.oneOf(TlsMode.class);
+          List<Boolean> replaced = any.list(1, 7, Any::flag);
+          TlsUse before = now;
+          for (TlsUse step : TlsTransition.steps(now, target)) {
+            TlsUse old = before;
+            List<TlsUse> pods = replaced.stream().map(isNew -> isNew ? step : old).toList();
+            List<TlsUse> present = Stream.concat(pods.stream(), Stream.of(step)).toList();
+
+            TlsUse back = TlsTransition.during(present, other);
+
+            for (int i = 0; i < pods.size(); i++) {
+              List<TlsUse> mixed = new ArrayList<>(pods);
+              Collections.fill(mixed.subList(i, mixed.size()), back);
+              everybodyReachesEverybody(mixed, back);
+            }
+            before = step;
+          }
+        });
   }
 
-  @Property
-  void anyStepCanBeTakenBackInItsMiddle(
-      @ForAll("working") TlsUse now,
-      @ForAll TlsMode target,
-      @ForAll TlsMode other,
-      @ForAll @Size(min = 1, max = 7) List<Boolean> replaced) {
-    TlsUse before = now;
-    for (TlsUse step : TlsTransition.steps(now, target)) {
-      TlsUse old = before;
-      List<TlsUse> pods = replaced.stream().map(isNew -> isNew ? step : old).toList();
-      List<TlsUse> present = Stream.concat(pods.stream(), Stream.of(step)).toList();
-
-      TlsUse back = TlsTransition.during(present, other);
-
-      for (int i = 0; i < pods.size(); i++) {
-        List<TlsUse> mixed = new ArrayList<>(pods);
-        Collections.fill(mixed.subList(i, mixed.size()), back);
-        everybodyReachesEverybody(mixed, back);
-      }
-      before = step;
-    }
-  }
-
-  @Example
+  @Test
   void theRoadIsThatOfMongoDbsManual() {
     List<TlsUse> up = TlsTransition.steps(PLAIN, TlsMode.REQUIRE);
 
@@ -100,7 +102,7 @@ class TlsTransitionTest {
         .containsExactly(up.get(1), up.get(0), PLAIN);
   }
 
-  @Example
+  @Test
   void aModeHasItsOldNameToo() {
     assertThat(TlsMode.parse("preferSSL")).contains(TlsMode.PREFER);
     assertThat(TlsMode.parse("requireTLS")).contains(TlsMode.REQUIRE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberSpec;
+import io.setkeeper.testkit.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +16,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
 
 /**
  * Random sets of up to nine members, some with annotations, come to rest. If an annotation can't be
@@ -26,16 +25,19 @@ import net.jqwik.api.ShrinkingMode;
 class AnyStartTest {
   private static final int PODS = 9;
 
-  @Property(tries = 2_000, shrinking = ShrinkingMode.OFF)
-  void whateverIsWishedTheStepsEnd(@ForAll long seed) {
-    Random random = new Random(seed);
-    List<Member> start = start(random);
-    CalmWorld world = CalmWorld.having(start, start.getFirst().id());
-    world.annotations(annotations(random));
-    world.scale(1 + random.nextInt(PODS), PODS);
-    Reconciliation last = Steps.untilNothingIsDone(world);
-    assertThat(last.decision()).isNotInstanceOf(Decision.ReadAgain.class);
-    assertThat(world.config().voters()).hasSizeLessThanOrEqualTo(7);
+  @Test
+  void whateverIsWishedTheStepsEnd() {
+    Property.sample(
+        2_000,
+        any -> {
+          List<Member> start = any.value(parts -> start(parts.random()));
+          CalmWorld world = CalmWorld.having(start, start.getFirst().id());
+          world.annotations(any.value(parts -> annotations(parts.random())));
+          world.scale(any.number(1, PODS), PODS);
+          Reconciliation last = Steps.untilNothingIsDone(world);
+          assertThat(last.decision()).isNotInstanceOf(Decision.ReadAgain.class);
+          assertThat(world.config().voters()).hasSizeLessThanOrEqualTo(7);
+        });
   }
 
   /** Random members, of which the first is electable. */

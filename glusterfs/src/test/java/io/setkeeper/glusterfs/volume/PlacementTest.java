@@ -4,66 +4,77 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.glusterfs.gluster.Brick;
 import io.setkeeper.glusterfs.gluster.Peer;
+import io.setkeeper.testkit.Property;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class PlacementTest {
   private static final String NO_NAME = "";
 
   /** Other people's volumes come between, in any order: each number is the set of one volume. */
-  @Property(tries = 300)
-  void theMembersOfANamedSetNeverShareAMachineIfThereAreEnough(
-      @ForAll @Size(max = 30) List<@IntRange(max = 5) Integer> sets,
-      @ForAll @IntRange(min = 3, max = 6) int machines) {
-    List<Volume> volumes = new ArrayList<>();
-    for (int set : sets) {
-      int ordinal = (int) volumes.stream().filter(v -> isOf(v, set)).count();
-      volumes.add(placed(member(set, ordinal), 1, peers(machines), volumes));
-    }
+  @Test
+  void theMembersOfANamedSetNeverShareAMachineIfThereAreEnough() {
+    Property.sample(
+        300,
+        any -> {
+          List<Integer> sets = any.list(0, 30, each -> each.number(0, 5));
+          int machines = any.number(3, 6);
+          List<Volume> volumes = new ArrayList<>();
+          for (int set : sets) {
+            int ordinal = (int) volumes.stream().filter(v -> isOf(v, set)).count();
+            volumes.add(placed(member(set, ordinal), 1, peers(machines), volumes));
+          }
 
-    for (int set = 0; set <= 5; set++) {
-      int number = set;
-      List<String> used =
-          volumes.stream()
-              .filter(v -> isOf(v, number))
-              .map(v -> v.bricks().getFirst().peer())
-              .toList();
-      assertThat(used.stream().limit(machines)).doesNotHaveDuplicates();
-    }
+          for (int set = 0; set <= 5; set++) {
+            int number = set;
+            List<String> used =
+                volumes.stream()
+                    .filter(v -> isOf(v, number))
+                    .map(v -> v.bricks().getFirst().peer())
+                    .toList();
+            assertThat(used.stream().limit(machines)).doesNotHaveDuplicates();
+          }
+        });
   }
 
-  @Property(tries = 300)
-  void theCopiesOfAVolumeAreOnDifferentMachines(
-      @ForAll @Size(max = 20) List<@IntRange(min = 1, max = 4) Integer> copies) {
-    List<Volume> volumes = new ArrayList<>();
-    for (int number : copies) {
-      volumes.add(placed(NO_NAME, number, peers(4), volumes));
-    }
+  @Test
+  void theCopiesOfAVolumeAreOnDifferentMachines() {
+    Property.sample(
+        300,
+        any -> {
+          List<Integer> copies = any.list(0, 20, each -> each.number(1, 4));
+          List<Volume> volumes = new ArrayList<>();
+          for (int number : copies) {
+            volumes.add(placed(NO_NAME, number, peers(4), volumes));
+          }
 
-    assertThat(volumes)
-        .allSatisfy(
-            volume -> assertThat(volume.bricks()).extracting(Brick::peer).doesNotHaveDuplicates());
-    assertThat(volumes.stream().map(volume -> volume.bricks().size())).isEqualTo(copies);
+          assertThat(volumes)
+              .allSatisfy(
+                  volume ->
+                      assertThat(volume.bricks()).extracting(Brick::peer).doesNotHaveDuplicates());
+          assertThat(volumes.stream().map(volume -> volume.bricks().size())).isEqualTo(copies);
+        });
   }
 
-  @Property(tries = 100)
-  void withoutNamesTheMachinesTakeTurns(@ForAll @IntRange(min = 1, max = 20) int number) {
-    List<Volume> volumes = new ArrayList<>();
-    for (int i = 0; i < number; i++) {
-      volumes.add(placed(NO_NAME, 1, peers(3), volumes));
-    }
+  @Test
+  void withoutNamesTheMachinesTakeTurns() {
+    Property.enumerate(
+        any -> {
+          int number = any.number(1, 20);
+          List<Volume> volumes = new ArrayList<>();
+          for (int i = 0; i < number; i++) {
+            volumes.add(placed(NO_NAME, 1, peers(3), volumes));
+          }
 
-    assertThat(volumes.stream().map(volume -> volume.bricks().getFirst().peer()))
-        .containsExactlyElementsOf(IntStream.range(0, number).mapToObj(i -> "id" + i % 3).toList());
+          assertThat(volumes.stream().map(volume -> volume.bricks().getFirst().peer()))
+              .containsExactlyElementsOf(
+                  IntStream.range(0, number).mapToObj(i -> "id" + i % 3).toList());
+        });
   }
 
   @Test
