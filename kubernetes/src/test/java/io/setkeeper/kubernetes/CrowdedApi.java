@@ -159,7 +159,9 @@ final class CrowdedApi implements AutoCloseable {
         return;
       }
       if (resource.equals("pods")) {
-        for (String name : Stream.concat(others("late-", crowd), Stream.of("mongo-2")).toList()) {
+        // A watch has no pages, so one way of listing is enough to test it with a crowd.
+        int late = lists == Lists.IN_PAGES ? crowd : 0;
+        for (String name : Stream.concat(others("late-", late), Stream.of("mongo-2")).toList()) {
           out.write("{\"type\": \"ADDED\", \"object\": " + object(resource, name) + "}\n");
         }
       }

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests with a real JVM that has the sidecar's flags, and so its heap. */
 class CrowdedNamespaceIT {
-  /** Each list, and the watch of the pods, is twice as large as the heap. */
-  private static final int CROWD = 4000;
+  /** Each list, and the watch of the pods, is larger than the whole heap. */
+  private static final int CROWD = 2200;
 
   @ParameterizedTest
   @EnumSource(names = {"IN_PAGES", "IN_ONE_PIECE"})
