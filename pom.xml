@@ -51,7 +51,6 @@
     <version.bouncycastle>1.87</version.bouncycastle>
     <version.commons-compress>1.28.0</version.commons-compress>
     <version.fabric8>8.0.0</version.fabric8>
-    <version.flapdoodle>4.24.0</version.flapdoodle>
     <version.grpc>1.85.1</version.grpc>
     <version.helm-java>0.0.21</version.helm-java>
     <version.jackson>3.2.3</version.jackson>
@@ -349,11 +348,6 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${version.picocli}</version>
-      </dependency>
-      <dependency>
-        <groupId>de.flapdoodle.embed</groupId>
-        <artifactId>de.flapdoodle.embed.mongo</artifactId>
-        <version>${version.flapdoodle}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -13,7 +13,7 @@
   <name>Setkeeper: chart</name>
   <description>Tests of the Helm chart in deploy/chart, rendered by Helm's own library.</description>
 
-  <!-- A separate module without dependencies on Setkeeper's: helm-java needs another version of JNA than the sandbox. -->
+  <!-- A separate module without dependencies on Setkeeper's: helm-java and its JNA stay off their class paths. -->
   <dependencies>
     <dependency>
       <groupId>com.marcnuri.helm-java</groupId>

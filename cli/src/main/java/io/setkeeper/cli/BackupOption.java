@@ -106,7 +106,8 @@ final class BackupOption {
     switch (mongod) {
       case MongodProgram.StandIn() ->
           throw new Refusal(
-              "--backup needs a real mongod: the stand-in has no oplog", "Name one: --mongod PATH");
+              "--backup needs a real mongod: the stand-in has no oplog",
+              "Name one: --mongod 8.0, or --mongod PATH");
       case MongodProgram.Native(_, String version) -> {
         if (Integer.parseInt(version.replaceFirst("\\..*", "")) < FIRST_MAJOR) {
           throw new Refusal(

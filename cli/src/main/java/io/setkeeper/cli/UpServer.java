@@ -38,7 +38,7 @@ record UpServer(ServerProcess process, boolean ours) {
     Environment environment = Environment.ofProcess();
     MongodProgram program =
         new MongodChoice(MongodMemory.wordForNew(wish.mongod(), environment))
-            .resolve(environment, wish.words()::println);
+            .announce(environment, wish.words()::println);
     wish.backup().prepare(program);
     StateFolder folder = StateFolder.temporary(environment);
     boolean gluster = wish.gluster().check(folder);
@@ -63,7 +63,7 @@ record UpServer(ServerProcess process, boolean ours) {
     }
     MongodProgram program =
         new MongodChoice(MongodMemory.word(folder, wish.mongod()))
-            .resolve(Environment.ofProcess(), wish.words()::println);
+            .announce(Environment.ofProcess(), wish.words()::println);
     MongodMemory.check(folder, program);
     wish.backup().prepare(program);
     try {

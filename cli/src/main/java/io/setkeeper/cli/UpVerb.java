@@ -76,7 +76,8 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       description =
           "What runs as mongod. auto: the one on the PATH, or else the current release, which is"
               + " downloaded, or else the stand-in; standin: the stand-in; PATH: that binary;"
-              + " VERSION: that release, which is downloaded.")
+              + " VERSION: that release, which is downloaded. Downloads come from MongoDB, or else"
+              + " from conda-forge if micromamba, mamba, conda or pixi is installed.")
   private Optional<String> mongod = Optional.empty();
 
   @Option(

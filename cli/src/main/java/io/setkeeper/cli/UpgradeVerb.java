@@ -56,7 +56,8 @@ final class UpgradeVerb implements Callable<Integer> {
   @Option(
       names = "--mongod",
       paramLabel = "PATH",
-      description = "In a sandbox: the mongod of that release. By default, it is downloaded.")
+      description =
+          "In a sandbox: the mongod of that release. By default, it is downloaded from MongoDB or conda-forge.")
   private Optional<String> mongod = Optional.empty();
 
   @Option(names = "--dry-run", description = "Prints the steps, and changes nothing.")

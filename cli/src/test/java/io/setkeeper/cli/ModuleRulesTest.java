@@ -116,7 +116,7 @@ class ModuleRulesTest {
                       "picocli.",
                       "io.fabric8.",
                       "tools.jackson.",
-                      "de.flapdoodle.",
+                      "org.apache.commons.compress.",
                       "org.slf4j."))));
 
   private static final JavaClasses OURS =

@@ -42,8 +42,9 @@ public @interface MongoReplicaSet {
 
   /**
    * What runs as mongod, by the rules of {@code setkeeper up --mongod}: {@code auto} (the mongod on
-   * the PATH, or a download, or the stand-in), {@code standin}, a path, or a version such as {@code
-   * 8.0}. If it is empty, the variable {@code SETKEEPER_MONGOD} decides, or else {@code auto}.
+   * the PATH, or a download from MongoDB or conda-forge, or the stand-in), {@code standin}, a path,
+   * or a version such as {@code 8.0}. If it is empty, the variable {@code SETKEEPER_MONGOD}
+   * decides, or else {@code auto}.
    */
   String mongod() default "";
 }

@@ -1,6 +1,9 @@
 package io.setkeeper.cli.base;
 
+import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,6 +25,15 @@ public record Environment(Map<String, String> variables) {
   /** The value of a variable that is set and not empty. */
   public Optional<String> get(String name) {
     return Optional.ofNullable(variables.get(name)).filter(value -> !value.isEmpty());
+  }
+
+  /** The first program of this name on the PATH. */
+  public Optional<Path> onPath(String name) {
+    return Arrays.stream(get("PATH").orElse("").split(File.pathSeparator, -1))
+        .filter(folder -> !folder.isEmpty())
+        .map(folder -> Path.of(folder, name))
+        .filter(program -> Files.isRegularFile(program) && Files.isExecutable(program))
+        .findFirst();
   }
 
   /**

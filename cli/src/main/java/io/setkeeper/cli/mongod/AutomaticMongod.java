@@ -2,30 +2,30 @@ package io.setkeeper.cli.mongod;
 
 import io.setkeeper.cli.base.Environment;
 import io.setkeeper.cli.base.Refusal;
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The choice of {@code --mongod auto}: the mongod on the PATH, or else the newest one that was
- * downloaded, or else the current release, or else the stand-in. A program that does not work on
- * this machine is skipped.
+ * The choice of {@code --mongod auto}: the mongod on the PATH, or else the newest one in the cache,
+ * or else the current release from MongoDB's server or from conda-forge, or else the stand-in. A
+ * program that does not work on this machine is skipped.
  */
 final class AutomaticMongod {
-  /** A machine that is offline waits this long. */
+  /** The series that {@code auto} downloads. It has long support, and both sources have it. */
+  static final WantedVersion CURRENT = new WantedVersion("8.0");
+
+  /** A machine that is offline waits this long for each of MongoDB's two servers. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   private final Environment environment;
+  private final Machine machine;
   private final BooleanSupplier nativeProgramsRun;
   private final Consumer<String> out;
+  private final CondaForge condaForge;
   private final List<String> reasons = new ArrayList<>();
 
   /**
@@ -35,39 +35,46 @@ final class AutomaticMongod {
    * @param out receives lines for the user
    */
   AutomaticMongod(
-      Environment environment, BooleanSupplier nativeProgramsRun, Consumer<String> out) {
+      Environment environment,
+      Machine machine,
+      BooleanSupplier nativeProgramsRun,
+      Consumer<String> out) {
     this.environment = environment;
+    this.machine = machine;
     this.nativeProgramsRun = nativeProgramsRun;
     this.out = out;
+    this.condaForge = new CondaForge(environment, ToolRun.Pace.USUAL, out);
   }
 
   MongodProgram choose() {
-    Optional<MongodProgram.Native> real = real();
+    if (!nativeProgramsRun.getAsBoolean()) {
+      reasons.add("a real one needs nss_wrapper here");
+      return standIn("apt-get install libnss-wrapper, and then ");
+    }
+    Optional<MongodProgram.Native> real =
+        environment
+            .onPath(MongodCache.PROGRAM)
+            .flatMap(program -> MongodBinary.tryOut(program, reasons::add))
+            .or(() -> cache().flatMap(this::cachedOrFetched));
     if (real.isPresent()) {
       out.accept("mongod: " + real.get().described() + "; for the stand-in: --mongod standin");
       return real.get();
     }
-    out.accept(
-        "mongod: the stand-in, which has no transactions and no change streams, because %s; for a real one: --mongod PATH or --mongod %s"
-            .formatted(String.join(", and ", reasons), MongodRelease.CURRENT));
-    return new MongodProgram.StandIn();
+    return standIn(
+        condaForge.tools().isEmpty()
+            ? "go online or install %s, and then ".formatted(CondaTool.NAMES)
+            : "");
   }
 
-  private Optional<MongodProgram.Native> real() {
-    if (!nativeProgramsRun.getAsBoolean()) {
-      reasons.add("a real one needs nss_wrapper here (apt-get install libnss-wrapper)");
-      return Optional.empty();
-    }
-    return onPath()
-        .flatMap(program -> MongodBinary.tryOut(program, reasons::add))
-        .or(
-            () ->
-                cache()
-                    .flatMap(
-                        cache ->
-                            cache.working(reasons::add).stream()
-                                .findFirst()
-                                .or(() -> downloaded(cache))));
+  private MongodProgram standIn(String firstStep) {
+    out.accept(
+        "%s, because %s; for a real one: %s%s"
+            .formatted(
+                MongodChoice.STAND_IN,
+                String.join(", and ", reasons.stream().distinct().toList()),
+                firstStep,
+                MongodChoice.WAY_TO_A_REAL_ONE));
+    return new MongodProgram.StandIn();
   }
 
   private Optional<MongodCache> cache() {
@@ -79,55 +86,49 @@ final class AutomaticMongod {
     }
   }
 
-  private Optional<Path> onPath() {
-    return environment.get("PATH").stream()
-        .flatMap(path -> Arrays.stream(path.split(File.pathSeparator)))
-        .filter(folder -> !folder.isEmpty())
-        .map(folder -> Path.of(folder, "mongod"))
-        .filter(Files::isExecutable)
-        .filter(Files::isRegularFile)
-        .findFirst();
+  private Optional<MongodProgram.Native> cachedOrFetched(MongodCache cache) {
+    return cache.working(reasons::add).stream()
+        .findFirst()
+        .or(() -> published(cache))
+        .or(() -> installed(cache));
   }
 
-  private Optional<MongodProgram.Native> downloaded(MongodCache cache) {
+  private Optional<MongodProgram.Native> published(MongodCache cache) {
     UnreachedServer unreached = UnreachedServer.of(environment);
     Optional<String> before = unreached.since();
     if (before.isPresent()) {
-      reasons.add("%s could not be reached at %s".formatted(server(), before.get()));
+      reasons.add(
+          "%s could not be reached at %s"
+              .formatted(MongodDownload.server(environment), before.get()));
       return Optional.empty();
     }
-    Optional<MongodRelease> release = MongodRelease.find(MongodRelease.CURRENT);
-    if (release.isEmpty()) {
-      reasons.add("MongoDB publishes none for this system");
-    }
-    // One that is there already does not work here, or it would have been chosen.
-    return release
-        .filter(current -> !cache.has(current.version()))
-        .flatMap(current -> download(current, cache, unreached))
-        .flatMap(program -> MongodBinary.tryOut(program, reasons::add));
-  }
-
-  private Optional<Path> download(
-      MongodRelease release, MongodCache cache, UnreachedServer unreached) {
-    try (MongodDownload download = MongodDownload.open(release, environment, PATIENCE)) {
-      return store(download, cache);
-    } catch (IOException e) {
-      unreached.write();
-      reasons.add("%s can't be reached (%s)".formatted(server(), e.getMessage()));
-      return Optional.empty();
-    }
-  }
-
-  private Optional<Path> store(MongodDownload download, MongodCache cache) {
     try {
-      return Optional.of(download.into(cache, environment, out));
-    } catch (IOException e) {
-      reasons.add("the download failed (%s)".formatted(e.getMessage()));
+      return Optional.of(
+          new PublishedReleases(environment, machine, PATIENCE, out).fetch(CURRENT, cache));
+    } catch (Unavailable e) {
+      if (e.kind() == Unavailable.Kind.UNREACHED) {
+        unreached.write();
+      }
+      reasons.add(e.why());
       return Optional.empty();
     }
   }
 
-  private String server() {
-    return MongodDownload.server(environment);
+  private Optional<MongodProgram.Native> installed(MongodCache cache) {
+    List<CondaTool> tools = condaForge.tools();
+    if (tools.isEmpty()) {
+      return Optional.empty();
+    }
+    UnreachedServer failed = UnreachedServer.ofCondaForge(environment, tools);
+    Optional<String> before = failed.since();
+    if (before.isPresent()) {
+      reasons.add("the installation from conda-forge failed at " + before.get());
+      return Optional.empty();
+    }
+    Optional<MongodProgram.Native> program = condaForge.fetch(CURRENT, cache, reasons);
+    if (program.isEmpty()) {
+      failed.write();
+    }
+    return program;
   }
 }

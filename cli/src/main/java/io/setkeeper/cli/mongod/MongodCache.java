@@ -9,42 +9,46 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The folder with the downloaded releases. Each one is in a folder that has its version as name.
+ * The folder with the downloaded releases.
+ *
+ * <pre>
+ * 8.0.17/mongod               from MongoDB's archive
+ * 8.0.23-conda-forge/mongod   the folder is a link into conda-forge/: see {@link CondaFolder}
+ * fileSets/HASH/mongod        from earlier versions of Setkeeper
+ * </pre>
+ *
+ * <p>A mongos is beside each mongod, unless an earlier version of Setkeeper has downloaded it.
  */
 record MongodCache(Path folder) {
-  private static final String PROGRAM = "mongod";
-
-  /** Earlier versions of Setkeeper kept a release in {@code fileSets/HASH/mongod}. */
-  private static final int DEPTH = 3;
+  /** The name of the program. */
+  static final String PROGRAM = "mongod";
 
   static MongodCache of(Environment environment) {
-    return new MongodCache(environment.cacheHome().resolve("mongodb"));
+    return new MongodCache(environment.cacheHome().resolve("mongodb").toAbsolutePath().normalize());
   }
 
-  /** The folder of a release. It need not exist. */
+  /** The folder of a release from MongoDB's archive. It need not exist. */
   Path home(String version) {
     return folder.resolve(version);
   }
 
-  /** The program of a release. It need not exist. */
+  /** The program of a release from MongoDB's archive. It need not exist. */
   Path program(String version) {
     return home(version).resolve(PROGRAM);
   }
 
-  /** Whether a release was downloaded. */
+  /** Whether MongoDB's archive of a release was downloaded. */
   boolean has(String version) {
     return Files.isExecutable(program(version));
   }
 
-  /** The newest program that starts on this machine and has a suitable version. */
-  Optional<Path> find(Predicate<String> suitable) {
+  /** The newest program that will do and that starts on this machine. */
+  Optional<MongodProgram.Native> find(WantedVersion wanted) {
     return working(reason -> {}).stream()
-        .filter(mongod -> suitable.test(mongod.version()))
-        .map(MongodProgram.Native::binary)
+        .filter(mongod -> wanted.accepts(mongod.version()))
         .findFirst();
   }
 
@@ -54,43 +58,21 @@ record MongodCache(Path folder) {
    * @param reasons receives why the others don't
    */
   List<MongodProgram.Native> working(Consumer<String> reasons) {
-    return programs().stream()
+    return Stream.of(folder, folder.resolve("fileSets"))
+        .flatMap(parent -> entries(parent).stream())
+        .map(home -> home.resolve(PROGRAM))
+        .filter(path -> Files.isRegularFile(path) && Files.isExecutable(path))
+        .filter(path -> !UnfinishedFolder.holds(path))
         .flatMap(program -> MongodBinary.tryOut(program, reasons).stream())
-        .sorted(
-            Comparator.comparing(MongodProgram.Native::version, MongodCache::compare).reversed())
+        .sorted(Comparator.comparing(MongodProgram.Native::version, WantedVersion.NEWEST_FIRST))
         .toList();
   }
 
-  private List<Path> programs() {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> found =
-        Files.find(
-            folder,
-            DEPTH,
-            (path, file) ->
-                file.isRegularFile()
-                    && path.endsWith(PROGRAM)
-                    && Files.isExecutable(path)
-                    && !UnfinishedFolder.holds(path))) {
-      return found.sorted().toList();
+  private static List<Path> entries(Path parent) {
+    try (Stream<Path> entries = Files.list(parent)) {
+      return entries.sorted().toList();
     } catch (IOException | UncheckedIOException unreadable) {
       return List.of();
     }
-  }
-
-  /** Compares versions such as 8.0.9 and 8.0.17 number by number. */
-  private static int compare(String a, String b) {
-    int[] left = numbers(a);
-    int[] right = numbers(b);
-    return java.util.Arrays.compare(left, right);
-  }
-
-  private static int[] numbers(String version) {
-    return Stream.of(version.split("\\D+", -1))
-        .filter(digits -> !digits.isEmpty())
-        .mapToInt(Integer::parseInt)
-        .toArray();
   }
 }

@@ -103,6 +103,7 @@ public final class MongodMemory {
   public static void checkRunning(StateFolder state, String word) {
     read(state)
         .filter(before -> !word.equals(MongodChoice.AUTO) && !word.equals(before))
+        .filter(_ -> version(state).filter(new WantedVersion(word)::accepts).isEmpty())
         .ifPresent(
             before -> {
               throw new Refusal(

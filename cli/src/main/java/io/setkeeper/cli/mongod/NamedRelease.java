@@ -2,61 +2,76 @@ package io.setkeeper.cli.mongod;
 
 import io.setkeeper.cli.base.Environment;
 import io.setkeeper.cli.base.Refusal;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A release that the user has asked for by its version. It is downloaded once.
- *
- * @param wanted {@code 8.0.9}, or {@code 8.0} for the newest one of that series
- * @param out receives lines for the user
+ * A release that the user has asked for by its version: from the cache, or else from MongoDB's
+ * server, or else from conda-forge.
  */
-record NamedRelease(String wanted, Environment environment, Consumer<String> out) {
+record NamedRelease(MongodCache cache, PublishedReleases published, CondaForge condaForge) {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+  /**
+   * The sources of this machine.
+   *
+   * @param out receives lines for the user
+   */
+  static NamedRelease of(Environment environment, Consumer<String> out) {
+    return new NamedRelease(
+        MongodCache.of(environment),
+        new PublishedReleases(environment, Machine.here(), PATIENCE, out),
+        new CondaForge(environment, ToolRun.Pace.USUAL, out));
+  }
 
   /**
    * The program.
    *
    * @throws Refusal if there is no such release, or if it can't be downloaded
    */
-  Path program() {
-    MongodRelease release = MongodRelease.of(wanted);
-    MongodCache cache = MongodCache.of(environment);
-    if (cache.has(release.version())) {
-      return cache.program(release.version());
+  MongodProgram.Native program(WantedVersion wanted) {
+    if (wanted.isTooOld()) {
+      throw new Refusal(
+          "Setkeeper needs MongoDB 4.4 or later, not " + wanted,
+          "Name a newer one, such as --mongod " + AutomaticMongod.CURRENT);
     }
-    return cache
-        .find(version -> version.equals(release.version()))
-        .orElseGet(() -> download(release, cache));
+    return cache.find(wanted).orElseGet(() -> fetch(wanted));
   }
 
-  private Path download(MongodRelease release, MongodCache cache) {
-    try (MongodDownload download = MongodDownload.open(release, environment, PATIENCE)) {
-      if (download.isMissing()) {
-        throw new Refusal(
-            "There is no MongoDB %s at %s".formatted(release.version(), download.address()),
-            MongodRelease.remedy());
-      }
-      return download.into(cache, environment, out);
-    } catch (IOException e) {
-      Optional<Path> earlier = cache.find(version -> version.startsWith(wanted + "."));
-      earlier.ifPresent(
-          path ->
-              out.accept(
-                  "mongod: %s can't be downloaded (%s), so %s is used"
-                      .formatted(release.version(), e.getMessage(), path)));
-      return earlier.orElseThrow(() -> failed(release, cache, e));
+  private MongodProgram.Native fetch(WantedVersion wanted) {
+    try {
+      return published.fetch(wanted, cache);
+    } catch (Unavailable first) {
+      List<String> reasons = new ArrayList<>(List.of(first.why()));
+      return condaForge
+          .fetch(wanted, cache, reasons)
+          .orElseThrow(() -> refusal(wanted, first.kind(), String.join(", and ", reasons)));
     }
   }
 
-  private Refusal failed(MongodRelease release, MongodCache cache, IOException e) {
-    return new Refusal(
-        "MongoDB %s can't be downloaded from %s: %s"
-            .formatted(release.version(), MongodDownload.server(environment), e.getMessage()),
-        "Go online once (it is kept in %s), set %s to a mirror, or use --mongod PATH or standin"
-            .formatted(cache.folder(), MongodDownload.SERVER_VARIABLE));
+  private Refusal refusal(WantedVersion wanted, Unavailable.Kind kind, String why) {
+    String others =
+        (condaForge.tools().isEmpty()
+                ? "install %s to get it from conda-forge, or ".formatted(CondaTool.NAMES)
+                : "")
+            + "use --mongod PATH or standin";
+    return switch (kind) {
+      case MISSING ->
+          new Refusal(
+              "There is no MongoDB %s for this machine: %s".formatted(wanted, why),
+              "There are %s, and the earlier releases of these series. Name one, or %s"
+                  .formatted(String.join(", ", published.newest()), others));
+      case UNREACHED ->
+          new Refusal(
+              "MongoDB %s can't be downloaded: %s".formatted(wanted, why),
+              "Go online once (it is kept in %s), set %s to a mirror, or %s"
+                  .formatted(cache.folder(), MongodDownload.SERVER_VARIABLE, others));
+      case FAILED ->
+          new Refusal(
+              "MongoDB %s can't be used: %s".formatted(wanted, why),
+              "Remove the cause and try again, or " + others);
+    };
   }
 }

@@ -1,5 +1,9 @@
 package io.setkeeper.cli.mongod;
 
+import io.setkeeper.cli.base.Environment;
+import io.setkeeper.cli.http.EnvironmentProxies;
+import io.setkeeper.cli.http.ProxyAddress;
+import io.setkeeper.cli.http.Tunnel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +20,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,19 +31,56 @@ final class RemoteFile implements AutoCloseable {
   private static final Duration SILENCE = Duration.ofSeconds(30);
 
   private final HttpURLConnection connection;
+  private final Optional<Tunnel> tunnel;
 
-  private RemoteFile(HttpURLConnection connection) {
+  private RemoteFile(HttpURLConnection connection, Optional<Tunnel> tunnel) {
     this.connection = connection;
+    this.tunnel = tunnel;
   }
 
   /**
-   * Asks for a file, and waits for the server's answer.
+   * Asks for a file, through the environment's proxy if there is one, and waits for the server's
+   * answer.
    *
    * @param patience how long to wait. This includes the look-up of the server's name, which has no
    *     time-out of its own.
    * @throws IOException if the server does not answer in time
    */
-  static RemoteFile open(URI address, Proxy proxy, Duration patience) throws IOException {
+  static RemoteFile open(String text, Environment environment, Duration patience)
+      throws IOException {
+    try {
+      URI address = webAddress(text);
+      Optional<ProxyAddress> proxy = new EnvironmentProxies(environment).to(address);
+      if (proxy.isEmpty()) {
+        return new RemoteFile(ask(address, Proxy.NO_PROXY, patience), Optional.empty());
+      }
+      Tunnel tunnel = Tunnel.open(Tunnel.destination(address), proxy);
+      try {
+        Proxy local = new Proxy(Proxy.Type.HTTP, tunnel.address());
+        return new RemoteFile(ask(address, local, patience), Optional.of(tunnel));
+      } catch (IOException e) {
+        Optional<String> why = tunnel.failure();
+        tunnel.close();
+        throw why.isPresent() ? new IOException(why.get(), e) : e;
+      }
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static URI webAddress(String text) {
+    URI address = URI.create(text);
+    if (address.getRawAuthority() == null
+        || !String.valueOf(address.getScheme()).matches("(?i)https?")) {
+      throw new IllegalArgumentException(
+          "it is no web address; %s must begin with https:// or http://"
+              .formatted(MongodDownload.SERVER_VARIABLE));
+    }
+    return address;
+  }
+
+  private static HttpURLConnection ask(URI address, Proxy proxy, Duration patience)
+      throws IOException {
     HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection(proxy);
     connection.setConnectTimeout(Math.toIntExact(patience.toMillis()));
     connection.setReadTimeout(Math.toIntExact(SILENCE.toMillis()));
@@ -54,7 +96,7 @@ final class RemoteFile implements AutoCloseable {
             });
     try {
       answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-      return new RemoteFile(connection);
+      return connection;
     } catch (TimeoutException e) {
       throw new IOException("no answer in %d s".formatted(patience.toSeconds()), e);
     } catch (ExecutionException e) {
@@ -78,10 +120,10 @@ final class RemoteFile implements AutoCloseable {
     return connection.getResponseCode();
   }
 
-  /** The file's text, if it is there and short. */
-  String text() throws IOException {
+  /** The file's text, up to a number of bytes. */
+  String text(int longest) throws IOException {
     try (InputStream in = connection.getInputStream()) {
-      return new String(in.readNBytes(1_024), java.nio.charset.StandardCharsets.UTF_8);
+      return new String(in.readNBytes(longest), java.nio.charset.StandardCharsets.UTF_8);
     }
   }
 
@@ -128,5 +170,6 @@ final class RemoteFile implements AutoCloseable {
   @Override
   public void close() {
     connection.disconnect();
+    tunnel.ifPresent(Tunnel::close);
   }
 }

@@ -18,20 +18,29 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The note that the publisher's server could not be reached. With it, a machine that is offline
- * does not wait again for each new sandbox. It is valid for an hour, and only for as long as the
+ * The note that a source of mongods could not be reached. With it, a machine that is offline does
+ * not wait again for each new sandbox. It is valid for an hour, and only for as long as the
  * machine's addresses and the settings are the same: a machine that has come online tries at once.
  */
 record UnreachedServer(Path file, String situation, Clock clock) {
   private static final Duration VALID = Duration.ofHours(1);
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
 
+  /** The note about MongoDB's server. */
   static UnreachedServer of(Environment environment) {
+    return of("unreached", MongodDownload.server(environment), environment);
+  }
+
+  /** The note about conda-forge. A tool that was installed meanwhile is tried at once. */
+  static UnreachedServer ofCondaForge(Environment environment, List<CondaTool> tools) {
+    return of("unreached-conda-forge", tools.toString(), environment);
+  }
+
+  private static UnreachedServer of(String name, String way, Environment environment) {
     String settings =
-        MongodDownload.server(environment)
-            + environment.get("HTTPS_PROXY").or(() -> environment.get("https_proxy")).orElse("");
+        way + environment.get("HTTPS_PROXY").or(() -> environment.get("https_proxy")).orElse("");
     return new UnreachedServer(
-        MongodCache.of(environment).folder().resolve("unreached"),
+        MongodCache.of(environment).folder().resolve(name),
         Integer.toHexString((settings + addresses()).hashCode()),
         Clock.systemUTC());
   }

@@ -1,5 +1,6 @@
 package io.setkeeper.cli.mongod;
 
+import static io.setkeeper.cli.mongod.ReleaseServer.USUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.cli.base.Environment;
@@ -17,13 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The mongod that {@code --mongod auto} chooses. Releases come from a local server. */
 class AutomaticMongodTest {
-  private static final ReleaseServer.Answers USUAL = new ReleaseServer.Answers() {};
   private final List<String> told = new ArrayList<>();
   @TempDir private Path folder = Path.of("");
   private final ClosedPort closed = ClosedPort.reserve();
 
   private MongodProgram choose(Map<String, String> environment) {
-    return new AutomaticMongod(new Environment(environment), () -> true, told::add).choose();
+    return new AutomaticMongod(
+            new Environment(environment), MachineTest.DEBIAN, () -> true, told::add)
+        .choose();
   }
 
   private Path program(String path, String script) throws IOException {
@@ -131,7 +133,8 @@ class AutomaticMongodTest {
     try (ReleaseServer server = new ReleaseServer(folder, "echo db version v8.0.17", USUAL)) {
       Environment environment = new Environment(server.environment());
 
-      assertThat(new AutomaticMongod(environment, () -> false, told::add).choose())
+      assertThat(
+              new AutomaticMongod(environment, MachineTest.DEBIAN, () -> false, told::add).choose())
           .isEqualTo(new MongodProgram.StandIn());
       assertThat(told).singleElement().asString().contains("libnss-wrapper");
       assertThat(server.asked()).isEmpty();

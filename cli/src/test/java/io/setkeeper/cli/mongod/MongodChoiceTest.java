@@ -65,6 +65,27 @@ class MongodChoiceTest {
   }
 
   @Test
+  void aSandboxThatStartsSaysWhichMongodItRuns() throws IOException {
+    Path mongod = program("mongod-8", "echo db version v8.0.4");
+    new MongodChoice(mongod.toString()).announce(new Environment(Map.of()), told::add);
+    new MongodChoice("standin").announce(new Environment(Map.of()), told::add);
+
+    assertThat(told).hasSize(2).first().isEqualTo("mongod: mongod 8.0.4 at " + mongod);
+    assertThat(told).last().asString().contains("stand-in", "for a real one", "down --volumes");
+  }
+
+  @Test
+  void aRunningSandboxAcceptsTheVersionThatItRuns() {
+    StateFolder state = new StateFolder(folder);
+    MongodMemory.write(state, new MongodProgram.Native(Path.of("/usr/bin/mongod"), "8.0.4"));
+
+    MongodMemory.checkRunning(state, "8.0");
+    MongodMemory.checkRunning(state, "8.0.4");
+    assertThatThrownBy(() -> MongodMemory.checkRunning(state, "7.0"))
+        .hasMessageContaining("not with --mongod 7.0");
+  }
+
+  @Test
   void volumesOfTheStandInAreNotGivenToARealMongod() {
     StateFolder state = new StateFolder(folder);
     MongodMemory.write(state, new MongodProgram.StandIn());

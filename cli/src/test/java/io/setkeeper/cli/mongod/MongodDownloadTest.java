@@ -1,5 +1,6 @@
 package io.setkeeper.cli.mongod;
 
+import static io.setkeeper.cli.mongod.ReleaseServer.USUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,7 @@ import io.setkeeper.cli.http.ClosedPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +24,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Releases that the user has asked for by their version, from a local server. */
 class MongodDownloadTest {
   private static final String WORKS = "echo db version v8.0.9";
-  private static final ReleaseServer.Answers USUAL = new ReleaseServer.Answers() {};
   private final List<String> told = new ArrayList<>();
   @TempDir private Path folder = Path.of("");
   private final ClosedPort closed = ClosedPort.reserve();
@@ -61,14 +65,42 @@ class MongodDownloadTest {
       MongodProgram second = resolve("8.0.9", server.environment());
 
       assertThat(first).isEqualTo(second);
-      assertThat(cached()).containsExactly("8.0.9/mongod");
+      assertThat(folder.resolve("cache/setkeeper/mongodb/8.0.9/mongos")).isExecutable();
+      assertThat(cached()).containsExactlyInAnyOrder("8.0.9/mongod", "8.0.9/mongos");
       assertThat(server.asked()).singleElement().asString().contains("8.0.9");
     }
   }
 
-  @Test
-  void aSeriesMeansItsNewestKnownRelease() throws Exception {
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, USUAL)) {
+  private static ReleaseServer.Answers withFeed(String feed) {
+    return new ReleaseServer.Answers() {
+      @Override
+      public String feed() {
+        return feed;
+      }
+    };
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8.0, 8.0.120", "8.3, 8.3.77", "9.0, 9.0.50", "14.0, 14.0.2", "8.0.999, 8.0.999"})
+  void aReleaseThatIsNewerThanThisBuildIsDownloadedToo(String wanted, String release)
+      throws Exception {
+    String feed =
+        """
+        {"versions": [{"version": "14.0.3-rc0"}, {"version": "14.0.2", "downloads": []},
+          {"version": "9.0.50"}, {"version": "8.3.77"}, {"version": "8.0.99"},
+          {"version": "8.0.120"}, {}]}
+        """;
+    try (ReleaseServer server = new ReleaseServer(folder, WORKS, withFeed(feed))) {
+      resolve(wanted, server.environment());
+
+      assertThat(server.asked()).singleElement().asString().endsWith("-" + release + ".tgz");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "<html>Please log in</html>", "[1]"})
+  void withoutAUsableFeedASeriesMeansItsNewestKnownRelease(String feed) throws Exception {
+    try (ReleaseServer server = new ReleaseServer(folder, WORKS, withFeed(feed))) {
       resolve("8.0", server.environment());
 
       assertThat(server.asked()).singleElement().asString().matches(".*8\\.0\\.[1-9][0-9]*.*");
@@ -76,13 +108,25 @@ class MongodDownloadTest {
   }
 
   @Test
-  void aReleaseThatIsNewerThanThisBuildIsDownloadedToo() throws Exception {
-    try (ReleaseServer server = new ReleaseServer(folder, WORKS, USUAL)) {
-      resolve("8.0", server.environment());
-      resolve("8.0.999", server.environment());
+  void aMirrorThatWasFilledForAnEarlierSetkeeperStillServes() throws Exception {
+    try (ReleaseServer server = new ReleaseServer(folder, WORKS, ReleaseServer.only("8.0.17"))) {
+      assertThat(resolve("8.0", server.environment()).toString()).endsWith("8.0.17/mongod");
+    }
+  }
 
-      String known = server.asked().getFirst();
-      assertThat(server.asked().getLast()).isEqualTo(known.replaceFirst("8\\.0\\.\\d+", "8.0.999"));
+  @Test
+  void aSystemThatIsNewerThanTheReleaseGetsTheArchiveOfAnEarlierOne() throws Exception {
+    try (ReleaseServer server =
+        new ReleaseServer(folder, WORKS, ReleaseServer.only("ubuntu2404"))) {
+      Environment environment = new Environment(server.environment());
+      Machine machine = MachineTest.linux("ID=ubuntu;VERSION_ID=26.04");
+      new PublishedReleases(environment, machine, Duration.ofSeconds(15), told::add)
+          .fetch(new WantedVersion("8.0.9"), MongodCache.of(environment));
+
+      assertThat(server.asked())
+          .containsExactly(
+              "/linux/mongodb-linux-x86_64-ubuntu2604-8.0.9.tgz",
+              "/linux/mongodb-linux-x86_64-ubuntu2404-8.0.9.tgz");
     }
   }
 
@@ -98,16 +142,22 @@ class MongodDownloadTest {
     try (ReleaseServer server = new ReleaseServer(folder, WORKS, missing)) {
       assertThatThrownBy(() -> resolve("8.0.999", server.environment()))
           .isInstanceOf(Refusal.class)
-          .hasMessageContainingAll("There is no MongoDB 8.0.999", "There are 8.", "7.0.");
+          .hasMessageContainingAll("There is no MongoDB 8.0.999", "There are 9.", "8.0.", "7.0.");
     }
   }
 
   @Test
-  void aSeriesThatDoesNotExistIsRefusedWithoutAskingTheServer() throws Exception {
-    Map<String, String> environment = offline();
-    assertThatThrownBy(() -> resolve("99.0", environment))
-        .isInstanceOf(Refusal.class)
-        .hasMessageContainingAll("There is no MongoDB 99.0", "There are 8.");
+  void aSeriesThatDoesNotExistIsRefusedWithThoseThatDo() throws Exception {
+    try (ReleaseServer server = new ReleaseServer(folder, WORKS, ReleaseServer.only("-8.0."))) {
+      assertThatThrownBy(() -> resolve("99.0", server.environment()))
+          .isInstanceOf(Refusal.class)
+          .hasMessageContainingAll("There is no MongoDB 99.0", "There are 9.");
+    }
+  }
+
+  @Test
+  void aReleaseBefore44IsRefusedWithoutADownload() {
+    assertThatThrownBy(() -> resolve("4.2", offline())).hasMessageContaining("4.4 or later");
   }
 
   @Test
@@ -115,7 +165,7 @@ class MongodDownloadTest {
     Map<String, String> environment = offline();
     assertThatThrownBy(() -> resolve("8.0", environment))
         .isInstanceOf(Refusal.class)
-        .hasMessageContainingAll("can't be downloaded", "standin");
+        .hasMessageContainingAll("can't be downloaded", "micromamba", "standin");
   }
 
   @Test
@@ -125,7 +175,6 @@ class MongodDownloadTest {
     }
     assertThat(resolve("8.0", offline()))
         .hasToString(folder.resolve("cache/setkeeper/mongodb/8.0.9/mongod").toString());
-    assertThat(told).last().asString().contains("can't be downloaded", "8.0.9/mongod is used");
   }
 
   @Test
@@ -194,13 +243,14 @@ class MongodDownloadTest {
       Future<MongodProgram> other = threads.submit(() -> resolve("8.0.9", server.environment()));
 
       assertThat(one.get()).isEqualTo(other.get());
-      assertThat(cached()).containsExactly("8.0.9/mongod");
+      assertThat(cached()).containsExactlyInAnyOrder("8.0.9/mongod", "8.0.9/mongos");
     }
   }
 
-  @Test
-  void aDownloadOfAnEarlierSetkeeperIsStillUsed() throws Exception {
-    Path old = folder.resolve("cache/setkeeper/mongodb/fileSets/5f2a/mongod");
+  @ParameterizedTest
+  @ValueSource(strings = {"fileSets/5f2a/mongod", "8.0.9/mongod"})
+  void aDownloadOfAnEarlierSetkeeperIsStillUsedWithoutAMongos(String path) throws Exception {
+    Path old = folder.resolve("cache/setkeeper/mongodb").resolve(path);
     Files.createDirectories(old.getParent());
     Files.writeString(old, "#!/bin/sh\n" + WORKS + "\n");
     assertThat(old.toFile().setExecutable(true)).isTrue();

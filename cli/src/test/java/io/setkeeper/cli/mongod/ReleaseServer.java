@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A local server of MongoDB's releases. It has every release, each with a mongod that is a shell
@@ -40,10 +41,19 @@ final class ReleaseServer implements AutoCloseable {
       return Optional.empty();
     }
 
+    /** The text of the feed with the newest releases; none by default. */
+    default String feed() {
+      return "";
+    }
+
     /** Runs before an archive is sent. */
     default void waitFor() {}
   }
 
+  /** The answers of a server that has every archive, and no feed. */
+  static final Answers USUAL = new Answers() {};
+
+  private final AtomicInteger requests = new AtomicInteger();
   private final Path folder;
   private final Answers answers;
   private final HttpServer server;
@@ -63,6 +73,21 @@ final class ReleaseServer implements AutoCloseable {
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::answer);
     server.start();
+  }
+
+  /** The answers of a server that has only the archives with a text in their name, and no feed. */
+  static Answers only(String text) {
+    return new Answers() {
+      @Override
+      public int status(String path) {
+        return path.contains(text) ? 200 : 404;
+      }
+    };
+  }
+
+  /** The number of all requests. */
+  int requests() {
+    return requests.get();
   }
 
   /** The archives that were asked for, in order. */
@@ -85,9 +110,13 @@ final class ReleaseServer implements AutoCloseable {
 
   private void answer(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath();
+    requests.incrementAndGet();
     try (exchange) {
-      if (path.endsWith(".sha256")) {
-        byte[] text = answers.checksum(archive).orElse("").getBytes(StandardCharsets.US_ASCII);
+      boolean isFeed = path.equals("/current.json");
+      if (isFeed || path.endsWith(".sha256")) {
+        byte[] text =
+            (isFeed ? answers.feed() : answers.checksum(archive).orElse(""))
+                .getBytes(StandardCharsets.US_ASCII);
         exchange.sendResponseHeaders(
             text.length == 0 ? 404 : 200, text.length == 0 ? -1 : text.length);
         exchange.getResponseBody().write(text);
@@ -108,6 +137,8 @@ final class ReleaseServer implements AutoCloseable {
     Path bin = Files.createDirectories(folder.resolve("made/mongodb-linux/bin"));
     Path mongod = Files.writeString(bin.resolve("mongod"), "#!/bin/sh\n" + script + "\n");
     assertThat(mongod.toFile().setExecutable(true)).isTrue();
+    Files.writeString(bin.resolve("mongos"), "#!/bin/sh\n");
+    Files.writeString(bin.resolve("install_compass"), "#!/bin/sh\n");
     Path file = folder.resolve("made.tgz");
     Process tar =
         new ProcessBuilder(
