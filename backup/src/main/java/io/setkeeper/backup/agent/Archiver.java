@@ -64,7 +64,7 @@ final class Archiver {
       Optional<String> set = role.duty();
       if (set.isPresent()) {
         try {
-          begin();
+          begin(set);
           while (role.duty().equals(set)) {
             archive(set.get());
           }
@@ -91,7 +91,7 @@ final class Archiver {
     if (!explained) {
       explained = true;
       try {
-        catalogue.begin(repository.list());
+        catalogue.begin(repository.list(), role.set());
       } catch (BackupFailure e) {
         LOG.info("The repository has nothing yet: {}", e.getMessage());
       }
@@ -99,12 +99,12 @@ final class Archiver {
     }
   }
 
-  private void begin() throws InterruptedException {
+  private void begin(Optional<String> set) throws InterruptedException {
     try {
       // A repository that had backups a moment ago is away, and must not be replaced by an empty
       // one.
       catalogue.begin(
-          catalogue.backups().equals(Backups.NONE) ? repository.open() : repository.list());
+          catalogue.backups().equals(Backups.NONE) ? repository.open() : repository.list(), set);
     } catch (BackupFailure e) {
       catalogue.cantBegin(String.valueOf(e.getMessage()));
       throw e;

@@ -5,7 +5,6 @@ import io.setkeeper.backup.history.Copy;
 import io.setkeeper.backup.history.Proof;
 import io.setkeeper.backup.history.Stretch;
 import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.Window;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +15,9 @@ import java.util.function.Consumer;
  * It reports each change, as long as this process makes the backups.
  */
 final class Catalogue {
-  /** The report becomes an annotation, which can't be large. Each gap begins another window. */
-  private static final int MOST_WINDOWS = 50;
-
   private final Consumer<Optional<BackupReport>> out;
   private Backups backups = Backups.NONE;
+  private Optional<String> current = Optional.empty();
   private String trouble = "";
   private boolean onDuty;
 
@@ -33,9 +30,14 @@ final class Catalogue {
     this.out = out;
   }
 
-  /** Begins with what the repository has now. From now on, only this process writes to it. */
-  synchronized void begin(Backups read) {
+  /**
+   * Begins with what the repository has now. From now on, only this process writes to it.
+   *
+   * @param set the {@code replicaSetId} of the present replica set; empty if it is not known
+   */
+  synchronized void begin(Backups read, Optional<String> set) {
     backups = read;
+    current = set;
     trouble = "";
     onDuty = true;
     report();
@@ -72,6 +74,12 @@ final class Catalogue {
     report();
   }
 
+  /** Takes the backups of earlier replica sets from a new list: a person may have deleted some. */
+  synchronized void updateEarlier(Backups read) {
+    backups = current.map(set -> backups.withEarlierOf(read, set)).orElse(backups);
+    report();
+  }
+
   /** Notes what keeps the next copy from being made; empty if nothing does any more. */
   synchronized void hasTrouble(String now) {
     trouble = now;
@@ -89,14 +97,14 @@ final class Catalogue {
   }
 
   private BackupReport state() {
-    List<Window> windows = backups.windows();
     return new BackupReport(
         Instant.EPOCH,
-        windows.subList(Math.max(0, windows.size() - MOST_WINDOWS), windows.size()),
+        backups.windows(),
         backups.copies().stream()
             .reduce((_, later) -> later)
             .map(copy -> Instant.ofEpochSecond(copy.at().seconds())),
         backups.lastProof(),
-        trouble);
+        trouble,
+        current.map(backups::earlier).orElse(List.of()));
   }
 }

@@ -139,6 +139,9 @@ final class Copier {
     try {
       repository.delete(ids, prune);
       catalogue.remove(ids);
+      if (!catalogue.backups().earlier(set).isEmpty()) {
+        catalogue.updateEarlier(repository.list());
+      }
       if (retries.isUnfinished()) {
         // The repository may have had no room for the last copy.
         repository.prune();

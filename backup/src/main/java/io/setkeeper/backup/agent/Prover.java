@@ -109,7 +109,7 @@ final class Prover {
       catalogue.add(repository.save(set, result));
     } catch (BackupFailure e) {
       LOG.warn("The result of the proof is not saved: {}", e.getMessage());
-      catalogue.add(new Proof("", result));
+      catalogue.add(new Proof("", set, result));
     }
   }
 

@@ -110,19 +110,47 @@ public final class RestoreJob {
               .formatted(
                   text.words(Instant.ofEpochSecond(second)), text.instead(backups.windows())));
     }
-    try (Progress _ = new Progress(backups.lastProof(), out)) {
-      Path oplog = work.resolve("oplog");
-      Plan plan = fetch(plans, new Fetched(repository, oplog), data, text);
-      out.accept("Applying the oplog up to " + text.words(Instant.ofEpochSecond(second)));
-      Restoration restoration = new Restoration(settings.program(), data);
-      try (CloneMongod recovered =
-          restoration.recover(plan.copy().at(), Fetched.oplog(oplog, plan))) {
-        out.accept("Checking the collections");
-        restoration.settle(recovered, host, settings.isReadOnly());
+    Backups own = backups.only(plans.getFirst().copy().set());
+    try (Progress _ = new Progress(own.lastProof(), out)) {
+      Fetched fetched = new Fetched(repository, work.resolve("oplog"));
+      Plan plan = fetch(plans, fetched, data, text);
+      try {
+        apply(plan, fetched, host, text);
+      } catch (BackupFailure e) {
+        // A copy that mongod can't open is deleted by its proof. A set can end before that.
+        boolean mayBeUnproved = plan.copy().equals(own.copies().getLast());
+        if (!mayBeUnproved || plan.equals(plans.getLast()) || !mayOlderCopyHelp(e)) {
+          throw e;
+        }
+        out.accept("Taking an older copy, because " + e.getMessage());
+        clear(data, data.resolve(MARK));
+        try {
+          apply(fetch(plans.subList(1, plans.size()), fetched, data, text), fetched, host, text);
+        } catch (BackupFailure older) {
+          e.addSuppressed(older);
+          throw e;
+        }
       }
-      var _ = DataFiles.empty(oplog);
+      var _ = DataFiles.empty(fetched.folder());
     }
     out.accept("Restored the data of " + text.words(Instant.ofEpochSecond(second)));
+  }
+
+  /** Brings the fetched copy to the second, and makes it the first member of a new set. */
+  private void apply(Plan plan, Fetched fetched, HostPort host, ReportText text)
+      throws InterruptedException {
+    out.accept(
+        "Applying the oplog up to " + text.words(Instant.ofEpochSecond(settings.restoreTo())));
+    Restoration restoration = new Restoration(settings.program(), settings.data());
+    try (CloneMongod recovered =
+        restoration.recover(plan.copy().at(), Fetched.oplog(fetched.folder(), plan))) {
+      out.accept("Checking the collections");
+      restoration.settle(recovered, host, settings.isReadOnly());
+    }
+  }
+
+  private static boolean mayOlderCopyHelp(BackupFailure e) {
+    return !Reason.of(e).contains(Repository.FULL);
   }
 
   /**
@@ -141,7 +169,7 @@ public final class RestoreJob {
       into.fetchCopy(plan, data);
       return plan;
     } catch (BackupFailure e) {
-      if (plans.size() == 1 || Reason.of(e).contains(Repository.FULL)) {
+      if (plans.size() == 1 || !mayOlderCopyHelp(e)) {
         throw e;
       }
       out.accept("Taking an older copy instead of " + e.getMessage());

@@ -60,6 +60,11 @@ final class Role {
     return duty;
   }
 
+  /** The {@code replicaSetId} of this pod's mongod; empty if it is in no set, or is silent. */
+  Optional<String> set() {
+    return seen.flatMap(in -> in.config().replicaSetId());
+  }
+
   /** Whether this pod's mongod is primary, and no process can make backups. */
   boolean isBackupImpossible() {
     return seen.filter(in -> in.writable() && CopySource.of(in).isEmpty()).isPresent();

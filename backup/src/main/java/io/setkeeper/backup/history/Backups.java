@@ -1,6 +1,7 @@
 package io.setkeeper.backup.history;
 
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -63,6 +65,41 @@ public record Backups(List<Copy> copies, List<Stretch> stretches, List<Proof> pr
   /** The result of the last proof. */
   public Optional<ProofResult> lastProof() {
     return proofs.isEmpty() ? Optional.empty() : Optional.of(proofs.getLast().result());
+  }
+
+  /** The backups of one replica set. */
+  public Backups only(String set) {
+    return ofSets(set::equals);
+  }
+
+  private Backups ofSets(Predicate<String> wanted) {
+    return new Backups(
+        copies.stream().filter(copy -> wanted.test(copy.set())).toList(),
+        stretches.stream().filter(stretch -> wanted.test(stretch.set())).toList(),
+        proofs.stream().filter(proof -> wanted.test(proof.set())).toList());
+  }
+
+  /** These backups of the current replica set, and those of all others as they were just read. */
+  public Backups withEarlierOf(Backups read, String current) {
+    Backups own = only(current);
+    Backups others = read.ofSets(set -> !set.equals(current));
+    return new Backups(
+        Stream.concat(others.copies.stream(), own.copies.stream()).toList(),
+        Stream.concat(others.stretches.stream(), own.stretches.stream()).toList(),
+        Stream.concat(others.proofs.stream(), own.proofs.stream()).toList());
+  }
+
+  /** The other replica sets of which a second can be restored, the oldest first. */
+  public List<EarlierSet> earlier(String current) {
+    List<EarlierSet> earlier = new ArrayList<>();
+    for (String set : copies.stream().map(Copy::set).distinct().toList()) {
+      List<Window> windows = set.equals(current) ? List.of() : only(set).windows();
+      if (!windows.isEmpty()) {
+        earlier.add(
+            new EarlierSet(set, new Window(windows.getFirst().from(), windows.getLast().to())));
+      }
+    }
+    return List.copyOf(earlier);
   }
 
   /** These backups without those of these names. */
@@ -152,42 +189,27 @@ public record Backups(List<Copy> copies, List<Stretch> stretches, List<Proof> pr
    * The names of what can be deleted without losing a second of the period that is kept: copies
    * before the last one that is older than the period, the oplog before the first copy that stays,
    * and stretches that others contain. The newest stretch stays, because the archive goes on from
-   * it. Of an earlier replica set, nothing stays once everything is older than the period. Of the
-   * proofs, only the last one stays.
+   * it. The last two copies stay at any age, because one can be damaged. Of the proofs, only the
+   * last one stays.
+   *
+   * <p>Nothing of another replica set is ever among them. A new backup replaces an old one only if
+   * it has the same data. A StatefulSet that was lost and created anew has an empty set, so the
+   * backups of the earlier set can be all that is left of its data. Only a person deletes them.
    *
    * @param current the replica set that is being backed up
    */
   public List<String> dispensable(String current, Instant now, Duration kept) {
-    long begin = now.minus(kept).getEpochSecond();
-    Stream<String> data =
-        Stream.concat(copies.stream().map(Copy::set), stretches.stream().map(Stretch::set))
-            .distinct()
-            .flatMap(
-                set ->
-                    !set.equals(current) && end(set) < begin
-                        ? ids(set)
-                        : dispensable(set, begin).stream());
-    return Stream.concat(data, proofs.reversed().stream().skip(1).map(Proof::id)).toList();
-  }
-
-  /** The last second of which there is anything. */
-  private long end(String set) {
-    return Stream.concat(newest(set).map(Copy::at).stream(), archived(set).stream())
-        .mapToLong(OpTime::seconds)
-        .max()
-        .orElse(0);
-  }
-
-  private Stream<String> ids(String set) {
     return Stream.concat(
-        copies.stream().filter(copy -> copy.set().equals(set)).map(Copy::id),
-        of(set).map(Stretch::id));
+            dispensable(current, now.minus(kept).getEpochSecond()).stream(),
+            only(current).proofs.reversed().stream().skip(1).map(Proof::id))
+        .toList();
   }
 
   private List<String> dispensable(String set, long begin) {
-    List<Copy> own = copies.stream().filter(copy -> copy.set().equals(set)).toList();
+    List<Copy> own = only(set).copies;
     Optional<Copy> first =
         own.reversed().stream()
+            .skip(1)
             .filter(copy -> copy.at().seconds() <= begin)
             .findFirst()
             .or(() -> own.stream().findFirst());

@@ -1,6 +1,7 @@
 package io.setkeeper.backup.report;
 
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
@@ -23,6 +24,8 @@ public record ReportText(Instant now, ZoneId zone) {
   /** The archive is saved every minute. After this time without news, it has stopped. */
   private static final Duration SILENCE = Duration.ofMinutes(5);
 
+  private static final int MOST_EARLIER = 3;
+
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.ENGLISH);
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
@@ -42,8 +45,14 @@ public record ReportText(Instant now, ZoneId zone) {
     }
     String trouble =
         report.trouble().isEmpty() ? "" : " No new copy: %s.".formatted(report.trouble());
-    return "%s can be restored to any second %s.%s%s%s"
-        .formatted(set, seconds(report.window().get()), proof(report), gap(report), trouble);
+    return "%s can be restored to any second %s.%s%s%s%s"
+        .formatted(
+            set,
+            seconds(report.window().get()),
+            proof(report),
+            gap(report),
+            trouble,
+            earlier(report.earlier()));
   }
 
   private String seconds(Window window) {
@@ -85,11 +94,27 @@ public record ReportText(Instant now, ZoneId zone) {
             .orElse("No proof says how long a restore takes");
   }
 
-  /** The end of the window before the last one. */
+  /** The last of the earlier replica sets, the newest first. */
+  private String earlier(List<EarlierSet> sets) {
+    String named =
+        sets.reversed().stream()
+            .limit(MOST_EARLIER)
+            .map(
+                set ->
+                    " The earlier replica set %s can be restored %s."
+                        .formatted(set.id(), words(set.seconds())))
+            .collect(Collectors.joining());
+    int more = sets.size() - MOST_EARLIER;
+    return more > 0 ? "%s The JSON of status names %d more.".formatted(named, more) : named;
+  }
+
+  /** The end of the window before the last one, unless an earlier replica set has ended there. */
   private String gap(BackupReport report) {
     return report.windows().reversed().stream()
         .skip(1)
         .findFirst()
+        .filter(
+            before -> report.earlier().stream().noneMatch(set -> set.seconds().to() == before.to()))
         .map(
             before ->
                 " The archive has a gap after %s."

@@ -102,7 +102,7 @@ public final class Repository {
     } catch (IOException e) {
       throw new BackupFailure("the folder %s can't be used: %s".formatted(files, e), e);
     }
-    return new Proof(save(files, set, Snapshots.proof(result)), result);
+    return new Proof(save(files, set, Snapshots.proof(result)), set, result);
   }
 
   private String save(Path files, String set, String what) throws InterruptedException {

@@ -78,7 +78,7 @@ final class Snapshots {
       } else if (oplog.length == 2) {
         stretches.add(new Stretch(id, set, position(oplog[0]), position(oplog[1])));
       } else if (!proof.isEmpty()) {
-        proofs.add(new Proof(id, result(proof)));
+        proofs.add(new Proof(id, set, result(proof)));
       }
     }
     return new Backups(copies, stretches, proofs);

@@ -8,6 +8,7 @@ import io.setkeeper.backup.history.Proof;
 import io.setkeeper.backup.history.Stretch;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
@@ -32,12 +33,12 @@ class CatalogueTest {
     return new Backups(
         List.of(new Copy("copy", SET, at(0))),
         List.of(new Stretch("oplog", SET, at(0), at(second))),
-        List.of(new Proof("proof", PROOF)));
+        List.of(new Proof("proof", SET, PROOF)));
   }
 
   @Test
   void aProcessThatTakesOverReportsTheProofOfTheOneBefore() {
-    catalogue.begin(archivedTo(60));
+    catalogue.begin(archivedTo(60), Optional.of(SET));
 
     assertThat(reported)
         .contains(
@@ -51,7 +52,7 @@ class CatalogueTest {
 
   @Test
   void aProcessThatNoLongerMakesTheBackupsReportsNothing() {
-    catalogue.begin(archivedTo(10));
+    catalogue.begin(archivedTo(10), Optional.of(SET));
     catalogue.end();
 
     catalogue.hasTrouble("the mongod was unlocked");
@@ -60,8 +61,32 @@ class CatalogueTest {
   }
 
   @Test
+  void anEarlierSetIsOfferedUntilAPersonHasDeletedItsBackups() {
+    Window earlier = new Window(at(0).seconds(), at(59).seconds());
+    Window present = new Window(at(100).seconds(), at(159).seconds());
+    catalogue.begin(archivedTo(60), Optional.of("new"));
+    catalogue.add(new Copy("new-copy", "new", at(100)));
+    catalogue.add(new Stretch("new-oplog", "new", at(100), at(160)));
+
+    catalogue.updateEarlier(archivedTo(60));
+    assertThat(reported.orElseThrow().earlier()).containsExactly(new EarlierSet(SET, earlier));
+    assertThat(reported.orElseThrow().windows()).containsExactly(earlier, present);
+
+    catalogue.updateEarlier(Backups.NONE);
+    assertThat(reported.orElseThrow().earlier()).isEmpty();
+    assertThat(reported.orElseThrow().windows()).containsExactly(present);
+  }
+
+  @Test
+  void noSetIsCalledEarlierWhileThePresentOneIsUnknown() {
+    catalogue.begin(archivedTo(60), Optional.empty());
+
+    assertThat(reported.orElseThrow().earlier()).isEmpty();
+  }
+
+  @Test
   void aNewCopyEndsTheTrouble() {
-    catalogue.begin(archivedTo(10));
+    catalogue.begin(archivedTo(10), Optional.of(SET));
     catalogue.hasTrouble("the disk is full");
     assertThat(reported.map(BackupReport::trouble)).contains("the disk is full");
 

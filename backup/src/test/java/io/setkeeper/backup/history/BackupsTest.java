@@ -126,14 +126,13 @@ class BackupsTest {
   }
 
   @Test
-  void anEarlierReplicaSetIsKeptAsLongAsAnyOther() {
+  void anEarlierReplicaSetIsKeptLongerThanThePeriod() {
     Backups earlier = new AnyHistory(List.of(2), List.of(new AnyHistory.Range(0, 9))).backups();
     Duration kept = Duration.ofDays(14);
     Instant end = Instant.ofEpochSecond(second(9));
 
     assertThat(earlier.dispensable("new", end.plus(kept), kept)).isEmpty();
-    assertThat(earlier.dispensable("new", end.plus(kept).plusSeconds(1), kept))
-        .containsExactlyInAnyOrder("copy-0", "oplog-0");
+    assertThat(earlier.dispensable("new", end.plus(kept).plusSeconds(1), kept)).isEmpty();
     assertThat(earlier.dispensable(SET, end.plus(kept).plusSeconds(1), kept)).isEmpty();
   }
 
@@ -158,7 +157,7 @@ class BackupsTest {
   }
 
   private static Proof proof(String id, Instant ended) {
-    return new Proof(id, new ProofResult(ended, Duration.ofSeconds(7), ""));
+    return new Proof(id, SET, new ProofResult(ended, Duration.ofSeconds(7), ""));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.setkeeper.backup.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
@@ -10,6 +11,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReportTextTest {
@@ -83,6 +86,33 @@ class ReportTextTest {
 
     assertThat(TEXT.of("rs0", new BackupReport(NOW, windows, PROVED.copied(), PROVED.proof(), "")))
         .endsWith("identical. The archive has a gap after 1 January 1970 00:00:07.");
+  }
+
+  private static BackupReport after(int earlierSets) {
+    List<EarlierSet> earlier =
+        IntStream.range(0, earlierSets)
+            .mapToObj(i -> new EarlierSet("set" + i, new Window(10L * i, 10L * i + 7)))
+            .toList();
+    List<Window> windows =
+        Stream.concat(earlier.stream().map(EarlierSet::seconds), PROVED.windows().stream())
+            .toList();
+    return new BackupReport(NOW, windows, PROVED.copied(), PROVED.proof(), "", earlier);
+  }
+
+  @Test
+  void anEarlierReplicaSetIsNamedInsteadOfAGap() {
+    assertThat(TEXT.of("rs0", after(1)))
+        .endsWith(
+            "identical. The earlier replica set set0 can be restored from 1 January 1970 00:00:00"
+                + " to 1 January 1970 00:00:07.");
+  }
+
+  @Test
+  void ofManyEarlierReplicaSetsTheLastAreNamed() {
+    assertThat(TEXT.of("rs0", after(5)))
+        .containsSubsequence("set4", "set3", "set2")
+        .doesNotContain("set1")
+        .endsWith("The JSON of status names 2 more.");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.setkeeper.cli.manifest.Creation;
 import io.setkeeper.cli.manifest.Manifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.sandbox.kinds.Kinds;
 import java.io.PrintWriter;
@@ -67,10 +68,10 @@ public record Restore(Kube kube, MongoSet set, RestoreRequest request, PrintWrit
     awaitNoNamespace();
     Surroundings around = new Surroundings(kube, set.namespace());
     around.namePullSecrets(original);
-    Archive archive = archive(original);
-    // Without a primary no process reports. Then the restoring pod reads the repository itself.
-    if (BackupContainer.folder(original).isPresent() || !archive.windows().isEmpty()) {
-      awaitArchive(archive);
+    // Without a primary no process reports, and a report may lack the oldest seconds. Then the
+    // restoring pod reads the repository itself.
+    if (BackupContainer.folder(original).isPresent() || report().decides(to().getEpochSecond())) {
+      awaitArchive(archive(original));
     }
     RestoredSet restored =
         RestoredSet.of(set, original, around.of(original), request, ZoneId.systemDefault());
@@ -134,12 +135,12 @@ public record Restore(Kube kube, MongoSet set, RestoreRequest request, PrintWrit
   private Archive archive(ObjectNode original) {
     return BackupContainer.folder(original)
         .<Archive>map(folder -> () -> windows(folder))
-        .orElse(
-            () ->
-                BackupContainer.report(
-                        kube.list(Kinds.POD, set.namespace()).stream()
-                            .filter(pod -> set.owns(Json.name(pod))))
-                    .windows());
+        .orElse(() -> report().windows());
+  }
+
+  private BackupReport report() {
+    return BackupContainer.report(
+        kube.list(Kinds.POD, set.namespace()).stream().filter(pod -> set.owns(Json.name(pod))));
   }
 
   private List<Window> windows(BackupFolder folder) throws InterruptedException {

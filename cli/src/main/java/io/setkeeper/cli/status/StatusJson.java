@@ -2,6 +2,7 @@ package io.setkeeper.cli.status;
 
 import io.setkeeper.cli.status.problem.ProblemJson;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.EarlierSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.json.JsonMapper;
@@ -65,6 +66,14 @@ public final class StatusJson {
                     .put("fault", last.fault()),
             () -> proof.putNull("ended").putNull("seconds").putNull("identical").putNull("fault"));
     json.put("trouble", report.trouble());
+    var earlier = json.putArray("earlier");
+    for (EarlierSet set : report.earlier()) {
+      earlier
+          .addObject()
+          .put("id", set.id())
+          .put("from", set.seconds().from())
+          .put("to", set.seconds().to());
+    }
   }
 
   private static void put(ObjectNode json, SetStatus.MemberStatus member) {

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.cli.status.problem.Problem;
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.EarlierSet;
+import io.setkeeper.mongodb.backup.Window;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -42,6 +46,17 @@ class StatusJsonTest {
                 + "\"keeper\":{\"writer\":\"mongo-0\",\"decision\":\"Nothing to do\",\"reason\":\"all well\"},"
                 + "\"processes\":[{\"pod\":\"mongo-0\",\"container\":\"mongo\",\"pid\":42,\"rssMiB\":130,\"restarts\":0}],"
                 + "\"mongodb\":{\"versions\":[\"8.0.4\"],\"standIn\":false},\"problems\":[]}");
+  }
+
+  @Test
+  void theBackupsOfEarlierReplicaSetsAreListed() {
+    List<EarlierSet> earlier = List.of(new EarlierSet("65aa", new Window(3, 9)));
+    BackupReport report =
+        new BackupReport(Instant.EPOCH, List.of(), Optional.empty(), Optional.empty(), "", earlier);
+    SetStatus status = SetStatus.unknown("rs0").with(Optional.of(new BackupStatus(report, "")));
+
+    assertThat(StatusJson.of(status).at("/backup/earlier"))
+        .hasToString("[{\"id\":\"65aa\",\"from\":3,\"to\":9}]");
   }
 
   @Test

@@ -26,13 +26,19 @@ import org.bson.json.JsonParseException;
  * @param copied the time of the newest copy
  * @param proof the last proof
  * @param trouble what keeps the next copy from being made; empty if nothing does
+ * @param earlier the earlier replica sets that can be restored, in order. A sidecar that does not
+ *     know this field drops it.
  */
 public record BackupReport(
     Instant at,
     List<Window> windows,
     Optional<Instant> copied,
     Optional<ProofResult> proof,
-    String trouble) {
+    String trouble,
+    List<EarlierSet> earlier) {
+  /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
+  public static final int MOST = 50;
+
   /** The path at which the sidecar takes reports. */
   public static final String PATH = "/backup";
 
@@ -40,8 +46,32 @@ public record BackupReport(
   public static final BackupReport NONE =
       new BackupReport(Instant.EPOCH, List.of(), Optional.empty(), Optional.empty(), "");
 
+  /** Keeps the last {@link #MOST} of each list. */
   public BackupReport {
-    windows = List.copyOf(windows);
+    windows = last(windows);
+    earlier = last(earlier);
+  }
+
+  /** The report on a StatefulSet that has had only one replica set. */
+  public BackupReport(
+      Instant at,
+      List<Window> windows,
+      Optional<Instant> copied,
+      Optional<ProofResult> proof,
+      String trouble) {
+    this(at, windows, copied, proof, trouble, List.of());
+  }
+
+  private static <T> List<T> last(List<T> all) {
+    return List.copyOf(all.subList(Math.max(0, all.size() - MOST), all.size()));
+  }
+
+  /**
+   * Whether the windows decide if a second can be restored. Without any, the repository may be
+   * unread. With as many as fit, it may have older ones.
+   */
+  public boolean decides(long second) {
+    return !windows.isEmpty() && (windows.size() < MOST || second >= windows.getFirst().from());
   }
 
   /** The latest seconds that can be restored. */
@@ -51,7 +81,7 @@ public record BackupReport(
 
   /** The same report with another time. */
   public BackupReport at(Instant time) {
-    return new BackupReport(time, windows, copied, proof, trouble);
+    return new BackupReport(time, windows, copied, proof, trouble, earlier);
   }
 
   /** Whether no process has reported yet. */
@@ -76,7 +106,7 @@ public record BackupReport(
               time(json, "at"),
               json.getArray("windows").stream()
                   .map(BsonValue::asDocument)
-                  .map(w -> new Window(number(w, "from"), number(w, "to")))
+                  .map(BackupReport::readWindow)
                   .toList(),
               json.containsKey("copied") ? Optional.of(time(json, "copied")) : Optional.empty(),
               part(json, "proof")
@@ -86,10 +116,18 @@ public record BackupReport(
                               time(p, "ended"),
                               Duration.ofSeconds(number(p, "seconds")),
                               p.getString("fault").getValue())),
-              json.getString("trouble").getValue()));
+              json.getString("trouble").getValue(),
+              json.getArray("earlier", new BsonArray()).stream()
+                  .map(BsonValue::asDocument)
+                  .map(set -> new EarlierSet(set.getString("id").getValue(), readWindow(set)))
+                  .toList()));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
       return Optional.empty();
     }
+  }
+
+  private static Window readWindow(BsonDocument json) {
+    return new Window(number(json, "from"), number(json, "to"));
   }
 
   private static Optional<BsonDocument> part(BsonDocument json, String field) {
@@ -106,12 +144,7 @@ public record BackupReport(
 
   /** The report as JSON. Times are seconds since 1970. */
   public String json() {
-    BsonArray all = new BsonArray();
-    windows.forEach(
-        w ->
-            all.add(
-                new BsonDocument("from", new BsonInt64(w.from()))
-                    .append("to", new BsonInt64(w.to()))));
+    BsonArray all = new BsonArray(windows.stream().map(BackupReport::document).toList());
     BsonDocument json = new BsonDocument("at", seconds(at)).append("windows", all);
     copied.ifPresent(time -> json.append("copied", seconds(time)));
     proof.ifPresent(
@@ -121,7 +154,18 @@ public record BackupReport(
                 new BsonDocument("ended", seconds(p.ended()))
                     .append("seconds", new BsonInt64(p.took().toSeconds()))
                     .append("fault", new BsonString(p.fault()))));
+    if (!earlier.isEmpty()) {
+      BsonArray sets = new BsonArray();
+      earlier.forEach(
+          set -> sets.add(document(set.seconds()).append("id", new BsonString(set.id()))));
+      json.append("earlier", sets);
+    }
     return json.append("trouble", new BsonString(trouble)).toJson();
+  }
+
+  private static BsonDocument document(Window window) {
+    return new BsonDocument("from", new BsonInt64(window.from()))
+        .append("to", new BsonInt64(window.to()));
   }
 
   private static BsonInt64 seconds(Instant time) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -35,5 +36,32 @@ class BackupReportTest {
     assertThat(BackupReport.newest(Stream.of(later.json(), "{\"at\": \"now\"}", FULL.json())))
         .isEqualTo(later);
     assertThat(BackupReport.newest(Stream.of("")).isNone()).isTrue();
+  }
+
+  @Test
+  void theEarlierReplicaSetsReachThePod() {
+    List<EarlierSet> earlier = List.of(new EarlierSet("65aa", new Window(3, 9)));
+    BackupReport report =
+        new BackupReport(Instant.EPOCH, List.of(), Optional.empty(), Optional.empty(), "", earlier);
+
+    assertThat(BackupReport.parse(report.at(NOW).json()).map(BackupReport::earlier))
+        .contains(earlier);
+  }
+
+  private static BackupReport withWindows(int count) {
+    List<Window> windows =
+        LongStream.rangeClosed(1, count).mapToObj(i -> new Window(10 * i, 10 * i + 5)).toList();
+    return new BackupReport(NOW, windows, Optional.empty(), Optional.empty(), "");
+  }
+
+  @Test
+  void aReportThatHasNoRoomForTheOldestSecondsDoesNotRuleThemOut() {
+    BackupReport full = withWindows(BackupReport.MOST + 1);
+
+    assertThat(full.windows()).hasSize(BackupReport.MOST).first().isEqualTo(new Window(20, 25));
+    assertThat(full.decides(12)).isFalse();
+    assertThat(full.decides(27)).isTrue();
+    assertThat(withWindows(2).decides(1)).isTrue();
+    assertThat(withWindows(0).decides(1)).isFalse();
   }
 }

@@ -1,0 +1,169 @@
+package io.setkeeper.backup.mongod;
+
+import com.mongodb.WriteConcern;
+import io.setkeeper.backup.agent.RestoreJob;
+import io.setkeeper.backup.agent.Settings;
+import io.setkeeper.backup.history.Copy;
+import io.setkeeper.backup.oplog.OplogTail;
+import io.setkeeper.backup.oplog.StretchFiles;
+import io.setkeeper.backup.repository.Repository;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.testkit.Need;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.bson.BsonDocument;
+import org.bson.Document;
+
+/** A real replica set of one member, whose copies and oplog a test saves in a real repository. */
+final class BackedUpMongod implements AutoCloseable {
+  static final String SET = "6b06ee4c1e690628ad44c896";
+  static final String OF = "shop/mongo";
+
+  private final Path folder;
+  private final CloneMongod mongod;
+  private final Repository repository;
+  private final List<String> said = new ArrayList<>();
+
+  BackedUpMongod(Path folder) throws IOException, InterruptedException {
+    this.folder = folder;
+    repository = new Repository(environment(), OF, folder.resolve("restic"));
+    repository.create();
+    int port = freePort();
+    Path files = Files.createDirectories(folder.resolve("member"));
+    mongod = CloneMongod.start(Need.MONGOD.program(), files, port, List.of("--replSet=rs0"));
+    boolean isPrimary = false;
+    try {
+      run(
+          "{replSetInitiate: {_id: 'rs0', members: [{_id: 0, host: '127.0.0.1:%d'}]}}"
+              .formatted(port));
+      mongod.awaitPrimary();
+      isPrimary = true;
+    } finally {
+      if (!isPrimary) {
+        mongod.close();
+      }
+    }
+  }
+
+  static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
+  /** The environment in which restic finds the repository. */
+  Map<String, String> environment() {
+    return Map.of(
+        "PATH", System.getenv().getOrDefault("PATH", ""),
+        "RESTIC_REPOSITORY", folder.resolve("repository").toString(),
+        "RESTIC_PASSWORD", "secret",
+        "RESTIC_CACHE_DIR", folder.resolve("cache").toString());
+  }
+
+  Repository repository() {
+    return repository;
+  }
+
+  private void run(String command) {
+    var _ = mongod.run("admin", BsonDocument.parse(command));
+  }
+
+  /** Writes a document, and returns the newest entry of the oplog. */
+  OpTime insert(String database, String collection, String document) {
+    mongod
+        .client()
+        .getDatabase(database)
+        .getCollection(collection)
+        .withWriteConcern(WriteConcern.MAJORITY)
+        .insertOne(Document.parse(document));
+    return OplogTail.newestHere(mongod.client());
+  }
+
+  /**
+   * Copies the member's files into a new folder, and returns their newest entry. The member is a
+   * locked secondary meanwhile: the files of a primary can't be restored.
+   */
+  OpTime copyTo(Path to) throws IOException, InterruptedException {
+    Files.createDirectories(to);
+    run("{replSetStepDown: 600, force: true}");
+    run("{fsync: 1}");
+    run("{fsync: 1, lock: true}");
+    try (Stream<Path> files = Files.list(folder.resolve("member"))) {
+      for (Path file :
+          files.filter(it -> Files.isRegularFile(it) && !it.endsWith("mongod.lock")).toList()) {
+        Files.copy(file, to.resolve(file.getFileName()));
+      }
+      return OplogTail.newestHere(mongod.client());
+    } finally {
+      run("{fsyncUnlock: 1}");
+      run("{replSetFreeze: 0}");
+      mongod.awaitPrimary();
+    }
+  }
+
+  Copy saveCopy() throws IOException, InterruptedException {
+    Path files = Files.createTempDirectory(folder, "copy");
+    return repository.save(files, SET, copyTo(files), Optional.empty());
+  }
+
+  /** Archives the oplog since an entry, until the second of another one is complete. */
+  void archive(OpTime from, OpTime last) throws IOException, InterruptedException {
+    Awaitility.await().until(() -> insert("shop", "ticks", "{}").seconds() > last.seconds());
+    try (OplogTail tail = OplogTail.open(mongod.client(), from);
+        StretchFiles files = new StretchFiles(Files.createTempDirectory(folder, "oplog"))) {
+      while (files.to().seconds() <= last.seconds()) {
+        tail.next().ifPresent(files::add);
+      }
+      files.cut();
+      var _ = repository.save(files.folder(), SET, files.from(), files.to());
+    }
+  }
+
+  /** Restores the second of an entry into a volume, as the first pod of a restored set does. */
+  void restore(OpTime to, Path volume) throws IOException, InterruptedException {
+    Map<String, String> variables = new HashMap<>(environment());
+    variables.put("HOSTNAME", "mongo-0");
+    variables.put(Settings.OF, OF);
+    variables.put(Settings.PROGRAM, Need.MONGOD.program().toString());
+    variables.put(Settings.DATA, volume.toString());
+    variables.put(Settings.RESTORE_AS, "mongo-0.localhost:27017");
+    variables.put(Settings.RESTORE_TO, Long.toString(to.seconds()));
+    new RestoreJob(new Settings(variables), Files.createTempDirectory(folder, "work"), said::add)
+        .run();
+  }
+
+  /** What the restores have printed. */
+  List<String> said() {
+    return said;
+  }
+
+  /** The {@code _id} of each document in {@code shop.orders}, in files that no mongod has open. */
+  static List<String> orders(Path files, String... options)
+      throws IOException, InterruptedException {
+    try (CloneMongod alone =
+        CloneMongod.start(Need.MONGOD.program(), files, freePort(), List.of(options))) {
+      return alone
+          .client()
+          .getDatabase("shop")
+          .getCollection("orders")
+          .find()
+          .map(order -> order.getString("_id"))
+          .into(new ArrayList<>());
+    }
+  }
+
+  @Override
+  public void close() {
+    mongod.close();
+  }
+}
