@@ -4,7 +4,9 @@ import com.mongodb.MongoException;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
+import java.util.List;
 import java.util.Optional;
+import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
@@ -13,6 +15,11 @@ import org.bson.BsonValue;
 
 /** The release of a primary, and its featureCompatibilityVersion (FCV). */
 final class FeatureCompatibility {
+  private static final BsonString FEATURES = new BsonString("featureCompatibilityVersion");
+
+  /** The document that {@code addShard} writes, wherever the mongod has its role from. */
+  private static final BsonString SHARD = new BsonString("shardIdentity");
+
   private FeatureCompatibility() {}
 
   /**
@@ -21,52 +28,66 @@ final class FeatureCompatibility {
    *
    * <p>The FCV is read from its document, as a majority has it. {@code getParameter} waits for that
    * majority (source: feature_compatibility_version.cpp), and there may be none.
+   *
+   * @param config the config of the set, which says whether its members are config servers
    */
-  static Optional<Compatibility> ask(Commands mongod) {
+  static Optional<Compatibility> ask(Commands mongod, BsonDocument config) {
     try {
       BsonDocument build = mongod.ask("admin", new BsonDocument("buildInfo", new BsonInt32(1)));
       return Replies.text(build, "version")
           .flatMap(MongoVersion::parse)
-          .flatMap(release -> document(mongod).flatMap(found -> of(release, found)));
+          .flatMap(release -> of(release, documents(mongod), config));
     } catch (MongoException e) {
       return Optional.empty();
     }
   }
 
   /** Up to 4.4, reads with the read concern majority can be switched off. */
-  private static Optional<BsonDocument> document(Commands mongod) {
+  private static List<BsonDocument> documents(Commands mongod) {
     try {
-      return document(mongod, "majority");
+      return documents(mongod, "majority");
     } catch (MongoException e) {
       if (e.getCode() != ErrorCodes.MAJORITY_READS_ARE_OFF) {
         throw e;
       }
-      return document(mongod, "local");
+      return documents(mongod, "local");
     }
   }
 
-  private static Optional<BsonDocument> document(Commands mongod, String readConcern) {
+  private static List<BsonDocument> documents(Commands mongod, String readConcern) {
+    BsonDocument ids = new BsonDocument("$in", new BsonArray(List.of(FEATURES, SHARD)));
     BsonDocument found =
         mongod.ask(
             "admin",
             new BsonDocument("find", new BsonString("system.version"))
-                .append(
-                    "filter",
-                    new BsonDocument("_id", new BsonString("featureCompatibilityVersion")))
-                .append("limit", new BsonInt32(1))
+                .append("filter", new BsonDocument("_id", ids))
                 .append("readConcern", new BsonDocument("level", new BsonString(readConcern))));
-    return Replies.document(found, "cursor")
-        .flatMap(cursor -> cursor.getArray("firstBatch").stream().findFirst())
-        .map(BsonValue::asDocument);
+    return Replies.document(found, "cursor").stream()
+        .flatMap(cursor -> cursor.getArray("firstBatch").stream())
+        .map(BsonValue::asDocument)
+        .toList();
   }
 
-  /** While a change of the FCV is under way, the document names the target too. */
-  private static Optional<Compatibility> of(MongoVersion release, BsonDocument document) {
-    return Replies.text(document, "version")
-        .flatMap(MongoVersion::parse)
-        .map(
-            features ->
-                new Compatibility(release, features, document.containsKey("targetVersion")));
+  /** While a change of the FCV is under way, its document names the target too. */
+  private static Optional<Compatibility> of(
+      MongoVersion release, List<BsonDocument> documents, BsonDocument config) {
+    boolean sharded = Replies.flag(config, "configsvr") || named(SHARD, documents).isPresent();
+    return named(FEATURES, documents)
+        .flatMap(
+            document ->
+                Replies.text(document, "version")
+                    .flatMap(MongoVersion::parse)
+                    .map(
+                        features ->
+                            new Compatibility(
+                                release,
+                                features,
+                                document.containsKey("targetVersion"),
+                                sharded)));
+  }
+
+  private static Optional<BsonDocument> named(BsonString id, List<BsonDocument> documents) {
+    return documents.stream().filter(document -> id.equals(document.get("_id"))).findFirst();
   }
 
   /**

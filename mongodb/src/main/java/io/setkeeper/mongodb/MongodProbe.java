@@ -102,7 +102,9 @@ final class MongodProbe {
         writable
             ? new WriteConcernProbe(commands).ask(hello, config.getDocument("config"))
             : DefaultWriteConcern.of(DefaultWriteConcern.Source.UNCHECKED),
-        writable ? FeatureCompatibility.ask(commands) : Optional.empty());
+        writable
+            ? FeatureCompatibility.ask(commands, config.getDocument("config"))
+            : Optional.empty());
   }
 
   private static Duration heartbeatInterval(BsonDocument status) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class FeatureCompatibilityTest {
   private static final MongoVersion V5 = new MongoVersion(5, 0);
+  private static final BsonDocument PLAIN = BsonDocument.parse("{_id: 'rs0'}");
 
   private static Script mongod(String document) {
     return new Script()
@@ -22,19 +23,42 @@ class FeatureCompatibilityTest {
 
   @Test
   void afterAnUpgradeTheFeaturesAreThoseOfTheFormerRelease() {
-    assertThat(FeatureCompatibility.ask(mongod("version: '4.4'")))
+    assertThat(FeatureCompatibility.ask(mongod("version: '4.4'"), PLAIN))
         .contains(new Compatibility(V5, new MongoVersion(4, 4), false));
   }
 
   @Test
   void aChangeThatHasNotEndedIsSeen() {
-    assertThat(FeatureCompatibility.ask(mongod("version: '4.4', targetVersion: '5.0'")))
+    assertThat(FeatureCompatibility.ask(mongod("version: '4.4', targetVersion: '5.0'"), PLAIN))
         .contains(new Compatibility(V5, new MongoVersion(4, 4), true));
   }
 
   @Test
+  void aShardIsKnownByItsData() {
+    Script shard =
+        mongod("version: '4.4'")
+            .reply(
+                "system.version",
+                """
+                {cursor: {firstBatch: [{_id: 'shardIdentity', shardName: 'rs0'},
+                  {_id: 'featureCompatibilityVersion', version: '4.4'}]}, ok: 1}""");
+
+    assertThat(FeatureCompatibility.ask(shard, PLAIN))
+        .contains(new Compatibility(V5, new MongoVersion(4, 4), false, true));
+  }
+
+  @Test
+  void configServersAreKnownByTheirConfig() {
+    BsonDocument config = BsonDocument.parse("{_id: 'rs0', configsvr: true}");
+
+    assertThat(FeatureCompatibility.ask(mongod("version: '5.0'"), config))
+        .contains(new Compatibility(V5, V5, false, true));
+  }
+
+  @Test
   void aMongodThatDoesNotSayItIsStillProbed() {
-    assertThat(FeatureCompatibility.ask(new Script().error("buildInfo", 13, "not authorized")))
+    assertThat(
+            FeatureCompatibility.ask(new Script().error("buildInfo", 13, "not authorized"), PLAIN))
         .isEmpty();
   }
 

@@ -8,6 +8,7 @@ import io.setkeeper.backup.history.Copy;
 import io.setkeeper.backup.history.Plan;
 import io.setkeeper.backup.mongod.CloneMongod;
 import io.setkeeper.backup.mongod.Restoration;
+import io.setkeeper.backup.mongod.ShardedData;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.backup.repository.Repository;
@@ -85,7 +86,13 @@ public final class RestoreJob {
       }
       Files.writeString(mark, "");
       clear(data, mark);
-      restore(data, host);
+      try {
+        restore(data, host);
+      } catch (BackupFailure e) {
+        // No mongod may ever start on a shard's files, and any others are incomplete.
+        clear(data, mark);
+        throw e;
+      }
       if (settings.restored().isPresent()) {
         Files.writeString(settings.restored().get(), "");
       }
@@ -128,7 +135,7 @@ public final class RestoreJob {
           apply(fetch(plans.subList(1, plans.size()), fetched, data, text), fetched, host, text);
         } catch (BackupFailure older) {
           e.addSuppressed(older);
-          throw e;
+          throw isSharded(older) ? older : e;
         }
       }
       var _ = DataFiles.empty(fetched.folder());
@@ -143,14 +150,18 @@ public final class RestoreJob {
         "Applying the oplog up to " + text.words(Instant.ofEpochSecond(settings.restoreTo())));
     Restoration restoration = new Restoration(settings.program(), settings.data());
     try (CloneMongod recovered =
-        restoration.recover(plan.copy().at(), Fetched.oplog(fetched.folder(), plan))) {
+        restoration.recoverForMember(plan.copy().at(), Fetched.oplog(fetched.folder(), plan))) {
       out.accept("Checking the collections");
       restoration.settle(recovered, host, settings.isReadOnly());
     }
   }
 
   private static boolean mayOlderCopyHelp(BackupFailure e) {
-    return !Reason.of(e).contains(Repository.FULL);
+    return !Reason.of(e).contains(Repository.FULL) && !isSharded(e);
+  }
+
+  private static boolean isSharded(BackupFailure e) {
+    return ShardedData.REFUSED.equals(e.getMessage());
   }
 
   /**

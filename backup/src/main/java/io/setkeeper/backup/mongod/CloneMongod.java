@@ -21,6 +21,9 @@ import org.bson.BsonInt32;
 /**
  * A mongod on a copy of a member's files. Only this machine reaches it, and it requires no login.
  * It deletes no expired documents, which a comparison would miss.
+ *
+ * <p>It never gets the member's options. Without {@code --shardsvr}, it does not contact the
+ * cluster that the files of a shard name.
  */
 public final class CloneMongod implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(100);

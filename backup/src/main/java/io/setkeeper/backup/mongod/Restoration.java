@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
@@ -40,10 +41,26 @@ public record Restoration(Path program, Path files) {
    * @throws BackupFailure if the files or the entries can't be used
    */
   public CloneMongod recover(OpTime copied, ArchivedOplog later) throws InterruptedException {
+    return recover(copied, later, _ -> {});
+  }
+
+  /**
+   * Recovers files that a member will open with the options of the original. {@link ShardedData} is
+   * refused: before the oplog is applied, and again after it, because it can add the set to a
+   * cluster.
+   */
+  public CloneMongod recoverForMember(OpTime copied, ArchivedOplog later)
+      throws InterruptedException {
+    return recover(copied, later, ShardedData::refuse);
+  }
+
+  private CloneMongod recover(OpTime copied, ArchivedOplog later, Consumer<CloneMongod> check)
+      throws InterruptedException {
     int port = freePort();
     OpTime last;
     String set;
     try (CloneMongod alone = CloneMongod.start(program, files, port, List.of())) {
+      check.accept(alone);
       LocalOplog oplog = new LocalOplog(alone);
       oplog.open(copied);
       last = later.read(copied, oplog::add);
@@ -61,6 +78,7 @@ public record Restoration(Path program, Path files) {
       if (!member.log().reached(last)) {
         throw new BackupFailure("mongod did not apply the oplog up to " + last.words());
       }
+      check.accept(member);
       whole = true;
       return member;
     } finally {

@@ -59,6 +59,7 @@ public record Restore(Kube kube, MongoSet set, RestoreRequest request, PrintWrit
   public MongoSet run(Consumer<ObjectNode> created) throws InterruptedException {
     ObjectNode original =
         kube.find(Ref.to(Kinds.STATEFUL_SET, set.namespace(), set.name())).orElseThrow(set::gone);
+    ShardedSet.check(set.name(), MongoSet.template(kube, original));
     if (!BackupContainer.isIn(original)) {
       throw new Refusal(
           "There are no backups of statefulset/%s".formatted(set.name()),

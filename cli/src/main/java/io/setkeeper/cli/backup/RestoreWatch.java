@@ -1,6 +1,7 @@
 package io.setkeeper.cli.backup;
 
 import io.setkeeper.backup.agent.RestoreJob;
+import io.setkeeper.backup.mongod.ShardedData;
 import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.cluster.Kube;
 import io.setkeeper.cli.cluster.Ref;
@@ -74,6 +75,9 @@ final class RestoreWatch {
   }
 
   private static void fail(String why) {
+    if (why.equals(ShardedData.REFUSED)) {
+      throw ShardedSet.byData();
+    }
     throw new Refusal(
         "The restore failed: " + why,
         why.startsWith(RestoreJob.OTHER_RELEASE)

@@ -141,12 +141,17 @@ public record UpgradeCommand(
 
   private void end(RunningSet now, Target target) {
     boolean finished = now.versions().filter(it -> it.isAt(target.release())).isPresent();
+    String finish =
+        now.versions()
+            .filter(Compatibility::sharded)
+            .map(Compatibility::raiseThroughMongos)
+            .orElseGet(() -> command("--finish"));
     out.accept(
         finished
             ? "%s runs MongoDB %s with all its features"
                 .formatted(changed.set().setName(), target.release())
             : "%s runs MongoDB %s, still with the features of the former release. Until you finish the upgrade (%s), you can return (%s)"
-                .formatted(changed.set().setName(), target.release(), command("--finish"), back()));
+                .formatted(changed.set().setName(), target.release(), finish, back()));
     out.accept(manifest(now));
   }
 

@@ -10,6 +10,7 @@ import io.setkeeper.core.plan.UpgradeStep;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +65,21 @@ record Upgrader(
         "Log in with the role root: set MONGODB_USERNAME and MONGODB_PASSWORD");
   }
 
-  /** The steps that are left. A version of the same series is reached in one step. */
+  /**
+   * The steps that are left. A version of the same series is reached in one step.
+   *
+   * @throws Refusal if one of them would set the FCV of a set in a sharded cluster
+   */
   static List<UpgradeStep> left(Compatibility now, RunningSet set, Target target, boolean finish) {
     List<UpgradeStep> left = new ArrayList<>(Upgrade.steps(now, target.release(), finish));
+    if (now.sharded() && left.stream().anyMatch(UpgradeStep.RaiseFeatures.class::isInstance)) {
+      throw new Refusal(
+          "This upgrade would set the feature compatibility version of statefulset/%s, but the set belongs to a sharded cluster, which has one version for all its sets"
+              .formatted(Json.name(set.statefulSet())),
+          now.isAt(now.release())
+              ? "Upgrade by one major release, without --finish: config servers, shards, then mongos. Then set the version on a mongos"
+              : "Set it yourself: " + now.raiseThroughMongos());
+    }
     boolean isReplaced =
         target.exactImage(set.image()).filter(wanted -> !wanted.equals(set.image())).isPresent();
     if (isReplaced && now.release().equals(target.release())) {

@@ -34,6 +34,7 @@ final class ObedientSet {
   private MongoVersion release = new MongoVersion(5, 0);
   private MongoVersion features = release;
   private boolean wrongImages;
+  private boolean sharded;
   private int handled;
 
   ObedientSet(FakeApi api) {
@@ -42,6 +43,10 @@ final class ObedientSet {
 
   void withArgument(String added) {
     argument = added;
+  }
+
+  void asShard() {
+    sharded = true;
   }
 
   /** Whatever the tags say, the images have MongoDB 5.0. */
@@ -109,7 +114,7 @@ final class ObedientSet {
                 List.of(),
                 Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
                 true)
-            .with(new Compatibility(release, features, false));
+            .with(new Compatibility(release, features, false, sharded));
     return new Snapshot(
         "db-0",
         new StatefulSetView.Absent(),

@@ -78,6 +78,27 @@ class UpgraderTest {
   }
 
   @Test
+  void anUpgradeThatWouldSetTheFeaturesOfAShardIsRefusedBeforeItsFirstStep() {
+    set.asShard();
+
+    assertThatThrownBy(() -> upgrade("7.0", false))
+        .isInstanceOfSatisfying(Refusal.class, e -> assertThat(e.exitCode()).isEqualTo(2))
+        .hasMessageContainingAll("statefulset/db", "sharded cluster", "by one major release");
+    assertThatThrownBy(() -> upgrade("6.0", true)).hasMessageContaining("without --finish");
+    assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
+  }
+
+  @Test
+  void aShardGetsTheNextReleaseAndIsFinishedThroughMongos() throws Exception {
+    set.asShard();
+
+    upgrade("6.0", false);
+
+    assertThatThrownBy(() -> upgrade("6.0", true)).hasMessageContaining("run on a mongos");
+    assertThat(set.history()).containsExactly("registry:5000/mongo:6.0");
+  }
+
+  @Test
   void aVersionOfTheSameSeriesTakesOneStep() throws Exception {
     upgrade("5.0.31", false);
 

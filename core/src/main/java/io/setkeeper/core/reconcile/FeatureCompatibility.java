@@ -28,6 +28,10 @@ import java.util.Optional;
  * the primary's image, and none of them terminates. This is read from the API server itself,
  * because a cache may still have the pods from before a rolling update.
  *
+ * <p>A sharded cluster has one FCV, which mongos sets when every process runs the new release. A
+ * shard or a config server also accepts the command directly, and then the writes of a mongos of
+ * the former release hang (measured). The sidecar sees only its own set, so it refuses the order.
+ *
  * <p>The sidecar never lowers the FCV: mongod may have to drop data for that.
  */
 final class FeatureCompatibility {
@@ -68,6 +72,7 @@ final class FeatureCompatibility {
       case CompatibilityOrder.Unasked unasked -> Optional.empty();
       case CompatibilityOrder.Exactly(MongoVersion wanted) when now.isAt(wanted) ->
           Optional.empty();
+      case CompatibilityOrder.Exactly exactly when now.sharded() -> Optional.of(refuseInCluster());
       case CompatibilityOrder.Exactly(MongoVersion wanted) when wanted.equals(now.release()) ->
           Optional.of(raise());
       case CompatibilityOrder.Exactly(MongoVersion wanted)
@@ -76,6 +81,7 @@ final class FeatureCompatibility {
               rests("%s asks for %s".formatted(Annotations.COMPATIBILITY, wanted), early()));
       case CompatibilityOrder.Exactly(MongoVersion wanted) -> Optional.of(refuse(wanted));
       case CompatibilityOrder.After after when now.isAt(now.release()) -> Optional.empty();
+      case CompatibilityOrder.After after when now.sharded() -> Optional.of(refuseInCluster());
       case CompatibilityOrder.After(var duration) ->
           view.snapshot().pods().stream()
                   .flatMap(pod -> pod.mongod().stream())
@@ -118,7 +124,7 @@ final class FeatureCompatibility {
       if (pod.isEmpty()) {
         return Optional.of(
             "%s is not a pod of this StatefulSet, so its release is not known; when it runs %s, too, run on the primary: %s"
-                .formatted(member.host(), now.release(), command()));
+                .formatted(member.host(), now.release(), now.raiseCommand()));
       }
       if (pod.get().terminating()) {
         return Optional.of("%s terminates".formatted(pod.get().name()));
@@ -137,15 +143,21 @@ final class FeatureCompatibility {
   }
 
   private Decision advice() {
-    String how =
-        view.otherMembers().isEmpty()
-            ? KubectlCommands.annotate(
-                view.wanted(), Annotations.COMPATIBILITY, now.release().toString())
-            : "when all members run %s, run on the primary: %s".formatted(now.release(), command());
     return rests(
         "the feature compatibility version is still " + now.features(),
         "the members run MongoDB %s; until you raise the version, you can go back to %s, but not on to the next major release; to raise it: %s"
-            .formatted(now.release(), now.features(), how));
+            .formatted(now.release(), now.features(), how()));
+  }
+
+  private String how() {
+    if (now.sharded()) {
+      return now.raiseThroughMongos();
+    }
+    return view.otherMembers().isEmpty()
+        ? KubectlCommands.annotate(
+            view.wanted(), Annotations.COMPATIBILITY, now.release().toString())
+        : "when all members run %s, run on the primary: %s"
+            .formatted(now.release(), now.raiseCommand());
   }
 
   private static Decision rests(String but, String why) {
@@ -162,9 +174,12 @@ final class FeatureCompatibility {
                     now.release(), now.features(), Annotations.COMPATIBILITY, now.release())));
   }
 
-  /** The command for a person. From 7.0 on, mongod wants it to be confirmed. */
-  private String command() {
-    return "db.adminCommand({setFeatureCompatibilityVersion: \"%s\"%s})"
-        .formatted(now.release(), now.release().isSince(7, 0) ? ", confirm: true" : "");
+  private Decision refuseInCluster() {
+    return new Decision.Refuse(
+        Reason.of(
+            RULE,
+            "Not setting the feature compatibility version",
+            "the set belongs to a sharded cluster, which has one version for all its sets; remove the annotation %s; %s"
+                .formatted(Annotations.COMPATIBILITY, now.raiseThroughMongos())));
   }
 }

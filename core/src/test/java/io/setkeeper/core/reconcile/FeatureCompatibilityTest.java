@@ -125,6 +125,33 @@ class FeatureCompatibilityTest {
         "never lowers it");
   }
 
+  private static Scene upgradedShard() {
+    return upgraded().versions(new Compatibility(V6, V5, false, true));
+  }
+
+  @Test
+  void aSetOfAShardedClusterRefusesEveryOrderThatWouldChangeTheVersion() {
+    Expect.refuses(upgradedShard().annotations(asked(TO_6)), "run on a mongos");
+    Expect.refuses(
+        upgradedShard().annotations(asked(new CompatibilityOrder.After(HOUR))), "sharded cluster");
+    Expect.refuses(
+        upgradedShard().annotations(asked(new CompatibilityOrder.Exactly(V7))), "sharded cluster");
+  }
+
+  @Test
+  void anOrderFromBeforeTheSetWasAShardDoesNoHarm() {
+    Expect.rests(
+        upgraded().versions(new Compatibility(V6, V6, false, true)).annotations(asked(TO_6)));
+  }
+
+  @Test
+  void theAdviceForAShardNamesMongosInsteadOfTheAnnotation() {
+    Expect.rests(upgradedShard());
+    assertThat(upgradedShard().decision().reason().why())
+        .contains("run on a mongos: db.adminCommand({setFeatureCompatibilityVersion: \"6.0\"})")
+        .doesNotContain("kubectl annotate");
+  }
+
   @Test
   void aChangeThatWasInterruptedIsCompleted() {
     Expect.action(

@@ -1,0 +1,43 @@
+package io.setkeeper.backup.mongod;
+
+import com.mongodb.client.model.Filters;
+import io.setkeeper.backup.BackupFailure;
+import org.bson.BsonDocument;
+import org.bson.conversions.Bson;
+
+/**
+ * The check that restored files are not those of a shard or a config server.
+ *
+ * <p>Such files have the addresses of their cluster. A mongod that opens them with its role joins
+ * it: a restored shard writes its own address into the original's {@code config.shards}, and the
+ * routers then write into the copy. A restored config server sends its routers' writes to the
+ * original shards (both measured). The manifests may not show the role, so the data decides.
+ */
+public final class ShardedData {
+  /** The message of the refusal. */
+  public static final String REFUSED = "the backup is of a shard or of config servers";
+
+  private ShardedData() {}
+
+  /**
+   * Checks the files that a mongod has open.
+   *
+   * @throws BackupFailure if they belong to a sharded cluster
+   */
+  static void refuse(CloneMongod mongod) {
+    if (has(mongod, "admin", "system.version", Filters.eq("shardIdentity"))
+        || has(mongod, "local", "system.replset", Filters.eq("configsvr", true))) {
+      throw new BackupFailure(REFUSED);
+    }
+  }
+
+  private static boolean has(CloneMongod mongod, String database, String collection, Bson filter) {
+    return mongod
+            .client()
+            .getDatabase(database)
+            .getCollection(collection, BsonDocument.class)
+            .find(filter)
+            .first()
+        != null;
+  }
+}
