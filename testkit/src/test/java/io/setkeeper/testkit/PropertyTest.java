@@ -12,10 +12,11 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class PropertyTest {
-  private static final Function<Any, List<Integer>> LISTS =
-      any -> any.list(0, 4, each -> each.number(-1_000, 1_000));
-
   private final Properties options = new Properties();
+
+  private static List<Integer> numbers(Any any) {
+    return any.list(0, 4, each -> each.number(-1_000, 1_000));
+  }
 
   private <T> List<T> inputs(int tries, Function<Any, T> generator) {
     List<T> inputs = new ArrayList<>();
@@ -25,7 +26,9 @@ class PropertyTest {
 
   @Test
   void everyRunHasTheSameInputs() {
-    assertThat(inputs(100, LISTS)).hasSize(100).isEqualTo(inputs(100, LISTS));
+    assertThat(inputs(100, PropertyTest::numbers))
+        .hasSize(100)
+        .isEqualTo(inputs(100, PropertyTest::numbers));
   }
 
   @Test
@@ -35,7 +38,8 @@ class PropertyTest {
 
   @Test
   void theSmallestAndTheLargestInputComeFirst() {
-    assertThat(inputs(2, LISTS)).containsExactly(List.of(), List.of(1_000, 1_000, 1_000, 1_000));
+    assertThat(inputs(2, PropertyTest::numbers))
+        .containsExactly(List.of(), List.of(1_000, 1_000, 1_000, 1_000));
   }
 
   @Test
@@ -86,25 +90,26 @@ class PropertyTest {
 
   @Test
   void oneSeedCanBeReplayed() {
-    List<List<Integer>> all = inputs(100, LISTS);
+    List<List<Integer>> all = inputs(100, PropertyTest::numbers);
     options.setProperty(Property.SEED, "42");
 
-    assertThat(inputs(100, LISTS)).isEqualTo(all.subList(42, 43));
+    assertThat(inputs(100, PropertyTest::numbers)).isEqualTo(all.subList(42, 43));
   }
 
   @Test
   void otherSeedsCanBeTried() {
-    List<List<Integer>> all = inputs(100, LISTS);
+    List<List<Integer>> all = inputs(100, PropertyTest::numbers);
     options.setProperty(Property.FIRST_SEED, "60");
 
-    assertThat(inputs(40, LISTS)).isEqualTo(all.subList(60, 100));
+    assertThat(inputs(40, PropertyTest::numbers)).isEqualTo(all.subList(60, 100));
   }
 
   @Test
   void aSeedThatIsNoNumberIsRefused() {
     options.setProperty(Property.SEED, "x");
 
-    assertThatThrownBy(() -> inputs(1, LISTS)).hasMessageContaining("-Dproperty.seed=x");
+    assertThatThrownBy(() -> inputs(1, PropertyTest::numbers))
+        .hasMessageContaining("-Dproperty.seed=x");
   }
 
   @Test

@@ -202,7 +202,7 @@ final class CalmWorld implements ClusterAccess {
   }
 
   private static int ordinal(HostPort host) {
-    return Integer.parseInt(host.host().replaceFirst("mongo-([0-9]+)\\..*", "$1"));
+    return Integer.parseInt(host.host(), "mongo-".length(), host.host().indexOf('.'), 10);
   }
 
   private static Pod pod(int ordinal) {

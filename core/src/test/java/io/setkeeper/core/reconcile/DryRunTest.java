@@ -47,6 +47,15 @@ class DryRunTest {
   }
 
   @Test
+  void theEndStateLacksAMemberWhoseRemovalIsOrdered() {
+    String machine = "backup.example.org:27017";
+    Scene scene = Scene.wholeSetOf(3).member(Member.voter(7, HostPort.parse(machine))).highestId(7);
+
+    assertThat(endVoters(scene)).contains(7);
+    assertThat(endVoters(scene.annotations(Asked.removalOf(machine)))).containsExactly(0, 1, 2);
+  }
+
+  @Test
   void aChangedMemberSaysEachField() {
     assertThat(Scene.wholeSetOf(3).annotations(Asked.hidden(1, true)).explanation().diff())
         .containsExactly(

@@ -157,6 +157,13 @@ class PreStopCheckTest {
         Scene.wholeSetOf(3).statefulSet(new StatefulSetView.Unknown("timeout")), "still primary");
   }
 
+  @Test
+  void withTheApiServerAwayNobodyCountsAsScaledAway() {
+    isOpen(
+        leaving(3, 2).replicas(2).statefulSet(new StatefulSetView.Unknown("timeout")),
+        "a majority stays");
+  }
+
   @ParameterizedTest
   @CsvSource({"10,5", "30,15", "40,20", "60,40", "120,100"})
   void mongodKeepsHalfOfTheGracePeriodOrTwentySeconds(int grace, int patience) {

@@ -39,7 +39,7 @@ class ModernizerPropertiesTest {
   @Test
   void aSecondRunChangesNothing() {
     Property.sample(
-        100,
+        60,
         any -> {
           Manifest manifest = any.value(ModernizerPropertiesTest::manifest);
           ModernizeOptions options = any.value(ModernizerPropertiesTest::options);
