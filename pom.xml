@@ -43,6 +43,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- Select a toolchain even if Maven itself runs on JDK 25. Otherwise, plugins start the `java` on the PATH. -->
+    <toolchain.jdk.mode>Never</toolchain.jdk.mode>
 
     <!-- docs/decisions/ explains the choice of each library. -->
     <version.archunit>1.5.0</version.archunit>
@@ -84,6 +86,9 @@
 
     <!-- The tests named IT that run, as an expression of JUnit tags. CONTRIBUTING.md lists the tags. -->
     <tags>smoke</tags>
+    <!-- The mongod of their sandboxes, and the folder of their reports. .ci/play sets both. -->
+    <story.mongod>standin</story.mongod>
+    <reports>${project.build.directory}/failsafe-reports</reports>
     <!-- The profile coverage sets this to the option that loads JaCoCo. -->
     <jacoco.agent />
     <test.jvm>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true</test.jvm>
@@ -431,6 +436,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
@@ -525,7 +531,7 @@
       </build>
     </profile>
     <profile>
-      <!-- JaCoCo in the JVMs of the tests. All modules add to one file, which `.ci/full coverage` reports. -->
+      <!-- JaCoCo in the JVMs of the tests. All modules add to one file, which `mvn -Pcoverage jacoco:report` reads. -->
       <id>coverage</id>
       <activation>
         <property>
@@ -597,7 +603,6 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
           <configuration>
-            <fork>true</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
@@ -619,6 +624,8 @@
             </environmentVariables>
             <argLine>${test.jvm} @{jacoco.agent}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Many tests cause failures on purpose. Their logs go to target/surefire-reports. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
         </plugin>
         <plugin>
@@ -628,9 +635,11 @@
           <configuration>
             <environmentVariables>
               <!-- A test downloads nothing. -->
-              <SETKEEPER_MONGOD>standin</SETKEEPER_MONGOD>
+              <SETKEEPER_MONGOD>${story.mongod}</SETKEEPER_MONGOD>
             </environmentVariables>
             <groups>${tags}</groups>
+            <reportsDirectory>${reports}</reportsDirectory>
+            <summaryFile>${reports}/summary-${project.artifactId}.xml</summaryFile>
             <argLine>${test.jvm} @{jacoco.agent}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -648,6 +657,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>
+            <skipIfEmpty>true</skipIfEmpty>
             <archive>
               <addMavenDescriptor>false</addMavenDescriptor>
             </archive>
@@ -706,8 +716,6 @@
             </goals>
             <configuration>
               <version>[25,26)</version>
-              <!-- Select a toolchain even if Maven itself runs on JDK 25. Otherwise, plugins start the `java` on the PATH. -->
-              <useJdk>Never</useJdk>
               <discoverToolchains>true</discoverToolchains>
             </configuration>
           </execution>

@@ -32,28 +32,47 @@ find_maven() {
   esac
 }
 
-report() { # shows which module is being built: one line that is redrawn on a terminal, one short text elsewhere
-  local line module terminal=
+# Shows the module that is being built and the elapsed time: a line for each module, or on a terminal one line that is redrawn.
+report() {
+  local line module='' began=$SECONDS terminal=
   [ -t 2 ] && terminal=yes
-  [ -n "$terminal" ] || printf 'setkeeper: building it from its sources (the first time takes a minute or two)\n' >&2
+  printf 'setkeeper: building it from its sources (the first time takes one or two minutes)\n' >&2
   while IFS= read -r line; do
     case $line in
-      *'] Building Setkeeper'*)
-        module=${line##*Building Setkeeper}
-        module=${module%%[[:digit:]].*}
-        [ -z "$terminal" ] || printf '\r\033[Ksetkeeper: building it from its sources%s' "$module" >&2
+      *'] Building Setkeeper: '*) # [INFO] Building Setkeeper: core 0.1.0   [2/14]
+        module=${line##*Building Setkeeper: }
+        module="${module%% *} [${line##*[}"
         ;;
+      *'(train) @'*) module='class caches' ;;
+      '') [ -n "$terminal" ] || continue ;;
+      *) continue ;;
     esac
+    if [ -n "$terminal" ]; then
+      printf '\r\033[K%4d s  %s' $((SECONDS - began)) "$module" >&2
+    else
+      printf '%4d s  %s\n' $((SECONDS - began)) "$module" >&2
+    fi
   done
   [ -z "$terminal" ] || printf '\r\033[K' >&2
+}
+
+# Runs Maven, and adds an empty line each second, so that the elapsed time moves while Maven is silent.
+# Tests are neither compiled nor run. Maven runs on the JDK that was found here, so it needs no toolchain. It then compiles all
+# modules in its own JVM, which is quicker than a new javac for each.
+maven() {
+  local code
+  while sleep 1 >/dev/null; do echo || exit; done 2>/dev/null &
+  (cd "$here" && JAVA_HOME=$jdk PATH=$jdk/bin:$PATH SETKEEPER_CHECKS=no \
+    mvn -B -ntp "$@" -am -Dtoolchain.jdk.mode=IfMatch -Dmaven.test.skip=true package 2>&1 </dev/null) | tee "$log"
+  code=$?
+  kill $! 2>/dev/null
+  return $code
 }
 
 build() { # the arguments name what Maven builds
   find_maven
   set -o pipefail
-  # Tests are neither compiled nor run. JAVA_HOME: so that Maven uses the JDK that was found here.
-  if ! (cd "$here" && JAVA_HOME=$jdk mvn -B -ntp "$@" -am -Dmaven.test.skip=true package 2>&1 </dev/null) |
-    tee "$log" | report; then
+  if ! maven "$@" | report; then
     grep -E '^\[ERROR\]' "$log" | sed 's/ -> \[Help [0-9]*\]$//' |
       grep -vE '^\[ERROR\] *(\[Help [0-9]+\].*|To see the full stack trace.*|Re-run Maven.*|For more information.*)?$' |
       uniq | head -n 30 >&2

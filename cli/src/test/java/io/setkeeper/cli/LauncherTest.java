@@ -109,6 +109,11 @@ class LauncherTest {
   }
 
   @Test
+  void theBuildShowsEachModuleWithTheElapsedTime() throws Exception {
+    assertThat(run("version").said()).containsPattern("(?m)^ +\\d+ s  core \\[2/9]$");
+  }
+
+  @Test
   void theSecondCallBuildsNothing() throws Exception {
     run("version");
     Result second = run("version");
