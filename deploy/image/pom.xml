@@ -21,6 +21,7 @@
     <image.revision />
     <image.aot>yes</image.aot>
     <image.mongod />
+    <image.releases />
   </properties>
 
   <dependencies>
@@ -141,6 +142,7 @@
                     <argument>revision=${image.revision}</argument>
                     <argument>aot=${image.aot}</argument>
                     <argument>mongod=${image.mongod}</argument>
+                    <argument>releases=${image.releases}</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -8,6 +8,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -16,6 +18,7 @@ import java.util.stream.Collectors;
  */
 final class GivenMongod {
   private static final String MISSING = " => not found";
+  private static final Pattern RELEASE = Pattern.compile("db version v(\\d+\\.\\d+)");
 
   private GivenMongod() {}
 
@@ -25,7 +28,7 @@ final class GivenMongod {
    * @throws Unbuildable the file is not a mongod, or does not run on this machine
    */
   static Root layOut(Order order, Path binary) throws IOException {
-    check(binary);
+    var _ = release(binary);
     Path root = order.root(Program.MONGOD);
     Folders.delete(root);
     Folders.copy(binary, Layout.in(root, Layout.MONGOD + "/bin/mongod"));
@@ -75,7 +78,12 @@ final class GivenMongod {
     return copied;
   }
 
-  private static void check(Path binary) throws IOException {
+  /**
+   * Returns the release of a mongod, such as 8.0.
+   *
+   * @throws Unbuildable the file is not a mongod, or does not run on this machine
+   */
+  static String release(Path binary) throws IOException {
     if (!Files.isRegularFile(binary) || !MachineBase.isElf(binary)) {
       throw new Unbuildable("-Dimage.mongod is no program for Linux: " + binary);
     }
@@ -85,9 +93,11 @@ final class GivenMongod {
           "%s needs libraries that this machine has not: %s. Install them"
               .formatted(binary, String.join(", ", missing)));
     }
-    if (!Commands.run(List.of(binary.toString(), "--version")).contains("db version v")) {
+    Matcher version = RELEASE.matcher(Commands.run(List.of(binary.toString(), "--version")));
+    if (!version.find()) {
       throw new Unbuildable("%s --version does not say that it is a mongod".formatted(binary));
     }
+    return version.group(1);
   }
 
   /** Returns the libraries that ldd does not find. */

@@ -42,6 +42,10 @@ public final class Main {
     if (order.mongod().isPresent()) {
       pack(order, GivenMongod.layOut(order, order.mongod().get()));
     }
+    for (Path mongod : order.releases()) {
+      Order release = order.forRelease(GivenMongod.release(mongod));
+      pack(release, GivenMongod.layOut(release, mongod));
+    }
   }
 
   private static void packWithParts(Order order, Root root) throws IOException {

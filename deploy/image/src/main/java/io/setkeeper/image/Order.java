@@ -2,6 +2,7 @@ package io.setkeeper.image;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param revision the commit of the sources, for the label; empty for no label
  * @param aot whether the programs are trained
  * @param mongod a real mongod that also gets an image; empty for none
+ * @param releases more mongods that get an image each, with their release as its tag
  */
 record Order(
     Path work,
@@ -33,7 +35,8 @@ record Order(
     Optional<String> base,
     Optional<String> revision,
     boolean aot,
-    Optional<Path> mongod) {
+    Optional<Path> mongod,
+    List<Path> releases) {
   /** The prefix that the manifests, the chart and {@code modernize} ask for. */
   static final String DEFAULT_PREFIX = "setkeeper";
 
@@ -55,19 +58,31 @@ record Order(
         given.optional("base"),
         given.optional("revision"),
         given.yes("aot"),
-        given.optional("mongod").map(Order::absolute));
+        given.optional("mongod").map(text -> absolute("mongod", text)),
+        given.optional("releases").stream()
+            .flatMap(text -> Arrays.stream(text.split(",", -1)))
+            .map(text -> absolute("releases", text))
+            .toList());
   }
 
   /**
    * Reads the path of a mongod. It must be absolute, because Maven runs this program in another
    * folder than the user's.
    */
-  private static Path absolute(String text) {
+  private static Path absolute(String key, String text) {
     Path path = Path.of(text);
     if (!path.isAbsolute()) {
-      throw new Unbuildable("-Dimage.mongod is no absolute path: " + text);
+      throw new Unbuildable("-Dimage.%s is no absolute path: %s".formatted(key, text));
     }
     return path;
+  }
+
+  /** Returns the order for the image of one release of MongoDB. It has a folder of its own. */
+  Order forRelease(String release) {
+    Path folder = work.resolve("releases").resolve(release);
+    return new Order(
+        folder, flags, licence, version, time, prefix, release, base, revision, aot, mongod,
+        releases);
   }
 
   /** Returns the name of an image, as manifests have it. */

@@ -46,6 +46,16 @@ class OrderTest {
   }
 
   @Test
+  void eachReleaseOfMongoDbHasItsOwnTagAndTarball() {
+    Order order = with("releases=/7/mongod,/8/mongod");
+
+    assertThat(order.releases()).containsExactly(Path.of("/7/mongod"), Path.of("/8/mongod"));
+    assertThat(order.forRelease("8.0").name(Program.MONGOD)).isEqualTo("setkeeper/mongod:8.0");
+    assertThat(order.forRelease("8.0").tarball(Program.MONGOD))
+        .isEqualTo(order.work().resolve("releases/8.0/setkeeper-mongod.tar"));
+  }
+
+  @Test
   void withoutABaseItIsThisMachines() {
     assertThat(with().base()).isEmpty();
   }
