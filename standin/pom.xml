@@ -74,9 +74,9 @@
       <plugin>
         <!-- A hosts file for this JVM only, with the host names of the recordings. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The two long test classes, for sets and recordings, mostly wait for elections, so they run in parallel. -->
+          <!-- The tests with live members mostly wait for elections, so they run in parallel. -->
           <forkCount>2</forkCount>
           <argLine>${test.jvm} @{jacoco.agent} -Djdk.net.hosts.file=${project.basedir}/src/test/resources/replay/hosts</argLine>
         </configuration>

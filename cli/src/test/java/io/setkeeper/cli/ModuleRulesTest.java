@@ -31,6 +31,7 @@ class ModuleRulesTest {
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("core", List.of()),
+              Map.entry("testkit", List.of("org.junit.", "org.opentest4j.")),
               Map.entry(
                   "manifests",
                   List.of("io.setkeeper.core.", "tools.jackson.", "org.snakeyaml.engine.")),

@@ -11,12 +11,14 @@ import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /** The end of a primary, announced or not. The mongod's preStop hook calls its sidecar. */
+@Tag("releases")
 class HandOverIT {
   @TempDir private static Path folder = Path.of("");
   private static Command setkeeper = new Command(folder, folder);

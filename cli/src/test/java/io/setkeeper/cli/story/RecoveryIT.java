@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -35,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The return of a majority that was given up. Its pods come back with their volumes while the
  * survivor is unreachable.
  */
+@Tag("releases")
 class RecoveryIT {
   /** Longer than two election timeouts of a real mongod. */
   private static final Duration TWO_ELECTIONS = Duration.ofSeconds(25);

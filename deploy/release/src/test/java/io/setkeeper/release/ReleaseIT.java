@@ -1,12 +1,12 @@
 package io.setkeeper.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Everything that a release consists of, installed and used as its readers would do it. */
-@Tag("release")
+@Tag("packages")
 class ReleaseIT {
   private static final Path CHECKOUT =
       Path.of(System.getProperty("setkeeper.checkout")).toAbsolutePath().normalize();
@@ -76,8 +76,8 @@ class ReleaseIT {
   }
 
   @Test
+  @Needs(Need.DPKG)
   void theDebianPackageInstallsTheCommandAndTakesItAwayAgain() throws Exception {
-    assumeThat(Path.of("/usr/bin/dpkg")).as("dpkg, which installs Debian packages").exists();
     Path root = Files.createDirectories(folder.resolve("root/var/lib/dpkg/updates"));
     Path system = folder.resolve("root");
     Files.createFile(root.resolveSibling("status"));
@@ -107,18 +107,11 @@ class ReleaseIT {
         "archives=yes");
   }
 
-  /**
-   * The clone builds itself, so this test has this user's Maven. Error Prone is off: it takes most
-   * of the compiler's time, and this build has already checked the sources.
-   */
+  /** The clone builds itself, so this test has this user's Maven. */
   @Test
   void aCloneInstallsItselfAndUninstallLeavesNothing() throws Exception {
     Path prefix = folder.resolve("prefix");
     shell("git clone -q file://%s %s/clone".formatted(CHECKOUT, folder));
-    Files.writeString(
-        folder.resolve("clone/.mvn/maven.config"),
-        "-Derrorprone.options=-XepDisableAllChecks\n",
-        StandardOpenOption.APPEND);
     String said = shell("%s/clone/setkeeper install --prefix %s".formatted(folder, prefix));
     assertThat(said).contains("is installed in " + prefix.resolve("bin"));
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.glusterfs.grpc.NodePublishVolumeRequest;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The driver with a real GlusterFS, on a host of the test's own. */
+@Needs({Need.GLUSTERFS, Need.MOUNT_NAMESPACE})
 class GlusterMountIT {
   @TempDir private static Path folder;
 

@@ -2,6 +2,8 @@ package io.setkeeper.glusterfs.csi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The way from the driver's container to the host, with a host of the test's own. */
+@Needs(Need.MOUNT_NAMESPACE)
 class HostCommandsIT {
   private static final List<String> HOSTILE =
       List.of("printf", "%s|", "two words", "$(touch /run/owned)", "*", "'\"; exit 3");

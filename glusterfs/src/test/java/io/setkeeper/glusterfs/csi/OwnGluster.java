@@ -2,7 +2,6 @@ package io.setkeeper.glusterfs.csi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,11 +17,6 @@ record OwnGluster(Path folder, Process glusterd) implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   static OwnGluster start(Path folder) throws IOException {
-    assumeTrue(
-        "root".equals(System.getProperty("user.name"))
-            && Files.exists(Path.of("/dev/fuse"))
-            && Files.exists(Path.of("/usr/sbin/glusterd")),
-        "needs root, /dev/fuse and glusterd");
     Path settings =
         Files.writeString(
             folder.resolve("glusterd.vol"),

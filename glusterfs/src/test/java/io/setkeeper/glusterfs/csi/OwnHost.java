@@ -1,7 +1,6 @@
 package io.setkeeper.glusterfs.csi;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,9 +23,6 @@ record OwnHost(Process process) implements AutoCloseable {
    * @param setup shell commands that prepare its files, in its mount namespace
    */
   static OwnHost start(String setup) throws IOException {
-    assumeTrue(
-        "root".equals(System.getProperty("user.name")) && Files.exists(Path.of("/usr/bin/nsenter")),
-        "needs root and nsenter, to have a mount namespace of its own");
     String script =
         """
         set -e
@@ -44,7 +40,7 @@ record OwnHost(Process process) implements AutoCloseable {
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     BufferedReader output = process.inputReader();
-    assumeTrue("ready".equals(output.readLine()), "may not mount anything on this machine");
+    assertThat(output.readLine()).isEqualTo("ready");
     return new OwnHost(process);
   }
 

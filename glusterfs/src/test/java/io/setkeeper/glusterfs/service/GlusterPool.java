@@ -2,7 +2,6 @@ package io.setkeeper.glusterfs.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.setkeeper.glusterfs.gluster.Gluster;
 import io.setkeeper.glusterfs.gluster.GlusterFailure;
@@ -32,14 +31,8 @@ final class GlusterPool implements AutoCloseable {
     this.folder = folder;
   }
 
-  /** Starts the machines, or skips the test if this one can't have them. */
+  /** Starts the machines. */
   static GlusterPool start(Path folder, int machines) throws Exception {
-    assumeTrue("root".equals(System.getProperty("user.name")), "GlusterFS needs root");
-    assumeTrue(Files.exists(Path.of("/dev/fuse")), "GlusterFS needs /dev/fuse for its mounts");
-    assumeTrue(
-        Stream.of("/usr/sbin/glusterd", "/usr/local/sbin/glusterd")
-            .anyMatch(program -> Files.isExecutable(Path.of(program))),
-        "glusterd is not installed (Debian: glusterfs-server)");
     GlusterPool pool = new GlusterPool(folder);
     boolean started = false;
     try {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.glusterfs.gluster.MountedVolume;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** The service with a real pool of three machines. */
+@Needs(Need.GLUSTERFS)
 class VolumeServiceIT {
   private static final int MACHINES = 3;
   private static final Duration PATIENCE = Duration.ofMinutes(4);

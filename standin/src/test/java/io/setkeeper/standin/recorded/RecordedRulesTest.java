@@ -34,7 +34,7 @@ import org.junit.jupiter.api.function.Executable;
  * Tests of the pure rules with the recordings. Every recorded command that concerns configs is
  * checked by the rules. Every recorded hello, replSetGetStatus and replSetGetConfig is computed
  * again from the state that it shows. Tests that need a running set are in {@code
- * RecordedScenariosTest}.
+ * RecordedScenariosIT}.
  */
 class RecordedRulesTest {
 

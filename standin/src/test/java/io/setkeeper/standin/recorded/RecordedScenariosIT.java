@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
  * answer. Known gaps are listed in {@code replay/not-yet-covered.csv} and printed. The test fails
  * if a line there no longer excuses any difference.
  */
-class RecordedScenariosTest {
+class RecordedScenariosIT {
 
   @TestFactory
   Stream<DynamicNode> recordings() {

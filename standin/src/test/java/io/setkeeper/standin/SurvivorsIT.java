@@ -11,11 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The remaining members of a set after the others are gone. */
-class SurvivorsTest {
+@Tag("long")
+class SurvivorsIT {
   @TempDir Path folder;
 
   private InProcessSet set;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replica sets of stand-ins in this process, accessed with the official driver. */
-class StandInSetTest {
+class StandInSetIT {
   @TempDir Path folder;
 
   private InProcessSet set;

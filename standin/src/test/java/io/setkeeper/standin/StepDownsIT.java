@@ -17,11 +17,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients with retryable writes while the primary role moves from member to member. */
-class StepDownsTest {
+@Tag("long")
+class StepDownsIT {
   private static final int ROUNDS = 6;
   private static final int IN_PROGRESS = 117;
   private static final Document PATIENT_STEP_DOWN =

@@ -2,7 +2,6 @@ package io.setkeeper.backup.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.backup.history.Backups;
@@ -12,35 +11,27 @@ import io.setkeeper.backup.history.Stretch;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.ProofResult;
-import java.io.File;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The repository, with a real restic. */
-class RepositoryTest {
+@Needs(Need.RESTIC)
+class RepositoryIT {
   private static final String SET = "6b06ee4c1e690628ad44c896";
   private static final OpTime FROM = new OpTime(1, 1_797_000_000L, 1);
   private static final OpTime TO = new OpTime(2, 1_797_000_060L, 7);
   @TempDir private Path folder = Path.of("");
-
-  @BeforeEach
-  void hasRestic() {
-    boolean installed =
-        Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
-            .anyMatch(path -> Files.isExecutable(Path.of(path, "restic")));
-    assumeTrue(installed, "restic is not installed: apt-get install restic");
-  }
 
   private Repository repository(String of, String password) {
     Map<String, String> environment = new HashMap<>(System.getenv());

@@ -14,13 +14,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Host names that appear only after the first lookup, or change their address, as pods' names do.
  */
-class LateNamesTest {
+@Tag("long")
+class LateNamesIT {
   private static final String IP = "127.77.91.1";
   private static final String NAME = "mongo-0.mongo.default.svc.cluster.local";
   private static final String OTHER = "mongo-1.mongo.default.svc.cluster.local";
@@ -81,7 +83,7 @@ class LateNamesTest {
   }
 
   private MongoClient client() {
-    await().atMost(LONG).until(LateNamesTest::listens);
+    await().atMost(LONG).until(LateNamesIT::listens);
     return MongoClients.create("mongodb://%s/?directConnection=true".formatted(IP));
   }
 

@@ -2,13 +2,12 @@ package io.setkeeper.chart;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
  * The test of the alerts, and of the board's queries. Prometheus' own promtool decides. Without it,
  * only the names are compared.
  */
-class AlertsTest {
+@Needs(Need.PROMTOOL)
+class AlertsIT {
   private static final Path RULES = Chart.FOLDER.resolve("monitoring/rules.yaml");
   private static final Path BOARD = Chart.FOLDER.resolve("monitoring/board.json");
   private static final Path TESTS = Path.of("src/test/promtool/alerts.yaml");
@@ -30,10 +30,6 @@ class AlertsTest {
   }
 
   private static void promtool(String... arguments) throws IOException, InterruptedException {
-    assumeTrue(
-        Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool"))),
-        "promtool is not on the PATH; Debian's package prometheus has it");
     Process process = new ProcessBuilder(arguments).redirectErrorStream(true).start();
     String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(printed).isZero();

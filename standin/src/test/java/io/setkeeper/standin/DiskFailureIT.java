@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DiskFailureTest {
+class DiskFailureIT {
   @Test
   void aMemberThatCannotWriteEndsAsMongodDoes(@TempDir Path folder) throws Exception {
     try (InProcessSet set = new InProcessSet(folder, 99);

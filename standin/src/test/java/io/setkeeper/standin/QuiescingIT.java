@@ -17,11 +17,13 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shutdown sequence after SIGTERM, beyond what the recording {@code quiesce} shows. */
-class QuiescingTest {
+@Tag("long")
+class QuiescingIT {
   /** A timeout so long that a test that waits for it fails. */
   private static final Duration TOO_LONG = Duration.ofMinutes(10);
 
