@@ -154,7 +154,7 @@ public final class DecideBench {
     Path folder = Files.createTempDirectory("setkeeper-decide-");
     Path state = folder.resolve("state");
     try {
-      setkeeper(folder, "up", "--detach", "--mongod", "standin", "--timeout", "240");
+      setkeeper(folder, "up", "--detach", "--mongod", "8.0", "--timeout", "240");
       String primary =
           first(setkeeper(folder, "status", "-o", "json"), "\"primary\"\\s*:\\s*\"([^\"]+)\"");
       Config config = Config.fromKubeconfig(Files.readString(state.resolve("kubeconfig")));

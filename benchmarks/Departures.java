@@ -66,12 +66,7 @@ public final class Departures {
       sandbox.runAsIs("modernize", "examples/mongo", "-o", manifests.toString());
       System.err.println(
           sandbox.setkeeper(
-              "up",
-              "--detach",
-              "--mongod",
-              Harness.option(args, "--mongod", "standin"),
-              "-f",
-              manifests.toString()));
+              "up", "--detach", "--mongod", Harness.mongod(args), "-f", manifests.toString()));
       Config config = Config.fromKubeconfig(sandbox.kubeconfig().toFile());
       try (KubernetesClient kubernetes = new KubernetesClientBuilder().withConfig(config).build();
           Writer writer = new Writer(sandbox.setkeeper("uri"), 5)) {

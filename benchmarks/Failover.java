@@ -22,10 +22,7 @@ public final class Failover {
   private static final long ASK_MILLIS = 20;
   private static final long AFTERWARDS_MILLIS = 500;
 
-  /**
-   * The pause after each write. Without it, the writes would fill the stand-in's memory within
-   * minutes.
-   */
+  /** The pause after each write. It leaves the processors to the members. */
   private static final long PAUSE_MILLIS = 5;
 
   /** More writes than can be in flight when the primary is killed. */
@@ -49,7 +46,7 @@ public final class Failover {
     System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "error");
     int runs = Integer.parseInt(Harness.option(args, "--runs", "5"));
     try (Sandbox sandbox = new Sandbox("failover")) {
-      new Failover(sandbox).run(runs, Harness.option(args, "--mongod", "standin"));
+      new Failover(sandbox).run(runs, Harness.mongod(args));
     }
   }
 

@@ -42,6 +42,11 @@ final class Harness {
     return at < 0 ? otherwise : args[at + 1];
   }
 
+  /** The value of {@code --mongod} for a sandbox: a release or a path. */
+  static String mongod(String[] args) {
+    return option(args, "--mongod", "8.0");
+  }
+
   long askMillis() {
     return askMillis;
   }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A benchmark for how long it takes from an archive to a healthy set of three, with the stand-in.
+ * A benchmark for how long it takes from an archive to a healthy set of three.
  *
  * <p>Build the archives first (docs/install.md). Then run it from the checkout with JDK 25 and
  * nothing else running: {@code java -cp 'cli/target/dist/lib/*' benchmarks/Installation.java
- * [--runs N]}. It prints the size of each archive, too.
+ * [--runs N] [--mongod PATH]}. It prints the size of each archive, too.
  */
 public final class Installation {
   private static final Path ARCHIVES = Path.of("deploy/release/target");
@@ -25,7 +25,7 @@ public final class Installation {
       String name = archive.getFileName().toString();
       harness.note(name + ", MB", Files.size(archive) / MB);
       for (int run = 0; run < runs; run++) {
-        measure(archive, name, harness);
+        measure(archive, name, Harness.mongod(args), harness);
       }
     }
     harness.print();
@@ -37,7 +37,8 @@ public final class Installation {
     }
   }
 
-  private static void measure(Path archive, String name, Harness harness) throws Exception {
+  private static void measure(Path archive, String name, String mongod, Harness harness)
+      throws Exception {
     Path folder = Files.createTempDirectory("setkeeper-benchmark-");
     Path release = Files.createDirectory(folder.resolve("release"));
     String setkeeper = release.resolve("bin/setkeeper").toString();
@@ -52,7 +53,7 @@ public final class Installation {
       harness.note(name + ", unpacked, s", unpacked);
       double healthy =
           Harness.seconds(
-              () -> run(List.of(setkeeper, "up", "--detach", "--mongod", "standin"), state));
+              () -> run(List.of(setkeeper, "up", "--detach", "--mongod", mongod), state));
       harness.note(name + ", unpacked and healthy, s", unpacked + healthy);
     } finally {
       run(List.of(setkeeper, "down", "--volumes"), state);

@@ -213,7 +213,7 @@ public final class OnCluster implements AutoCloseable {
     if (modernize.waitFor() != 0) {
       throw new IllegalStateException(Files.readString(said));
     }
-    String mongod = Harness.option(args, "--mongod-image", "setkeeper/standin:" + tag);
+    String mongod = Harness.option(args, "--mongod-image", "setkeeper/mongod:8.0");
     List<HasMetadata> objects = new ArrayList<>();
     try (Stream<Path> files = Files.list(output)) {
       for (Path file : files.sorted().toList()) {

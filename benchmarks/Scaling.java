@@ -38,7 +38,7 @@ public final class Scaling {
     Harness harness = new Harness(ASK_MILLIS);
     try (Sandbox sandbox = new Sandbox("scaling");
         Mongods mongods = new Mongods(harness, sandbox::pods)) {
-      sandbox.setkeeper("up", "--detach", "--mongod", Harness.option(args, "--mongod", "standin"));
+      sandbox.setkeeper("up", "--detach", "--mongod", Harness.mongod(args));
       mongods.awaitVoters(3);
       Scaling scaling = new Scaling(harness, sandbox, mongods);
       scaling.grow();

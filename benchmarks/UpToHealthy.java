@@ -30,8 +30,8 @@ import javax.net.ssl.TrustManagerFactory;
  * much memory its processes use.
  *
  * <p>Run it from a built checkout with JDK 25 and nothing else running: {@code java
- * benchmarks/UpToHealthy.java [RUNS]}. There are five runs by default, each with a new state
- * folder.
+ * benchmarks/UpToHealthy.java [RUNS [MONGOD]]}. There are five runs by default, each with a new
+ * state folder.
  *
  * <p>The times come from a watch on the pods, which is opened as soon as the API server answers,
  * and from the end of the command. Prints the median, the lowest and the highest value.
@@ -61,6 +61,7 @@ public final class UpToHealthy {
 
   public static void main(String[] args) throws Exception {
     int runs = args.length > 0 ? Integer.parseInt(args[0]) : DEFAULT_RUNS;
+    String mongod = args.length > 1 ? args[1] : "8.0";
     if (new ProcessBuilder("./setkeeper", "--version").inheritIO().start().waitFor() != 0) {
       throw new IllegalStateException(
           "./setkeeper --version failed: run this from a checkout that builds");
@@ -68,7 +69,7 @@ public final class UpToHealthy {
     var times = new EnumMap<Phase, List<Double>>(Phase.class);
     var weights = new TreeMap<String, List<Double>>();
     for (int run = 1; run <= runs; run++) {
-      Map<Phase, Double> moments = run(weights);
+      Map<Phase, Double> moments = run(mongod, weights);
       moments.forEach(
           (phase, seconds) -> times.computeIfAbsent(phase, p -> new ArrayList<>()).add(seconds));
       System.err.printf("run %d of %d: %s%n", run, runs, moments);
@@ -81,14 +82,15 @@ public final class UpToHealthy {
     print("| RSS when healthy | median | least | most |", weights, name -> name, "%.0f MiB");
   }
 
-  private static Map<Phase, Double> run(Map<String, List<Double>> weights) throws Exception {
+  private static Map<Phase, Double> run(String mongod, Map<String, List<Double>> weights)
+      throws Exception {
     Path folder = Files.createTempDirectory("setkeeper-benchmark-");
     Path state = folder.resolve("state");
     Path log = folder.resolve("log");
     try {
       var moments = new ConcurrentHashMap<Phase, Double>();
       long start = System.nanoTime();
-      Process up = start(log, "up", "--detach", "--mongod", "standin", "--state", state.toString());
+      Process up = start(log, "up", "--detach", "--mongod", mongod, "--state", state.toString());
       Thread watcher = Thread.ofVirtual().start(() -> watch(state, start, moments, up));
       if (!up.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS) || up.exitValue() != 0) {
         throw new IllegalStateException("up failed:\n" + Files.readString(log));
