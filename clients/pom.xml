@@ -10,7 +10,7 @@
   </parent>
   <artifactId>setkeeper-clients</artifactId>
   <name>Setkeeper clients</name>
-  <description>Tests of ./setkeeper from outside, with Helm's library, kubectl, mongosh and pymongo. The last three must be on the PATH; .ci/clients installs them.</description>
+  <description>Tests from outside: of the docs and scripts, and of ./setkeeper with Helm's library, kubectl, mongosh and pymongo.</description>
 
   <!-- No dependency on Setkeeper's modules: these tests use the launcher, as a user does. -->
   <dependencies>

@@ -24,7 +24,7 @@ class DocumentsTest {
   void theReadmesTestCommandIsTheOneThatTheBuildRuns() throws IOException {
     assertThat(Readme.named("README.md").commands()).contains("mvn verify");
     assertThat(Files.readAllLines(Setkeeper.checkout().resolve(".ci/run")))
-        .contains("stage mvn -B verify");
+        .contains("SETKEEPER_CHECKS=yes stage mvn -B verify");
   }
 
   @Test

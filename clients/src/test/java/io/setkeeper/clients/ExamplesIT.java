@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class ExamplesIT {
   }
 
   @Test
+  @Tag("long")
   void theNodeTestsPassBesideAReplicaSet() throws IOException {
     copy("retry-node");
     Run.of(folder, Map.of(), List.of("npm", "install", "--no-audit", "--no-fund")).succeeded();
@@ -50,13 +52,15 @@ class ExamplesIT {
     assertThat(beside("npm", "test").succeeded().out()).contains("pass 1");
   }
 
-  /** The artifact has to be installed, as long as no repository has it. */
+  /**
+   * No repository has the artifact, so this installs it as it is built. Other tests use that build
+   * meanwhile.
+   */
   @Test
   void theJavaTestsPassWithTheJUnitExtension() throws IOException {
     var maven = List.of("mvn", "-B", "-ntp");
     var install = new ArrayList<>(maven);
-    install.addAll(
-        List.of("install", "-Dmaven.test.skip=true", "-Dformat.skip", "-pl", "junit", "-am"));
+    install.addAll(List.of("-pl", "junit", "-am", "validate", "jar:jar", "install:install"));
     Run.of(Setkeeper.checkout(), Map.of(), install).succeeded();
     copy("retry-java");
     var test = new ArrayList<>(maven);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Failover and scaling as seen by clients that connect with the printed connection string. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("long")
 class FailoverIT {
 
   private final Setkeeper setkeeper = Setkeeper.inANewFolder();

@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A drain of the sandbox's node with kubectl, while a client writes. */
+@Tag("long")
 class KubectlDrainIT {
   private final Setkeeper setkeeper = Setkeeper.inANewFolder();
 

@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example's manifests, used with kubectl alone. */
+@Tag("long")
 class KubectlRecipeIT {
 
   @Test

@@ -61,7 +61,7 @@ record Run(List<String> command, int exitCode, String out, String err) {
     try {
       return builder.start();
     } catch (IOException e) {
-      throw new AssertionError("cannot run " + command.getFirst() + "; .ci/clients installs it", e);
+      throw new AssertionError("cannot run " + command.getFirst() + "; .ci/tools installs it", e);
     }
   }
 

@@ -36,6 +36,7 @@ import tools.jackson.databind.JsonNode;
 @ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.BACKUPS})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("releases")
 class BackupIT {
   private static final long WRITING_SECONDS = Long.getLong("e2e.backupSeconds", 30);
 

@@ -51,6 +51,7 @@ class RecipeIT {
   }
 
   @Test
+  @Tag("releases")
   void threePodsAreThreeVotersUnderTheirStableNames() {
     Seen now = set.awaitWhole(3, 3);
     assertThat(now.members())
@@ -88,6 +89,7 @@ class RecipeIT {
   }
 
   @Test
+  @Tag("releases")
   void aDeletedPrimaryComesBackAndNoWriteIsLost() throws Exception {
     String primary = set.primary();
     Map<String, Integer> ids = set.ids();
@@ -125,6 +127,7 @@ class RecipeIT {
 
   @Test
   @Tag("long")
+  @Tag("releases")
   void aRollingRestartFailsNoRetryableWrite() throws Exception {
     List<String> uids = set.uids();
     Writer.Result result =

@@ -10,16 +10,19 @@ import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tests of {@code setkeeper rotate}, in a set with a key file, a login and TLS. */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(2)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RotationIT {
   private static final String USER = "app";
 
@@ -44,6 +47,7 @@ class RotationIT {
   }
 
   @Test
+  @Order(1)
   void theMembersGetAnotherKeyInSpiteOfInterruptions() throws Exception {
     Story.underAWriter(
         set,
@@ -57,6 +61,7 @@ class RotationIT {
 
   /** The command's own login is the one whose password changes. */
   @Test
+  @Order(2)
   void aRotationToAGivenPasswordThatWasKilledGoesOn(@TempDir Path folder) throws Exception {
     String next = "battery-staple";
     String[] rotate = {"rotate", "password", "--password-stdin"};
@@ -87,6 +92,7 @@ class RotationIT {
 
   @Test
   @Tag("long")
+  @Order(3)
   void theSidecarsGetAnotherPasswordInSpiteOfInterruptions() throws Exception {
     Story.underAWriter(
         set,

@@ -13,6 +13,8 @@ class ScalingIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
+  @Tag("releases")
+  @Tag("standin")
   void fromThreeToFiveAndBackNoWriteFailsAndRemainingMembersKeepTheirIds() throws Exception {
     try (MongoSet set = Recipe.applied("scaling", folder);
         ConfigWatch watch = watchOnceFormed(set)) {

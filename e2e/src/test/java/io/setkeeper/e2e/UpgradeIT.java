@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1)
+@Tag("upgrade")
 class UpgradeIT {
   private static final String NO_IMAGE = "localhost/setkeeper/no-such-mongod:";
 

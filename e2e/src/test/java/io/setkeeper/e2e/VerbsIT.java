@@ -19,7 +19,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tests of the {@code ./setkeeper} verbs on a set in a cluster, run as a user does. */
-@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VerbsIT {
   private static final List<List<String>> VERBS =
@@ -110,6 +109,7 @@ class VerbsIT {
   }
 
   @Test
+  @Tag("long")
   void anotherNamespaceIsRefusedByEveryVerb() {
     for (List<String> verb : VERBS) {
       refused(setkeeper.in("nowhere").run(verb), "nowhere");
@@ -119,6 +119,7 @@ class VerbsIT {
   @Test
   @Tag("cluster")
   @ClusterNeeds(ClusterNeeds.Thing.RIGHTS)
+  @Tag("long")
   void aUserWithoutRightsSeesWhichAreMissingAndNothingIsChanged(@TempDir Path folder)
       throws IOException {
     Setkeeper stranger = setkeeper.as(Stranger.kubeconfig(set, folder));

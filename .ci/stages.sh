@@ -1,0 +1,54 @@
+# The functions that .ci/run and .ci/full share. It changes to the root of the checkout.
+# shellcheck shell=bash
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+logs=$(mktemp -d)
+declare -A beside=()
+trap 'for job in "${beside[@]}"; do kill -- "-$job" 2>/dev/null || true; done; rm -rf "$logs"' EXIT
+
+# stage COMMAND...: runs a command, and prints how long it took. If it fails, the run ends.
+stage() {
+  local start=$SECONDS code=0
+  printf '\n=== %s\n' "$*"
+  "$@" || code=$?
+  printf '=== %d s, exit code %d: %s\n' $((SECONDS - start)) "$code" "$*"
+  [ "$code" -eq 0 ] || exit "$code"
+}
+
+# start NAME COMMAND...: starts a stage beside the following ones, in a process group of its own. `finish NAME` prints its output.
+start() {
+  set -m
+  (stage "${@:2}") >"$logs/$1" 2>&1 </dev/null &
+  set +m
+  beside[$1]=$!
+}
+
+finish() {
+  local code=0
+  wait "${beside[$1]}" || code=$?
+  unset "beside[$1]"
+  cat "$logs/$1"
+  return "$code"
+}
+
+# Runs a command at the lowest priority. Linux divides the processors between sessions first, and `nice` counts only within one.
+# The containers of sandboxes and of the cluster are outside this session, so the command needs its own.
+when_idle() {
+  if [ -w /proc/self/autogroup ]; then
+    setsid --wait setpriv --pdeathsig TERM sh -c 'echo 19 >/proc/self/autogroup; exec nice -n 19 "$@"' sh "$@"
+  else
+    nice -n 19 "$@"
+  fi
+}
+
+# The first of the seeds that belong to this state of the control loop and the simulator. A change elsewhere keeps it.
+first_new_seed() {
+  local hash
+  hash=$(find core/src/main simulator/src/main -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum)
+  echo $((16#${hash:0:12}))
+}
+
+# The number of new seeds that .ci/run plays. .ci/full goes on after them.
+# shellcheck disable=SC2034
+new_seeds=5000

@@ -1,0 +1,70 @@
+package io.setkeeper.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests of {@code .ci/report}, which decides whether CI accepts a skipped test. */
+class ReportTest {
+  private static final String PASSED =
+      "<testcase name=\"itForms\" classname=\"a.SetIT\" time=\"1\"/>\n";
+  private static final String SKIPPED =
+      """
+      <testcase name="itRestores(Path)" classname="a.SetIT" time="0">
+        <skipped message="needs restic"/>
+      </testcase>
+      """;
+
+  @TempDir private Path folder = Path.of("");
+
+  private Run report(String tests, String allowed) throws IOException {
+    Files.writeString(
+        folder.resolve("TEST-a.SetIT.xml"),
+        "<testsuite name=\"a.SetIT\" time=\"61.5\">\n" + tests + "</testsuite>");
+    Path list = Files.writeString(folder.resolve("allowed"), allowed);
+    return Run.of(
+        Setkeeper.checkout(),
+        Map.of("SETKEEPER_ALLOWED_SKIPS", list.toString()),
+        List.of(".ci/report", folder.toString()));
+  }
+
+  @Test
+  void aSkippedTestFailsTheRunAndIsNamedWithItsNeed() throws IOException {
+    Run run = report(PASSED + SKIPPED, "# a.SetIT is only a comment\n");
+
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.out())
+        .contains("a.SetIT.itRestores needs restic", "1 passed, 0 failed, 1 skipped");
+  }
+
+  @Test
+  void theListAllowsAClassOrAMethodOnlyWithAReason() throws IOException {
+    assertThat(report(SKIPPED, "a.SetIT  no restic here\n").succeeded().out())
+        .contains("no restic here");
+    assertThat(report(SKIPPED, "a.SetIT.itRestores  no restic here\n").exitCode()).isZero();
+    assertThat(report(SKIPPED, "a.SetIT\n").exitCode()).isEqualTo(1);
+    assertThat(report(SKIPPED, "a.SetIT.itForms  another test\n").exitCode()).isEqualTo(1);
+  }
+
+  @Test
+  void aRunWithoutTestsFails() throws IOException {
+    Run run = report("", "");
+
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.out()).contains("no test ran");
+  }
+
+  @Test
+  void whatATestPrintsIsNotAResult() throws IOException {
+    String printed = "<system-out><![CDATA[it said:\n<skipped/>\n]]></system-out>\n";
+
+    assertThat(report(PASSED + printed + PASSED, "").succeeded().out())
+        .contains("61 s  a.SetIT", "2 passed, 0 failed, 0 skipped");
+  }
+}
