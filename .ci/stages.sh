@@ -51,4 +51,4 @@ first_new_seed() {
 
 # The number of new seeds that .ci/run plays. .ci/full goes on after them.
 # shellcheck disable=SC2034
-new_seeds=5000
+new_seeds=2000

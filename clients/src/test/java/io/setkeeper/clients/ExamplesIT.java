@@ -37,6 +37,7 @@ class ExamplesIT {
   }
 
   @Test
+  @Tag("long")
   void thePythonTestsPassBesideAReplicaSet() throws IOException {
     copy("retry-python");
 

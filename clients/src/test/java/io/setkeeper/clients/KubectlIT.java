@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -89,6 +90,7 @@ class KubectlIT {
   }
 
   @Test
+  @Tag("long")
   void scaleChangesTheReplicasAndTheMembersFollow() {
     var scaled = setkeeper.kubectl("scale", "statefulset/mongo", "--replicas=4").succeeded();
     assertThat(scaled.out()).isEqualTo("statefulset.apps/mongo scaled\n");
@@ -99,6 +101,7 @@ class KubectlIT {
   }
 
   @Test
+  @Tag("long")
   void aDeletedPodComesBackWithItsNameAndClaim() {
     var deleted = uid();
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,6 +53,7 @@ class OverlaysIT {
   }
 
   @Test
+  @Tag("long")
   void overlaysAreAcceptedAndNativeSidecarsFormASet() throws IOException {
     try (var setkeeper = Setkeeper.up()) {
       setkeeper.kubectl("create", "namespace", "shop").succeeded();

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A test that the commands of the first pages work. A shell runs them one after the other. */
 class ReadmeIT {
@@ -18,9 +18,18 @@ class ReadmeIT {
   private static final String UP = "./setkeeper up";
   private static final String VERIFY = "mvn verify";
 
-  @ParameterizedTest
-  @ValueSource(strings = {"README.md", "docs/start.md"})
-  void theCommandsOfThePageWork(String page, @TempDir Path folder) throws IOException {
+  @Test
+  void theCommandsOfTheReadmeWork(@TempDir Path folder) throws IOException {
+    type("README.md", folder);
+  }
+
+  @Test
+  @Tag("long")
+  void theCommandsOfTheFirstStepsWork(@TempDir Path folder) throws IOException {
+    type("docs/start.md", folder);
+  }
+
+  private static void type(String page, Path folder) throws IOException {
     Path script =
         Files.writeString(folder.resolve("page.sh"), script(Readme.named(page).commands()));
     var state = Map.of("XDG_STATE_HOME", folder.toString());

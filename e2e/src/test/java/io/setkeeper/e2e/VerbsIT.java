@@ -71,6 +71,7 @@ class VerbsIT {
   }
 
   @Test
+  @Tag("long")
   void aDriverAtTheProxiesLosesNothingWhileThePrimaryIsDeletedAndTheSetIsScaled() throws Exception {
     try (Writer writer = Writer.start(Route.throughConnect(set), "proxies")) {
       set.deleteAndAwaitAnew(set.primary());
@@ -95,6 +96,7 @@ class VerbsIT {
   @Test
   @Tag("cluster")
   @ClusterNeeds(ClusterNeeds.Thing.KUBECTL)
+  @Tag("long")
   void itIsAPluginOfKubectl(@TempDir Path bin) throws IOException {
     Path link = bin.resolve("kubectl-setkeeper");
     Files.createSymbolicLink(link, setkeeper.checkout().resolve("setkeeper"));

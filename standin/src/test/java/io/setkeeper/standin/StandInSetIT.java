@@ -12,10 +12,12 @@ import org.bson.Document;
 import org.bson.types.ObjectId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replica sets of stand-ins in this process, accessed with the official driver. */
+@Tag("long")
 class StandInSetIT {
   @TempDir Path folder;
 

@@ -41,6 +41,7 @@ class HandOverIT {
   }
 
   @Test
+  @Tag("long")
   void noRetryableWriteFailsWhenThePrimarysPodIsDeleted() throws Exception {
     String primary = before.path("primary").asString();
     try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "handover")) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -100,6 +101,7 @@ class VolumeServiceIT {
   }
 
   @Test
+  @Tag("long")
   void theHookLeavesNothingOfThreeCopies() throws Exception {
     for (int machine = 1; machine < MACHINES; machine++) {
       Path hook = pool.work(machine).resolve(DeleteHook.PLACE);
@@ -127,6 +129,7 @@ class VolumeServiceIT {
   }
 
   @Test
+  @Tag("long")
   void aMemberWaitsForTheOnlyMachineThatHasNoneOfItsSet() throws Exception {
     String id = client.create(HeketiClient.request(member(0), 1)).path("id").asString();
     client.create(HeketiClient.request(member(1), 1));
@@ -150,6 +153,7 @@ class VolumeServiceIT {
   }
 
   @Test
+  @Tag("long")
   void aKilledServiceLeavesNoHalfMadeVolume() throws Exception {
     service.close();
     try (ServiceProcess killed = ServiceProcess.start(pool)) {
@@ -172,6 +176,7 @@ class VolumeServiceIT {
   }
 
   @Test
+  @Tag("long")
   void aMountThatAKilledServiceLeftIsRemovedAndItsFilesStay() throws Exception {
     String name = client.create(HeketiClient.request("", 1)).path("name").asString();
     Path mounts = pool.bricks().resolve(".mounts");
