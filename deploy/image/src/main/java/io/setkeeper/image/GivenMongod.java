@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -110,13 +111,18 @@ final class GivenMongod {
 
   /**
    * Returns the search path for these libraries (LD_LIBRARY_PATH). The image has no loader cache,
-   * and without one the loader searches only a few folders.
+   * and without one the loader searches only a few folders. The system's folders come last: a
+   * mongod that brings its own C++ library does not start with the system's.
    */
   static String folders(Collection<String> libraries) {
     return libraries.stream()
         .map(library -> Path.of(library).resolveSibling("").toString())
         .distinct()
-        .sorted()
+        .sorted(Comparator.comparing(GivenMongod::isOfTheSystem).thenComparing(folder -> folder))
         .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static boolean isOfTheSystem(String folder) {
+    return folder.startsWith("/lib") || folder.startsWith("/usr/lib");
   }
 }

@@ -66,8 +66,8 @@ class GivenMongodTest {
   }
 
   @Test
-  void theLoaderIsToldEveryFolderOnce() {
+  void theLoaderIsToldEveryFolderOnceAndThoseOfTheSystemLast() {
     assertThat(GivenMongod.folders(List.of("/usr/local/lib/b.so", "/lib/c.so", "/lib/a.so")))
-        .isEqualTo("/lib:/usr/local/lib");
+        .isEqualTo("/usr/local/lib:/lib");
   }
 }
