@@ -53,7 +53,7 @@ import java.util.stream.Stream;
  *
  * <p>The pass is the production one: it reads the state, decides, and finds nothing to do. It runs
  * in this process, in the role of the primary's sidecar, against a sandbox of three members with
- * the stand-in. The bytes are those of all threads, including the driver's and the informers'.
+ * MongoDB 8.0. The bytes are those of all threads, including the driver's and the informers'.
  * {@code --core-only} skips the sandbox.
  */
 public final class DecideBench {
