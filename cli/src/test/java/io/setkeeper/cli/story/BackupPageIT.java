@@ -49,6 +49,8 @@ class BackupPageIT {
             .matcher(Files.readString(Path.of("../docs/backup.md")))
             .results()
             .map(it -> it.group(1))
+            // restic's own commands are for a shard and for an earlier set. This story has neither.
+            .filter(block -> !block.startsWith("restic snapshots"))
             .toList();
     BackedUpSet set = BackedUpSet.in(home);
     try {
