@@ -18,25 +18,30 @@
   </licenses>
 
   <modules>
-    <module>testkit</module>
-    <module>core</module>
-    <module>manifests</module>
-    <module>mongodb</module>
-    <module>backup</module>
-    <module>kubernetes</module>
-    <module>keeper</module>
-    <module>simulator</module>
-    <module>standin</module>
-    <module>proxy</module>
-    <module>sandbox</module>
-    <module>glusterfs</module>
+    <module>tests/testkit</module>
+    <module>product/core</module>
+    <module>product/manifests</module>
+    <module>product/mongodb</module>
+    <module>product/backup</module>
+    <module>product/kubernetes</module>
+    <module>product/keeper</module>
+    <module>product/proxy</module>
+    <module>product/remote</module>
+    <module>product/status</module>
+    <module>product/operations</module>
+    <module>product/glusterfs</module>
+    <module>sandbox/standin</module>
+    <module>sandbox/cluster</module>
+    <module>sandbox/server</module>
+    <module>tests/simulator</module>
     <module>cli</module>
-    <module>junit</module>
+    <module>sandbox/junit</module>
     <module>deploy/image</module>
     <module>deploy/release</module>
     <module>deploy/chart-test</module>
-    <module>clients</module>
-    <module>e2e</module>
+    <module>tests/stories</module>
+    <module>tests/clients</module>
+    <module>tests/e2e</module>
   </modules>
 
   <properties>
@@ -154,6 +159,31 @@
       <dependency>
         <groupId>io.setkeeper</groupId>
         <artifactId>setkeeper-glusterfs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-remote</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-status</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
 

@@ -14,7 +14,7 @@ esac
 up_to_date() {
   local newer
   [ -f "$dist/built" ] || return 1
-  newer=$(find "$here/pom.xml" "$here"/*/pom.xml "$here"/*/src/main "$here/examples/mongo" -newer "$dist/built" -print 2>/dev/null |
+  newer=$(cd "$here" && find pom.xml {cli,product/*,sandbox/*,tests/simulator}/{pom.xml,src/main} examples/mongo -newer "$dist/built" -print 2>/dev/null |
     head -n 1)
   [ -z "$newer" ]
 }

@@ -45,7 +45,7 @@ when_idle() {
 # The first of the seeds that belong to this state of the control loop and the simulator. A change elsewhere keeps it.
 first_new_seed() {
   local hash
-  hash=$(find core/src/main simulator/src/main -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum)
+  hash=$(find product/core/src/main tests/simulator/src/main -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum)
   echo $((16#${hash:0:12}))
 }
 

@@ -20,58 +20,15 @@
   <dependencies>
     <dependency>
       <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-manifests</artifactId>
+      <artifactId>setkeeper-operations</artifactId>
     </dependency>
     <dependency>
       <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-mongodb</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-backup</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-kubernetes</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-keeper</artifactId>
+      <artifactId>setkeeper-server</artifactId>
     </dependency>
     <dependency>
       <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-simulator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-standin</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-proxy</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-sandbox</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-glusterfs</artifactId>
-      <exclusions>
-        <!-- Only the node driver needs gRPC, and it runs from an image of its own. -->
-        <exclusion>
-          <groupId>io.grpc</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.google.protobuf</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.google.code.findbugs</groupId>
@@ -80,18 +37,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-httpclient-jdk</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -206,17 +151,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- The end-to-end tests wait a lot, and each class has its own sandbox, so they run in parallel. -->
-          <forkCount>2</forkCount>
-          <systemPropertyVariables>
-            <setkeeper.dist>${project.build.directory}/dist</setkeeper.dist>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

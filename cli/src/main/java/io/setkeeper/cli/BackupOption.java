@@ -1,15 +1,15 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.backup.BackupContainer;
-import io.setkeeper.cli.backup.BackupFolder;
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.Ref;
-import io.setkeeper.cli.manifest.Manifest;
-import io.setkeeper.cli.mongod.MongodProgram;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.server.mongod.MongodProgram;
+import io.setkeeper.status.backup.BackupContainer;
+import io.setkeeper.status.backup.BackupFolder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,7 @@ final class BackupOption {
     }
     boolean added = false;
     for (Manifest manifest : manifests) {
-      if (manifest.ref().type().equals(Kinds.STATEFUL_SET)) {
+      if (manifest.ref().type().equals(Kind.STATEFUL_SET)) {
         String namespace = manifest.ref().namespace();
         added |=
             BackupContainer.add(
@@ -84,7 +84,7 @@ final class BackupOption {
   private static ConfigMaps configMaps(List<Manifest> manifests, String namespace) {
     return name ->
         manifests.stream()
-            .filter(m -> m.ref().equals(Ref.to(Kinds.CONFIG_MAP, namespace, name)))
+            .filter(m -> m.ref().equals(Ref.to(Kind.CONFIG_MAP, namespace, name)))
             .map(Manifest::object)
             .findFirst();
   }

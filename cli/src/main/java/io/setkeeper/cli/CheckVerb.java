@@ -1,9 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ExitCode;
 import io.setkeeper.cli.manifest.Kustomization;
-import io.setkeeper.cli.manifest.Manifests;
-import io.setkeeper.cli.manifest.SourceFile;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Finding;
@@ -13,6 +10,8 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.server.manifest.Manifests;
+import io.setkeeper.server.manifest.SourceFile;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.ApiRefusal;
-import io.setkeeper.cli.cluster.Kube;
-import io.setkeeper.cli.cluster.KubeContext;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.KubernetesVersion;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.KubeContext;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ record ClusterFacts(KubernetesVersion version, String namespace) {
 
   private static void check(Kube kube, String name, String context) {
     try {
-      List<String> there = kube.list(Kinds.STORAGE_CLASS, "").stream().map(Json::name).toList();
+      List<String> there = kube.list(Kind.STORAGE_CLASS, "").stream().map(Json::name).toList();
       if (!there.contains(name)) {
         throw new Refusal(
             "There is no StorageClass %s in context %s".formatted(name, context),

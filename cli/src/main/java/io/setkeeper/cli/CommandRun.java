@@ -1,10 +1,9 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ChildProcess;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.base.ShutdownSignal;
-import io.setkeeper.cli.base.StateFolder;
-import io.setkeeper.cli.server.ServerProcess;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.ServerProcess;
+import io.setkeeper.server.ShutdownSignal;
+import io.setkeeper.server.StateFolder;
 import java.util.List;
 import java.util.Map;
 

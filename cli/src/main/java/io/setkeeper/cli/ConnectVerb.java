@@ -1,14 +1,12 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ChildProcess;
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.connect.Connect;
-import io.setkeeper.cli.connect.ConnectReporter;
-import io.setkeeper.cli.connect.Ports;
-import io.setkeeper.cli.explain.Access;
 import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.connect.Connect;
+import io.setkeeper.remote.connect.ConnectReporter;
+import io.setkeeper.remote.connect.Ports;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -97,7 +95,7 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
 
   private Integer connect(SetOption.Opened opened) throws InterruptedException {
     Ports ports = new Ports(port);
-    MongodAccess access = Access.at(opened.place(), opened.set());
+    MongodAccess access = Access.at(opened.place(), opened.set(), Environment.ofProcess());
     if (opened.set().demandsTls() && access.tls().isEmpty()) {
       throw new Refusal(
           "The mongods of statefulset/%s require TLS, which a proxy can't read"

@@ -1,12 +1,10 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ChildProcess;
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.control.Control;
-import io.setkeeper.cli.explain.Access;
-import io.setkeeper.cli.view.Observer;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.server.control.Control;
+import io.setkeeper.status.StatusReader;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -44,12 +42,12 @@ final class ControlVerb implements Callable<Integer> {
         Environment.ofProcess()
             .get(ChildProcess.VARIABLE)
             .orElseThrow(() -> new Refusal("No connection string", "Run it with: up --"));
-    try (Observer observer =
-            Observer.of(
+    try (StatusReader observer =
+            StatusReader.of(
                 opened.kube(),
                 opened.place(),
                 opened.set(),
-                Access.at(opened.place(), opened.set()));
+                Access.at(opened.place(), opened.set(), Environment.ofProcess()));
         BufferedReader requests =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       Control control = new Control(opened.kube(), opened.set(), observer, uri);

@@ -1,8 +1,7 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.cluster.Ref;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.cluster.Ref;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,8 +34,8 @@ final class DeleteVerb implements Callable<Integer> {
   }
 
   private Ref delete(PlaceOption.Opened opened) {
-    Ref ref = Target.parse(target, Kinds.POD, opened.namespace());
-    Target.require(opened.kube(), ref);
+    Ref ref = ObjectArgument.parse(target, Kind.POD, opened.namespace());
+    ObjectArgument.require(opened.kube(), ref);
     opened.kube().delete(ref);
     out.println(ref + " deleted");
     return ref;

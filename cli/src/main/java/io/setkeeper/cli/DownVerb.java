@@ -1,10 +1,10 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.base.StateFolder;
-import io.setkeeper.cli.server.SandboxFolder;
-import io.setkeeper.cli.server.ServerProcess;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.SandboxFolder;
+import io.setkeeper.server.ServerProcess;
+import io.setkeeper.server.StateFolder;
 import java.io.PrintWriter;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -1,21 +1,5 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.ApiRefusal;
-import io.setkeeper.cli.cluster.MongoSet;
-import io.setkeeper.cli.cluster.NamespaceObjects;
-import io.setkeeper.cli.cluster.Place;
-import io.setkeeper.cli.cluster.SetReader;
-import io.setkeeper.cli.explain.Access;
-import io.setkeeper.cli.explain.ExplainJson;
-import io.setkeeper.cli.explain.ExplainText;
-import io.setkeeper.cli.explain.SetExplanation;
-import io.setkeeper.cli.status.problem.LoginProblem;
-import io.setkeeper.cli.status.problem.Problem;
-import io.setkeeper.cli.status.problem.ProblemJson;
-import io.setkeeper.cli.status.problem.ProblemReader;
-import io.setkeeper.cli.view.ProblemText;
 import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -23,6 +7,21 @@ import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.FindingText;
 import io.setkeeper.manifests.check.Scope;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.NamespaceObjects;
+import io.setkeeper.remote.cluster.SetReader;
+import io.setkeeper.status.explain.ExplainJson;
+import io.setkeeper.status.explain.ExplainText;
+import io.setkeeper.status.explain.SetExplanation;
+import io.setkeeper.status.problem.LoginProblem;
+import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.ProblemJson;
+import io.setkeeper.status.problem.ProblemReader;
+import io.setkeeper.status.problem.ProblemText;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
@@ -127,10 +126,7 @@ final class ExplainVerb implements Callable<Integer> {
   private static List<Finding> findings(SetOption.Opened opened) {
     Scope scope =
         NamespaceObjects.of(opened.kube(), opened.set(), "namespace " + opened.set().namespace());
-    return switch (opened.place()) {
-      case Place.Sandbox _ -> Checks.runInSandbox(scope);
-      case Place.Cluster _ -> Checks.run(scope);
-    };
+    return opened.place().isLocal() ? Checks.runInSandbox(scope) : Checks.run(scope);
   }
 
   private static SetExplanation explain(SetOption.Opened opened, Snapshot snapshot) {
@@ -158,7 +154,10 @@ final class ExplainVerb implements Callable<Integer> {
   private static Look look(SetOption.Opened opened) {
     try (SetReader reader =
         SetReader.open(
-            opened.kube(), opened.place(), opened.set(), Access.at(opened.place(), opened.set()))) {
+            opened.kube(),
+            opened.place(),
+            opened.set(),
+            Access.at(opened.place(), opened.set(), Environment.ofProcess()))) {
       Snapshot snapshot = reader.snapshot();
       return new Look(snapshot, reader.lacksLogin());
     } catch (IllegalArgumentException e) {

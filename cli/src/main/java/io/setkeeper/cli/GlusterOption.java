@@ -1,10 +1,10 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.base.StateFolder;
-import io.setkeeper.cli.manifest.Manifest;
 import io.setkeeper.glusterfs.local.GlusterProcesses;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.server.StateFolder;
 import java.nio.file.Files;
 import java.util.List;
 import picocli.CommandLine.Option;

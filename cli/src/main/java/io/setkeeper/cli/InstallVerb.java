@@ -1,8 +1,8 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Dist;
-import io.setkeeper.cli.base.Environment;
 import io.setkeeper.cli.install.Installation;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.server.Dist;
 import java.io.File;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.server.ServerProcess;
+import io.setkeeper.server.ServerProcess;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,15 +2,14 @@ package io.setkeeper.cli;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.ApiRefusal;
-import io.setkeeper.cli.cluster.Kube;
-import io.setkeeper.cli.cluster.Ref;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.sandbox.SavedLogs;
-import io.setkeeper.sandbox.kinds.Kinds;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -83,8 +82,8 @@ final class LogsVerb implements Callable<Integer> {
   private Ref print(PlaceOption.Opened opened) {
     String name = podName();
     Kube kube = opened.kube();
-    Ref ref = Ref.to(Kinds.POD, opened.namespace(), name);
-    JsonNode found = kube.find(ref).orElseThrow(() -> Target.missing(kube, ref));
+    Ref ref = Ref.to(Kind.POD, opened.namespace(), name);
+    JsonNode found = kube.find(ref).orElseThrow(() -> ObjectArgument.missing(kube, ref));
     String chosen = choose(found);
     if (follow) {
       follow(kube, ref, chosen);

@@ -1,12 +1,11 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.ErrorLog;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.base.ShutdownSignal;
-import io.setkeeper.cli.cluster.ApiRefusal;
 import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.server.ErrorLog;
+import io.setkeeper.server.ShutdownSignal;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
@@ -83,7 +82,7 @@ public final class Main {
     Exception e = explained(thrown);
     if (e instanceof Refusal refusal) {
       verb.getErr().println("setkeeper: " + refusal.getMessage());
-      return refusal.exitCode();
+      return refusal.isAboutHealth() ? ExitCode.NOT_HEALTHY : ExitCode.WRONG;
     }
     if (e instanceof UnusableManifest unusable) {
       verb.getErr().println("setkeeper: " + unusable.getMessage());

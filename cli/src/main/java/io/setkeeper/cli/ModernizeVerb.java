@@ -1,11 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Dist;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.manifest.Kustomization;
-import io.setkeeper.cli.manifest.Manifests;
-import io.setkeeper.cli.manifest.SourceFile;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.cli.manifest.SourceWriter;
 import io.setkeeper.manifests.check.Finding;
@@ -18,6 +13,10 @@ import io.setkeeper.manifests.modernize.Note;
 import io.setkeeper.manifests.modernize.Report;
 import io.setkeeper.manifests.modernize.Result;
 import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.Dist;
+import io.setkeeper.server.manifest.Manifests;
+import io.setkeeper.server.manifest.SourceFile;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -1,6 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.manifest.Manifests;
+import io.setkeeper.server.manifest.Manifests;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

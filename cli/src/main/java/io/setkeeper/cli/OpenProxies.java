@@ -1,8 +1,7 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ChildProcess;
-import io.setkeeper.cli.connect.Connect;
-import io.setkeeper.cli.connect.ConnectReporter;
+import io.setkeeper.remote.connect.Connect;
+import io.setkeeper.remote.connect.ConnectReporter;
 import java.util.List;
 import java.util.Map;
 

@@ -1,13 +1,16 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.backup.RestoredSet;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.ApiRefusal;
-import io.setkeeper.cli.cluster.Kube;
-import io.setkeeper.cli.cluster.KubeContext;
-import io.setkeeper.cli.cluster.Place;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.operations.restore.RestoreManifests;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ClusterPlace;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.server.SandboxPlace;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -91,7 +94,7 @@ final class PlaceOption {
   }
 
   private Opened openSandbox() {
-    Place place = new Place.Sandbox(state.folder());
+    Place place = new SandboxPlace(state.folder(), Environment.ofProcess());
     Kube kube = state.connect();
     try {
       return new Opened(kube, place, namespaceOrOnly(() -> namespacesOfSets(kube)));
@@ -103,8 +106,8 @@ final class PlaceOption {
 
   /** Those of restored sets don't count: the original is meant. */
   private static List<String> namespacesOfSets(Kube kube) {
-    return kube.list(Kinds.STATEFUL_SET, "").stream()
-        .filter(set -> !Json.has(set, "metadata", "labels", RestoredSet.LABEL))
+    return kube.list(Kind.STATEFUL_SET, "").stream()
+        .filter(set -> !Json.has(set, "metadata", "labels", RestoreManifests.LABEL))
         .map(Json::namespace)
         .toList();
   }
@@ -131,6 +134,6 @@ final class PlaceOption {
     }
     KubeContext cluster = KubeContext.read(kubeconfig.file(), context);
     return new Opened(
-        cluster.open(), new Place.Cluster(cluster), namespace.orElse(cluster.namespace()));
+        cluster.open(), new ClusterPlace(cluster), namespace.orElse(cluster.namespace()));
   }
 }

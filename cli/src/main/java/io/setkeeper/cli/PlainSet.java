@@ -1,16 +1,16 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.Kube;
-import io.setkeeper.cli.cluster.Place;
-import io.setkeeper.cli.cluster.PodInfo;
-import io.setkeeper.cli.cluster.Ref;
-import io.setkeeper.cli.status.problem.Problem;
-import io.setkeeper.cli.status.problem.ProblemReader;
-import io.setkeeper.cli.status.problem.SetObjects;
 import io.setkeeper.cli.view.Changes;
-import io.setkeeper.cli.view.LastingProblems;
 import io.setkeeper.core.state.Plural;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.problem.LastingProblems;
+import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.ProblemReader;
+import io.setkeeper.status.problem.SetObjects;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,13 +66,13 @@ record PlainSet(Kube kube, Place place, Ref ref, PrintWriter out) {
 
   private void check(
       SetObjects set, List<Problem> problems, int ready, Instant deadline, Duration timeout) {
-    GivingUp.inVain(problems)
+    StartupFailure.inVain(problems)
         .ifPresent(
             refusal -> {
               throw refusal;
             });
     if (Instant.now().isAfter(deadline)) {
-      throw GivingUp.tooLate(
+      throw StartupFailure.tooLate(
           ref + " is not ready",
           timeout,
           problems,

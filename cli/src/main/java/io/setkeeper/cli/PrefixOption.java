@@ -1,8 +1,8 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.install.Installation;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

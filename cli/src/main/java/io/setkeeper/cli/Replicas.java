@@ -2,11 +2,11 @@ package io.setkeeper.cli;
 
 import static java.util.function.Predicate.not;
 
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.MongoSet;
-import io.setkeeper.cli.manifest.Manifest;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,7 +43,7 @@ final class Replicas {
     check(replicas);
     List<ObjectNode> all =
         manifests.stream()
-            .filter(manifest -> manifest.ref().type().equals(Kinds.STATEFUL_SET))
+            .filter(manifest -> manifest.ref().type().equals(Kind.STATEFUL_SET))
             .map(Manifest::object)
             .toList();
     List<ObjectNode> sets =

@@ -1,14 +1,14 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.change.ChangedSet;
-import io.setkeeper.cli.cluster.SavedStatefulSet;
-import io.setkeeper.cli.explain.Access;
-import io.setkeeper.cli.resize.ResizeCommand;
-import io.setkeeper.cli.resize.ResizeOrder;
-import io.setkeeper.cli.view.Observer;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.operations.SetClient;
+import io.setkeeper.operations.resize.ResizeCommand;
+import io.setkeeper.operations.resize.ResizeOrder;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.cluster.SavedStatefulSet;
+import io.setkeeper.status.StatusReader;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
@@ -102,9 +102,9 @@ final class ResizeVerb implements Callable<Integer> {
   }
 
   private int resize(SetOption.Opened opened, ResizeOrder order) throws InterruptedException {
-    try (Observer observer = observer(opened)) {
+    try (StatusReader observer = observer(opened)) {
       new ResizeCommand(
-              new ChangedSet(opened.kube(), opened.place(), opened.set(), observer),
+              new SetClient(opened.kube(), opened.place(), opened.set(), observer),
               timeout,
               out::println)
           .resize(order, dryRun);
@@ -112,10 +112,13 @@ final class ResizeVerb implements Callable<Integer> {
     }
   }
 
-  private static Observer observer(SetOption.Opened opened) {
+  private static StatusReader observer(SetOption.Opened opened) {
     try {
-      return Observer.of(
-          opened.kube(), opened.place(), opened.set(), Access.at(opened.place(), opened.set()));
+      return StatusReader.of(
+          opened.kube(),
+          opened.place(),
+          opened.set(),
+          Access.at(opened.place(), opened.set(), Environment.ofProcess()));
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
     }

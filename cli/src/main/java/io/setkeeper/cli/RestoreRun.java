@@ -1,14 +1,15 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.backup.Restore;
-import io.setkeeper.cli.base.ShutdownSignal;
-import io.setkeeper.cli.cluster.Kube;
-import io.setkeeper.cli.cluster.MongoSet;
-import io.setkeeper.cli.cluster.Ref;
-import io.setkeeper.cli.explain.Access;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.MongodAccess;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.operations.restore.Restore;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.server.ShutdownSignal;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,7 +31,7 @@ final class RestoreRun {
    * host names differ.
    */
   static MongodAccess access(SetOption.Opened original) {
-    return Access.at(original.place(), original.set()).onLoopback();
+    return Access.at(original.place(), original.set(), Environment.ofProcess()).onLoopback();
   }
 
   /** Restores the data, and returns the restored set. */
@@ -51,7 +52,7 @@ final class RestoreRun {
   void delete() {
     namespace.ifPresent(
         own -> {
-          Ref ref = Ref.to(Kinds.NAMESPACE, "", Json.name(own));
+          Ref ref = Ref.to(Kind.NAMESPACE, "", Json.name(own));
           if (kube.find(ref).filter(it -> Json.uid(it).equals(Json.uid(own))).isPresent()) {
             kube.delete(ref, own);
           }

@@ -1,14 +1,13 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.backup.Restore;
-import io.setkeeper.cli.backup.RestoreRequest;
-import io.setkeeper.cli.backup.RestoreTime;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.ShutdownSignal;
-import io.setkeeper.cli.cluster.MongoSet;
-import io.setkeeper.cli.cluster.PodInfo;
-import io.setkeeper.cli.view.Picture;
 import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.operations.restore.Restore;
+import io.setkeeper.operations.restore.RestoreRequest;
+import io.setkeeper.operations.restore.RestoreTime;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.server.ShutdownSignal;
+import io.setkeeper.status.StatusSnapshot;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,8 +72,9 @@ final class RestoreVerb implements Callable<Integer> {
     MongodAccess access = RestoreRun.access(opened);
     MongoSet created = run.run();
     try (ShutdownSignal.Action _ = ShutdownSignal.then("undo", run::delete);
-        Show show = Show.of(opened.kube(), opened.place(), created, access, false, out)) {
-      Picture healthy = show.untilHealthy(timeout);
+        StatusWatch show =
+            StatusWatch.of(opened.kube(), opened.place(), created, access, false, out)) {
+      StatusSnapshot healthy = show.untilHealthy(timeout);
       if (healthy.connection().isEmpty()) {
         out.println(
             "For this machine: setkeeper connect -n %s. Inside the cluster:"

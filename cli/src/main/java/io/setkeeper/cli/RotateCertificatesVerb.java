@@ -1,6 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.rotate.CertificateCommand;
+import io.setkeeper.operations.rotate.CertificateCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;

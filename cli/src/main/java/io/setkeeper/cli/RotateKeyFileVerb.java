@@ -1,6 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.rotate.KeyFileCommand;
+import io.setkeeper.operations.rotate.KeyFileCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;

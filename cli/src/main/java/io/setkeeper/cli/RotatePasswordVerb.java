@@ -1,7 +1,7 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.rotate.NewPassword;
-import io.setkeeper.cli.rotate.PasswordCommand;
+import io.setkeeper.operations.rotate.NewPassword;
+import io.setkeeper.operations.rotate.PasswordCommand;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,7 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.rotate.RotationTarget;
+import io.setkeeper.operations.rotate.RotationTarget;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 

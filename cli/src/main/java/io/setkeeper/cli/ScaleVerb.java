@@ -1,10 +1,9 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.MongoSet;
-import io.setkeeper.cli.cluster.Ref;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -43,8 +42,9 @@ final class ScaleVerb implements Callable<Integer> {
   }
 
   private Ref scale(PlaceOption.Opened opened) {
-    Ref ref = Target.parse(target, Kinds.STATEFUL_SET, opened.namespace());
-    JsonNode found = opened.kube().find(ref).orElseThrow(() -> Target.missing(opened.kube(), ref));
+    Ref ref = ObjectArgument.parse(target, Kind.STATEFUL_SET, opened.namespace());
+    JsonNode found =
+        opened.kube().find(ref).orElseThrow(() -> ObjectArgument.missing(opened.kube(), ref));
     if (MongoSet.of(found).isEmpty()) {
       throw new Refusal(
           "%s in namespace '%s' has no mongod --replSet".formatted(ref, ref.namespace()),

@@ -1,11 +1,10 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Dist;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.StateFolder;
-import io.setkeeper.cli.mongod.MongodProgram;
-import io.setkeeper.cli.server.SandboxFolder;
-import io.setkeeper.cli.server.SandboxServer;
+import io.setkeeper.server.Dist;
+import io.setkeeper.server.SandboxFolder;
+import io.setkeeper.server.SandboxServer;
+import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.mongod.MongodProgram;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -44,10 +43,10 @@ final class ServeVerb implements Callable<Integer> {
     if (owner.isPresent() && starter.isEmpty()) {
       return ExitCode.WRONG; // it was killed a moment ago
     }
-    int code = SandboxServer.run(folder, dist, MongodProgram.parse(mongod), gluster, starter);
+    SandboxServer.run(folder, dist, MongodProgram.parse(mongod), gluster, starter);
     if (temporary && starter.filter(ProcessHandle::isAlive).isEmpty()) {
       SandboxFolder.delete(folder);
     }
-    return code;
+    return ExitCode.OK;
   }
 }

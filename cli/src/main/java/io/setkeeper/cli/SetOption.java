@@ -1,10 +1,10 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.Kube;
-import io.setkeeper.cli.cluster.MongoSet;
-import io.setkeeper.cli.cluster.Place;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import picocli.CommandLine.Mixin;
@@ -77,10 +77,9 @@ final class SetOption {
 
   private Opened choose(PlaceOption.Opened at) {
     String remedy =
-        switch (at.place()) {
-          case Place.Sandbox _ -> "Create one: setkeeper up; or name its namespace: -n NAMESPACE";
-          case Place.Cluster _ -> "Name its namespace: -n NAMESPACE";
-        };
+        at.place().isLocal()
+            ? "Create one: setkeeper up; or name its namespace: -n NAMESPACE"
+            : "Name its namespace: -n NAMESPACE";
     return new Opened(
         at.kube(), at.place(), MongoSet.choose(at.kube(), at.namespace(), named(), remedy));
   }
@@ -96,6 +95,6 @@ final class SetOption {
   }
 
   private static String withoutKind(String text) {
-    return text.contains("/") ? Target.parse(text, Kinds.STATEFUL_SET, "").name() : text;
+    return text.contains("/") ? ObjectArgument.parse(text, Kind.STATEFUL_SET, "").name() : text;
   }
 }

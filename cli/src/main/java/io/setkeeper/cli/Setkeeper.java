@@ -1,7 +1,7 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Dist;
 import io.setkeeper.cli.glusterfs.GlusterfsVerb;
+import io.setkeeper.server.Dist;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

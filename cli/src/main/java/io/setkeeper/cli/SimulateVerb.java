@@ -1,9 +1,9 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.simulate.Mutants;
 import io.setkeeper.cli.simulate.Order;
 import io.setkeeper.cli.simulate.Simulate;
+import io.setkeeper.remote.Refusal;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.StateFolder;
-import io.setkeeper.cli.cluster.Kube;
-import io.setkeeper.cli.server.ServerProcess;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.server.ServerProcess;
+import io.setkeeper.server.StateFolder;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

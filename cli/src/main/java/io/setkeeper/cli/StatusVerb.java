@@ -1,15 +1,14 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.explain.Access;
-import io.setkeeper.cli.status.SetStatus;
-import io.setkeeper.cli.status.StatusJson;
 import io.setkeeper.cli.view.Colours;
 import io.setkeeper.cli.view.Display;
-import io.setkeeper.cli.view.Observer;
-import io.setkeeper.cli.view.Picture;
 import io.setkeeper.cli.view.Table;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusJson;
+import io.setkeeper.status.StatusReader;
+import io.setkeeper.status.StatusSnapshot;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
@@ -62,8 +61,8 @@ final class StatusVerb implements Callable<Integer> {
   }
 
   private Integer show(SetOption.Opened opened) throws InterruptedException {
-    try (Observer observer = observer(opened)) {
-      Picture picture = observer.look();
+    try (StatusReader observer = observer(opened)) {
+      StatusSnapshot picture = observer.look();
       if (watch) {
         watch(observer, picture);
       } else if (format == Format.json) {
@@ -75,18 +74,21 @@ final class StatusVerb implements Callable<Integer> {
     }
   }
 
-  private static Observer observer(SetOption.Opened opened) {
+  private static StatusReader observer(SetOption.Opened opened) {
     try {
-      return Observer.of(
-          opened.kube(), opened.place(), opened.set(), Access.at(opened.place(), opened.set()));
+      return StatusReader.of(
+          opened.kube(),
+          opened.place(),
+          opened.set(),
+          Access.at(opened.place(), opened.set(), Environment.ofProcess()));
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
     }
   }
 
-  private void watch(Observer observer, Picture first) throws InterruptedException {
+  private void watch(StatusReader observer, StatusSnapshot first) throws InterruptedException {
     Display display = Display.of(first.status().set(), Environment.ofProcess(), out);
-    Picture picture = first;
+    StatusSnapshot picture = first;
     Optional<SetStatus> printed = Optional.empty();
     while (!out.checkError()) {
       if (format == Format.table) {

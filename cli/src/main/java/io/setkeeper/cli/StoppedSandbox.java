@@ -1,8 +1,8 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.base.StateFolder;
-import io.setkeeper.cli.server.ServerProcess;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.ServerProcess;
+import io.setkeeper.server.StateFolder;
 
 /**
  * Thrown when a verb needs a running sandbox and there is none. A verb that can do with the files

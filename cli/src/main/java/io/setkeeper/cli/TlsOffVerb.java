@@ -1,7 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.tls.TlsSwitch;
+import io.setkeeper.operations.tls.TlsSwitch;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,9 +1,8 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.tls.TlsSecret;
-import io.setkeeper.cli.tls.TlsSwitch;
+import io.setkeeper.operations.tls.TlsSecret;
+import io.setkeeper.operations.tls.TlsSwitch;
+import io.setkeeper.remote.Refusal;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.Callable;

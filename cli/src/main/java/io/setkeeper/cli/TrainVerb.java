@@ -1,7 +1,7 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Dist;
-import io.setkeeper.cli.train.Training;
+import io.setkeeper.server.Dist;
+import io.setkeeper.server.train.Training;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

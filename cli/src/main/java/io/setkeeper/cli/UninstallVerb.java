@@ -1,7 +1,7 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Environment;
 import io.setkeeper.cli.install.Installation;
+import io.setkeeper.remote.Environment;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,14 +1,14 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Dist;
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.base.StateFolder;
-import io.setkeeper.cli.mongod.MongodChoice;
-import io.setkeeper.cli.mongod.MongodMemory;
-import io.setkeeper.cli.mongod.MongodProgram;
-import io.setkeeper.cli.server.ServerProcess;
-import io.setkeeper.cli.server.ServerProcess.Lifetime;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.Dist;
+import io.setkeeper.server.ServerProcess;
+import io.setkeeper.server.ServerProcess.Lifetime;
+import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.mongod.MongodChoice;
+import io.setkeeper.server.mongod.MongodMemory;
+import io.setkeeper.server.mongod.MongodProgram;
 import java.io.PrintWriter;
 import java.util.Optional;
 

@@ -1,17 +1,16 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ChildProcess;
-import io.setkeeper.cli.base.Dist;
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.cli.manifest.Kustomization;
-import io.setkeeper.cli.manifest.Manifest;
-import io.setkeeper.cli.manifest.Manifests;
-import io.setkeeper.cli.manifest.SourceFile;
 import io.setkeeper.cli.manifest.SourceReader;
-import io.setkeeper.cli.server.Images;
-import io.setkeeper.cli.server.ServerProcess.Lifetime;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.server.Dist;
+import io.setkeeper.server.Images;
+import io.setkeeper.server.ServerProcess.Lifetime;
+import io.setkeeper.server.manifest.Manifests;
+import io.setkeeper.server.manifest.SourceFile;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,20 +1,20 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.base.ShutdownSignal;
-import io.setkeeper.cli.cluster.ApiRefusal;
-import io.setkeeper.cli.cluster.Kube;
-import io.setkeeper.cli.cluster.MongoSet;
-import io.setkeeper.cli.cluster.Place;
-import io.setkeeper.cli.cluster.Ref;
-import io.setkeeper.cli.manifest.Creation;
-import io.setkeeper.cli.manifest.Manifest;
-import io.setkeeper.cli.server.ServerProcess;
-import io.setkeeper.cli.view.Picture;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Creation;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.ServerProcess;
+import io.setkeeper.server.ShutdownSignal;
+import io.setkeeper.server.manifest.ProvidedClasses;
+import io.setkeeper.status.StatusSnapshot;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +57,7 @@ record UpWorkflow(
     try (Kube kube = Kube.open(server.state().kubeconfig())) {
       Optional<String> connection = Optional.empty();
       for (MongoSet set : awaitOthers(kube, created(kube))) {
-        try (Show show = show(kube, set)) {
+        try (StatusWatch show = show(kube, set)) {
           connection = untilHealthy(show).connection();
         }
       }
@@ -81,7 +81,7 @@ record UpWorkflow(
     try (Kube kube = Kube.open(server.state().kubeconfig())) {
       List<MongoSet> sets = awaitOthers(kube, created(kube));
       for (MongoSet set : sets) {
-        try (Show show = show(kube, set)) {
+        try (StatusWatch show = show(kube, set)) {
           untilHealthy(show);
           if (set.equals(sets.getLast())) {
             out.println(HOW_TO_END);
@@ -100,12 +100,12 @@ record UpWorkflow(
     }
   }
 
-  private Show show(Kube kube, MongoSet set) {
-    return Show.of(kube, place(), set, verbose, out);
+  private StatusWatch show(Kube kube, MongoSet set) {
+    return StatusWatch.of(kube, place(), set, verbose, out);
   }
 
-  private Place.Sandbox place() {
-    return new Place.Sandbox(server.state());
+  private SandboxPlace place() {
+    return new SandboxPlace(server.state(), Environment.ofProcess());
   }
 
   private void end() {
@@ -134,7 +134,7 @@ record UpWorkflow(
           .create(Stream.of(classes.manifests(), manifests).flatMap(List::stream).toList());
       return manifests.stream()
           .map(Manifest::ref)
-          .filter(ref -> ref.type().equals(Kinds.STATEFUL_SET))
+          .filter(ref -> ref.type().equals(Kind.STATEFUL_SET))
           .flatMap(ref -> kube.find(Ref.to(ref.type(), ref.namespace(), ref.name())).stream())
           .map(JsonNode.class::cast)
           .toList();
@@ -151,7 +151,7 @@ record UpWorkflow(
       throws InterruptedException {
     for (JsonNode object : statefulSets) {
       if (MongoSet.of(kube, object).isEmpty()) {
-        Ref ref = Ref.to(Kinds.STATEFUL_SET, Json.namespace(object), Json.name(object));
+        Ref ref = Ref.to(Kind.STATEFUL_SET, Json.namespace(object), Json.name(object));
         untilReady(new PlainSet(kube, place(), ref, out));
       }
     }
@@ -159,7 +159,7 @@ record UpWorkflow(
   }
 
   /** Returns the set's last state. */
-  private Picture untilHealthy(Show show) throws InterruptedException {
+  private StatusSnapshot untilHealthy(StatusWatch show) throws InterruptedException {
     try {
       return show.untilHealthy(timeout);
     } catch (Refusal e) {
@@ -179,7 +179,7 @@ record UpWorkflow(
 
   /** Stops a server that was started for a wait in vain. After a timeout, it keeps running. */
   private void stopIfInVain(Refusal refusal) {
-    if (ours && refusal.exitCode() == ExitCode.WRONG) {
+    if (ours && !refusal.isAboutHealth()) {
       server.stop();
     }
   }

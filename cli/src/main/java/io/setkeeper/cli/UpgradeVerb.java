@@ -1,13 +1,15 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.change.ChangedSet;
-import io.setkeeper.cli.explain.Access;
-import io.setkeeper.cli.upgrade.Target;
-import io.setkeeper.cli.upgrade.UpgradeCommand;
-import io.setkeeper.cli.view.Observer;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.operations.SetClient;
+import io.setkeeper.operations.upgrade.UpgradeCommand;
+import io.setkeeper.operations.upgrade.UpgradeTarget;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.mongod.SandboxPrograms;
+import io.setkeeper.status.StatusReader;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
@@ -84,14 +86,14 @@ final class UpgradeVerb implements Callable<Integer> {
           "There is nothing to do",
           "Name the release: --to 8.0; or finish an upgrade: --finish; or return: --back");
     }
-    Optional<Target> target = to.map(this::target);
+    Optional<UpgradeTarget> target = to.map(this::target);
     return set.with(ClusterRights.TO_UPGRADE, opened -> upgrade(opened, target));
   }
 
-  private Target target(String version) {
+  private UpgradeTarget target(String version) {
     return MongoVersion.parse(version)
         .filter(release -> version.matches("[0-9]+(\\.[0-9]+){1,2}"))
-        .map(release -> new Target(release, version, image))
+        .map(release -> new UpgradeTarget(release, version, image))
         .orElseThrow(
             () ->
                 new Refusal(
@@ -99,13 +101,17 @@ final class UpgradeVerb implements Callable<Integer> {
                     "Write a release such as 8.0, or a version such as 8.0.10"));
   }
 
-  private int upgrade(SetOption.Opened opened, Optional<Target> target)
+  private int upgrade(SetOption.Opened opened, Optional<UpgradeTarget> target)
       throws InterruptedException {
-    try (Observer observer = observer(opened)) {
+    try (StatusReader observer = observer(opened)) {
       UpgradeCommand command =
           new UpgradeCommand(
-              new ChangedSet(opened.kube(), opened.place(), opened.set(), observer),
-              mongod,
+              new SetClient(opened.kube(), opened.place(), opened.set(), observer),
+              (release, to) -> {
+                if (opened.place() instanceof SandboxPlace sandbox) {
+                  new SandboxPrograms(sandbox.folder(), mongod, out::println).provide(release, to);
+                }
+              },
               timeout,
               out::println);
       if (back) {
@@ -117,10 +123,13 @@ final class UpgradeVerb implements Callable<Integer> {
     }
   }
 
-  private static Observer observer(SetOption.Opened opened) {
+  private static StatusReader observer(SetOption.Opened opened) {
     try {
-      return Observer.of(
-          opened.kube(), opened.place(), opened.set(), Access.at(opened.place(), opened.set()));
+      return StatusReader.of(
+          opened.kube(),
+          opened.place(),
+          opened.set(),
+          Access.at(opened.place(), opened.set(), Environment.ofProcess()));
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
     }

@@ -1,15 +1,12 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.base.StateFolder;
-import io.setkeeper.cli.cluster.MongoSet;
-import io.setkeeper.cli.cluster.Place;
-import io.setkeeper.cli.view.Observer;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.proxy.ConnectionString;
 import io.setkeeper.proxy.MemberAddress;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.server.SandboxPlace;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -57,20 +54,17 @@ final class UriVerb implements Callable<Integer> {
   private String uri(SetOption.Opened opened) {
     MongoSet set = opened.set();
     List<String> pods =
-        opened.kube().list(Kinds.POD, set.namespace()).stream()
+        opened.kube().list(Kind.POD, set.namespace()).stream()
             .map(Json::name)
             .filter(set::owns)
             .toList();
-    return switch (opened.place()) {
-      case Place.Sandbox(StateFolder folder) ->
-          internal ? inside(set, pods) : outside(folder, set, pods);
-      case Place.Cluster _ -> {
-        if (!internal) {
-          hint(set);
-        }
-        yield inside(set, pods);
-      }
-    };
+    if (opened.place() instanceof SandboxPlace sandbox) {
+      return internal ? inside(set, pods) : outside(sandbox, set, pods);
+    }
+    if (!internal) {
+      hint(set);
+    }
+    return inside(set, pods);
   }
 
   /** Goes to standard error, because scripts read the connection string from standard output. */
@@ -83,8 +77,8 @@ final class UriVerb implements Callable<Integer> {
             set.namespace(), set.name());
   }
 
-  private static String outside(StateFolder folder, MongoSet set, List<String> pods) {
-    Map<MemberAddress, Integer> proxies = Observer.proxies(folder, set, pods);
+  private static String outside(SandboxPlace sandbox, MongoSet set, List<String> pods) {
+    Map<MemberAddress, Integer> proxies = sandbox.proxies(set, pods);
     if (proxies.isEmpty()) {
       throw noPods(set);
     }

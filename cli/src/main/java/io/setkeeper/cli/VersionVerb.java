@@ -1,6 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.cli.base.Dist;
+import io.setkeeper.server.Dist;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 

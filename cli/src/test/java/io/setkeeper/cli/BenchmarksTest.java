@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * show that one is broken.
  */
 class BenchmarksTest {
-  private static final Path FOLDER = Path.of("../benchmarks");
+  private static final Path FOLDER = Path.of("../tests/benchmarks");
 
   @Test
   void everyBenchmarkCompilesAgainstWhatItMeasures(@TempDir Path classes) throws IOException {

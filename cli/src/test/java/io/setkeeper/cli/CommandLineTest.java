@@ -2,9 +2,8 @@ package io.setkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.ApiRefusal;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.sandbox.Sandbox;
 import io.setkeeper.sandbox.SandboxSettings;
 import java.io.PrintWriter;

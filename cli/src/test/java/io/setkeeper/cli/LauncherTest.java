@@ -132,10 +132,14 @@ class LauncherTest {
     assertThat(end(launcher.start()).said()).endsWith("\nUTF-8\n");
   }
 
-  @Test
-  void aChangedSourceIsBuilt() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"cli", "product/core", "sandbox/server", "tests/simulator"})
+  void aChangedSourceIsBuilt(String module) throws Exception {
     run("version");
-    Path source = Files.writeString(checkout.resolve("cli/src/main/New.java"), "class New {}");
+    Path source =
+        Files.writeString(
+            Files.createDirectories(checkout.resolve(module + "/src/main")).resolve("New.java"),
+            "class New {}");
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
     run("version");
 

@@ -2,7 +2,6 @@ package io.setkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.base.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

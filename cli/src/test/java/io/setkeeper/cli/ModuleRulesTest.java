@@ -1,5 +1,7 @@
 package io.setkeeper.cli;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static java.util.stream.Collectors.toUnmodifiableSet;
@@ -10,10 +12,14 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -24,6 +30,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class ModuleRulesTest {
   private static final String BASE = "io.setkeeper.";
+  private static final Pattern OUR_ARTIFACT = Pattern.compile("<artifactId>setkeeper-(\\w+)<");
   private static final List<String> EVERYWHERE = List.of("java.", "org.jspecify.annotations.");
 
   /** The allowed dependencies of each module: modules by name, libraries by package. */
@@ -31,7 +38,14 @@ class ModuleRulesTest {
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("core", List.of()),
-              Map.entry("testkit", List.of("org.junit.", "org.opentest4j.")),
+              Map.entry(
+                  "testkit",
+                  List.of(
+                      "org.junit.",
+                      "org.opentest4j.",
+                      "org.bouncycastle.",
+                      "com.sun.net.httpserver.",
+                      "javax.")),
               Map.entry(
                   "manifests",
                   List.of("io.setkeeper.core.", "tools.jackson.", "org.snakeyaml.engine.")),
@@ -111,13 +125,65 @@ class ModuleRulesTest {
                       "org.xml.sax.",
                       "org.slf4j.")),
               Map.entry(
+                  "remote",
+                  List.of(
+                      "io.setkeeper.core.",
+                      "io.setkeeper.manifests.",
+                      "io.setkeeper.mongodb.",
+                      "io.setkeeper.kubernetes.",
+                      "io.setkeeper.keeper.",
+                      "io.setkeeper.proxy.",
+                      "io.fabric8.",
+                      "tools.jackson.",
+                      "org.slf4j.")),
+              Map.entry(
+                  "status",
+                  List.of(
+                      "io.setkeeper.core.",
+                      "io.setkeeper.manifests.",
+                      "io.setkeeper.mongodb.",
+                      "io.setkeeper.kubernetes.",
+                      "io.setkeeper.backup.",
+                      "io.setkeeper.remote.",
+                      "tools.jackson.")),
+              Map.entry(
+                  "operations",
+                  List.of(
+                      "io.setkeeper.core.",
+                      "io.setkeeper.manifests.",
+                      "io.setkeeper.mongodb.",
+                      "io.setkeeper.kubernetes.",
+                      "io.setkeeper.keeper.",
+                      "io.setkeeper.backup.",
+                      "io.setkeeper.remote.",
+                      "io.setkeeper.status.",
+                      "io.fabric8.",
+                      "tools.jackson.",
+                      "org.slf4j.")),
+              Map.entry(
+                  "server",
+                  List.of(
+                      "io.setkeeper.core.",
+                      "io.setkeeper.manifests.",
+                      "io.setkeeper.mongodb.",
+                      "io.setkeeper.backup.",
+                      "io.setkeeper.proxy.",
+                      "io.setkeeper.glusterfs.",
+                      "io.setkeeper.remote.",
+                      "io.setkeeper.status.",
+                      "io.setkeeper.operations.",
+                      "io.setkeeper.sandbox.",
+                      "io.setkeeper.standin.",
+                      "tools.jackson.",
+                      "org.apache.commons.compress.",
+                      "org.slf4j.")),
+              Map.entry(
                   "cli",
                   List.of(
                       "io.setkeeper.",
                       "picocli.",
                       "io.fabric8.",
                       "tools.jackson.",
-                      "org.apache.commons.compress.",
                       "org.slf4j."))));
 
   private static final JavaClasses OURS =
@@ -168,6 +234,33 @@ class ModuleRulesTest {
                 "the method waits on a monitor",
                 call -> Set.of("wait", "timedWait").contains(call.getName())))
         .check(OURS);
+  }
+
+  /** The folder of a module decides, so no line in the table above can allow it. */
+  @Test
+  void theProductUsesNothingOutsideItsFolder() throws IOException {
+    List<String> product;
+    try (Stream<Path> modules = Files.list(Path.of("../product"))) {
+      product = modules.map(module -> module.getFileName().toString()).toList();
+    }
+    String[] packages = product.stream().map(module -> BASE + module + "..").toArray(String[]::new);
+
+    assertThat(ALLOWED).containsKeys(product.toArray(String[]::new));
+    noClasses()
+        .that()
+        .resideInAnyPackage(packages)
+        .should()
+        .dependOnClassesThat(resideInAPackage(BASE + ".").and(resideOutsideOfPackages(packages)))
+        .check(OURS);
+    for (String module : product) {
+      assertThat(
+              OUR_ARTIFACT
+                  .matcher(Files.readString(Path.of("../product", module, "pom.xml")))
+                  .results())
+          .as("the modules in the pom.xml of " + module)
+          .extracting(artifact -> artifact.group(1))
+          .isSubsetOf(Stream.concat(product.stream(), Stream.of("testkit")).toList());
+    }
   }
 
   @Test

@@ -75,7 +75,7 @@ class PagesTest {
    * The sources of the test classes by simple name. Two modules may have a class of the same name.
    */
   private static Map<String, List<Path>> testClasses() throws IOException {
-    try (Stream<Path> modules = Files.list(CHECKOUT)) {
+    try (Stream<Path> modules = Files.walk(CHECKOUT, 2)) {
       return modules
           .map(module -> module.resolve("src/test/java"))
           .filter(Files::isDirectory)

@@ -1,11 +1,11 @@
 package io.setkeeper.cli.glusterfs;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.base.ShutdownSignal;
+import io.setkeeper.cli.ExitCode;
 import io.setkeeper.glusterfs.service.ServiceSettings;
 import io.setkeeper.glusterfs.service.UnusableSettings;
 import io.setkeeper.glusterfs.service.VolumeService;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.ShutdownSignal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;

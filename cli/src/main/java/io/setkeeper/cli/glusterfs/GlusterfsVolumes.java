@@ -1,18 +1,18 @@
 package io.setkeeper.cli.glusterfs;
 
+import io.setkeeper.cli.ExitCode;
 import io.setkeeper.cli.KubeconfigOption;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.cluster.ApiRefusal;
-import io.setkeeper.cli.cluster.Kube;
-import io.setkeeper.cli.cluster.KubeContext;
-import io.setkeeper.cli.cluster.Place;
 import io.setkeeper.glusterfs.gluster.Gluster;
 import io.setkeeper.glusterfs.gluster.GlusterFailure;
 import io.setkeeper.glusterfs.service.VolumeClient;
 import io.setkeeper.glusterfs.volume.PoolVolume;
 import io.setkeeper.glusterfs.volume.Volume;
-import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ClusterPlace;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.KubeContext;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -101,9 +101,9 @@ public final class GlusterfsVolumes implements Callable<Integer> {
     try {
       KubeContext cluster = KubeContext.read(kubeconfig.file(), context);
       try (Kube kube = cluster.open()) {
-        return Optional.of(new PersistentVolumes(kube.list(Kinds.PERSISTENT_VOLUME, "")));
+        return Optional.of(new PersistentVolumes(kube.list(Kind.PERSISTENT_VOLUME, "")));
       } catch (ApiRefusal e) {
-        throw new Place.Cluster(cluster).refusal(e, "list on persistentvolumes");
+        throw new ClusterPlace(cluster).refusal(e, "list on persistentvolumes");
       }
     } catch (Refusal e) {
       if (kubeconfig.file().isPresent() || context.isPresent()) {

@@ -1,6 +1,6 @@
 package io.setkeeper.cli.glusterfs;
 
-import io.setkeeper.cli.base.Refusal;
+import io.setkeeper.remote.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

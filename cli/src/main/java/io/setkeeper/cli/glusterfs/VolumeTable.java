@@ -2,9 +2,9 @@ package io.setkeeper.cli.glusterfs;
 
 import static java.util.stream.Collectors.joining;
 
-import io.setkeeper.cli.view.Columns;
 import io.setkeeper.glusterfs.gluster.Brick;
 import io.setkeeper.glusterfs.volume.Volume;
+import io.setkeeper.status.explain.Columns;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.setkeeper.cli.install;
 
-import io.setkeeper.cli.base.Dist;
-import io.setkeeper.cli.base.Refusal;
-import io.setkeeper.cli.base.Tree;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.Dist;
+import io.setkeeper.server.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,8 +1,9 @@
 package io.setkeeper.cli.manifest;
 
-import io.setkeeper.cli.base.Environment;
-import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.manifests.Limits;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.manifest.SourceFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

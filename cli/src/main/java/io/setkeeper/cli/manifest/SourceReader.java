@@ -1,9 +1,10 @@
 package io.setkeeper.cli.manifest;
 
-import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.manifests.Limits;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.text.Encoding;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.manifest.SourceFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;

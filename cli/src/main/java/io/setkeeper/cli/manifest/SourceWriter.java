@@ -1,7 +1,8 @@
 package io.setkeeper.cli.manifest;
 
-import io.setkeeper.cli.base.Refusal;
 import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.manifest.SourceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

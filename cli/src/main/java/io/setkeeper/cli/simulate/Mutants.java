@@ -1,9 +1,9 @@
 package io.setkeeper.cli.simulate;
 
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.view.Columns;
+import io.setkeeper.cli.ExitCode;
 import io.setkeeper.simulator.mutant.Mutant;
 import io.setkeeper.simulator.mutant.Mutation;
+import io.setkeeper.status.explain.Columns;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

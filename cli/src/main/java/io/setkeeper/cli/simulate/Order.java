@@ -1,6 +1,6 @@
 package io.setkeeper.cli.simulate;
 
-import io.setkeeper.cli.base.Refusal;
+import io.setkeeper.remote.Refusal;
 import io.setkeeper.simulator.run.Campaign;
 import java.nio.file.Files;
 import java.nio.file.Path;

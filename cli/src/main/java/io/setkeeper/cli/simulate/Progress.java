@@ -1,6 +1,6 @@
 package io.setkeeper.cli.simulate;
 
-import io.setkeeper.cli.base.Environment;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.simulator.run.Campaign;
 import java.io.Console;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.setkeeper.cli.simulate;
 
-import io.setkeeper.cli.base.Refusal;
+import io.setkeeper.remote.Refusal;
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.report.Heading;
 import io.setkeeper.simulator.report.Page;

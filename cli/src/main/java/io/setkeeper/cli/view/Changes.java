@@ -1,8 +1,10 @@
 package io.setkeeper.cli.view;
 
-import io.setkeeper.cli.cluster.PodInfo;
-import io.setkeeper.cli.status.SetStatus;
 import io.setkeeper.core.state.Plural;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.problem.ProblemText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,7 @@ public final class Changes {
   private Changes() {}
 
   /** The lines; none if no change is worth a line. */
-  public static List<String> between(Picture before, Picture now) {
+  public static List<String> between(StatusSnapshot before, StatusSnapshot now) {
     List<String> lines = new ArrayList<>();
     now.claims().entrySet().stream()
         .sorted(java.util.Map.Entry.comparingByKey())
@@ -38,7 +40,7 @@ public final class Changes {
   }
 
   /** The texts for problems that are new. */
-  static List<String> problems(Picture before, Picture now) {
+  static List<String> problems(StatusSnapshot before, StatusSnapshot now) {
     List<ProblemText> known = ProblemText.of(before.status().problems());
     return ProblemText.of(now.status().problems()).stream()
         .filter(text -> known.stream().noneMatch(k -> k.cause().equals(text.cause())))
@@ -47,7 +49,7 @@ public final class Changes {
   }
 
   /** The lines about a change of the set's health, with the connection string. */
-  static List<String> health(Picture before, Picture now) {
+  static List<String> health(StatusSnapshot before, StatusSnapshot now) {
     // A member's lag changes all the time, so it is reported once.
     boolean changed =
         now.status().healthy() != before.status().healthy()
@@ -60,7 +62,7 @@ public final class Changes {
         : List.of();
   }
 
-  private static Optional<String> pod(Picture before, PodInfo pod) {
+  private static Optional<String> pod(StatusSnapshot before, PodInfo pod) {
     String now = words(pod);
     return find(before, pod.name()).map(Changes::words).filter(now::equals).isPresent()
         ? Optional.empty()
@@ -77,7 +79,7 @@ public final class Changes {
     return pod.readiness() + " " + pod.status() + restarts;
   }
 
-  private static Optional<PodInfo> find(Picture picture, String pod) {
+  private static Optional<PodInfo> find(StatusSnapshot picture, String pod) {
     return picture.pods().stream().filter(p -> p.name().equals(pod)).findFirst();
   }
 
@@ -111,7 +113,7 @@ public final class Changes {
   }
 
   /** The line about the set's health. */
-  static String health(Picture picture) {
+  static String health(StatusSnapshot picture) {
     SetStatus status = picture.status();
     if (!status.healthy()) {
       String issues = status.issues().isEmpty() ? "" : ": " + String.join("; ", status.issues());

@@ -1,6 +1,6 @@
 package io.setkeeper.cli.view;
 
-import io.setkeeper.cli.base.Environment;
+import io.setkeeper.remote.Environment;
 
 /**
  * The colours of the output. {@code NO_COLOR} (no-color.org) switches them off.

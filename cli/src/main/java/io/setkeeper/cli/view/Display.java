@@ -1,13 +1,14 @@
 package io.setkeeper.cli.view;
 
-import io.setkeeper.cli.base.Environment;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.status.StatusSnapshot;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 
 /** The output on which pictures are shown, one after the other. Used by one thread. */
-public final class Display implements PictureOutput {
+public final class Display implements StatusOutput {
   private static final String CLEAR_BELOW = "\u001b[J";
   private static final String NO_WRAP = "\u001b[?7l";
   private static final String WRAP = "\u001b[?7h";
@@ -16,9 +17,9 @@ public final class Display implements PictureOutput {
   private final boolean redraws;
   private final Colours colours;
   private List<String> drawn = List.of();
-  private Picture last;
+  private StatusSnapshot last;
 
-  private Display(PrintWriter out, boolean redraws, Colours colours, Picture last) {
+  private Display(PrintWriter out, boolean redraws, Colours colours, StatusSnapshot last) {
     this.out = out;
     this.redraws = redraws;
     this.colours = colours;
@@ -34,7 +35,10 @@ public final class Display implements PictureOutput {
   public static Display of(String set, Environment environment, PrintWriter out) {
     boolean terminal = isTerminal(environment);
     return new Display(
-        out, terminal, terminal ? Colours.of(environment) : Colours.NONE, Picture.blank(set));
+        out,
+        terminal,
+        terminal ? Colours.of(environment) : Colours.NONE,
+        StatusSnapshot.blank(set));
   }
 
   /** Whether the process's output is a terminal that can move its cursor. */
@@ -44,7 +48,7 @@ public final class Display implements PictureOutput {
   }
 
   @Override
-  public void show(Picture now) {
+  public void show(StatusSnapshot now) {
     if (redraws) {
       redraw(Table.render(now, colours));
     } else {
@@ -55,7 +59,7 @@ public final class Display implements PictureOutput {
   }
 
   /** The picture that was shown last. */
-  public Picture last() {
+  public StatusSnapshot last() {
     return last;
   }
 

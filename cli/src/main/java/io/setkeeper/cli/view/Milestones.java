@@ -1,7 +1,9 @@
 package io.setkeeper.cli.view;
 
-import io.setkeeper.cli.cluster.PodInfo;
-import io.setkeeper.cli.status.SetStatus;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.problem.LastingProblems;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,19 +17,19 @@ import java.util.Optional;
  */
 final class Milestones {
   private final LastingProblems problems = new LastingProblems();
-  private Picture last;
+  private StatusSnapshot last;
   private Wait wait;
 
   /** What the set waits for, and since when. */
   private record Wait(String what, Instant since, boolean reported) {}
 
-  Milestones(Picture before, Instant now) {
+  Milestones(StatusSnapshot before, Instant now) {
     this.last = before;
     this.wait = new Wait("", now, true);
   }
 
   /** Returns the lines that a new picture adds. */
-  List<String> after(Picture now, Instant at) {
+  List<String> after(StatusSnapshot now, Instant at) {
     List<String> lines = new ArrayList<>();
     for (PodInfo pod : now.pods()) {
       pod(find(last, pod.name()), pod).ifPresent(lines::add);
@@ -61,7 +63,7 @@ final class Milestones {
                     Duration.between(wait.since(), at).toSeconds()));
   }
 
-  private Optional<String> waiting(Picture now, Instant at) {
+  private Optional<String> waiting(StatusSnapshot now, Instant at) {
     String what = now.status().healthy() ? "" : obstacle(now.status());
     if (!what.equals(wait.what())) {
       wait = new Wait(what, at, what.isEmpty());
@@ -83,7 +85,7 @@ final class Milestones {
     return restarted || becameReady ? Optional.of(Changes.line(now)) : Optional.empty();
   }
 
-  private static Optional<PodInfo> find(Picture picture, String pod) {
+  private static Optional<PodInfo> find(StatusSnapshot picture, String pod) {
     return picture.pods().stream().filter(p -> p.name().equals(pod)).findFirst();
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.cli.view;
 
-import io.setkeeper.cli.base.Environment;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.status.StatusSnapshot;
 import java.io.PrintWriter;
 import java.time.Instant;
 
@@ -8,7 +9,7 @@ import java.time.Instant;
  * The output of {@code up}: a line for each milestone. On a terminal the last line also shows what
  * the set waits for now, and for how long. Used by one thread.
  */
-public final class StartDisplay implements PictureOutput {
+public final class StartDisplay implements StatusOutput {
   private static final String CLEAR_LINE = "\r\u001b[K";
   private static final String NO_WRAP = "\u001b[?7l";
   private static final String WRAP = "\u001b[?7h";
@@ -31,11 +32,13 @@ public final class StartDisplay implements PictureOutput {
    */
   public static StartDisplay of(String set, Environment environment, PrintWriter out) {
     return new StartDisplay(
-        out, Display.isTerminal(environment), new Milestones(Picture.blank(set), Instant.now()));
+        out,
+        Display.isTerminal(environment),
+        new Milestones(StatusSnapshot.blank(set), Instant.now()));
   }
 
   @Override
-  public void show(Picture now) {
+  public void show(StatusSnapshot now) {
     Instant at = Instant.now();
     end();
     milestones.after(now, at).forEach(out::println);

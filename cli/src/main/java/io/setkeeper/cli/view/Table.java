@@ -1,8 +1,11 @@
 package io.setkeeper.cli.view;
 
-import io.setkeeper.cli.cluster.PodInfo;
-import io.setkeeper.cli.status.BackupStatus;
-import io.setkeeper.cli.status.SetStatus;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.BackupStatus;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.explain.Columns;
+import io.setkeeper.status.problem.ProblemText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +17,7 @@ public final class Table {
   private Table() {}
 
   /** The lines, without line ends. */
-  public static List<String> render(Picture picture, Colours colours) {
+  public static List<String> render(StatusSnapshot picture, Colours colours) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NAME", "READY", "STATUS", "RESTARTS", "VOLUME", "MEMBER", "VOTES", "LAG"));
     picture.pods().forEach(pod -> rows.add(row(picture, pod)));
@@ -40,7 +43,7 @@ public final class Table {
     return List.copyOf(lines);
   }
 
-  private static String waiting(Picture picture) {
+  private static String waiting(StatusSnapshot picture) {
     SetStatus status = picture.status();
     return "%s: %s"
         .formatted(
@@ -48,7 +51,7 @@ public final class Table {
             status.keeper().decision().isEmpty() ? "waiting for its pods" : status.obstacle());
   }
 
-  private static List<String> row(Picture picture, PodInfo pod) {
+  private static List<String> row(StatusSnapshot picture, PodInfo pod) {
     Optional<SetStatus.MemberStatus> member = picture.member(pod.name());
     return List.of(
         pod.name(),

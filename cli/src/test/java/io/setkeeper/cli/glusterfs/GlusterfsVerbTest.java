@@ -2,9 +2,9 @@ package io.setkeeper.cli.glusterfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.cli.ExitCode;
 import io.setkeeper.cli.Main;
-import io.setkeeper.cli.base.ExitCode;
-import io.setkeeper.cli.cluster.FakeApi;
+import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,8 +3,8 @@ package io.setkeeper.cli.install;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.cli.base.Dist;
-import io.setkeeper.cli.base.Refusal;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.Dist;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,12 @@ package io.setkeeper.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.cluster.PodInfo;
-import io.setkeeper.cli.status.MongodVersion;
-import io.setkeeper.cli.status.SetStatus;
-import io.setkeeper.cli.status.problem.Problem;
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.MongodVersion;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class ChangesTest {
-  private static final Picture BLANK = Picture.blank("rs0");
+  private static final StatusSnapshot BLANK = StatusSnapshot.blank("rs0");
   private static final String URI = "mongodb://127.0.0.1:27117/?replicaSet=rs0";
 
   private static PodInfo pod(String status, int ready) {
@@ -23,7 +24,7 @@ class ChangesTest {
     return new PodInfo("mongo-0", ready, status, "127.1.1.10", "", List.of(one, two));
   }
 
-  private static Picture picture(String state, boolean whole, String... issues) {
+  private static StatusSnapshot picture(String state, boolean whole, String... issues) {
     SetStatus.MemberStatus member =
         new SetStatus.MemberStatus(
             0, "mongo-0.mongo:27017", Optional.of("mongo-0"), state, 1, 1, 1, OptionalLong.of(0));
@@ -39,12 +40,12 @@ class ChangesTest {
             List.of(),
             new MongodVersion(List.of("8.0.4"), false),
             List.of());
-    return new Picture(
+    return new StatusSnapshot(
         1, List.of(pod("Running", 2)), Map.of("data-mongo-0", "Bound"), status, Optional.of(URI));
   }
 
-  private static Picture waitsForPods() {
-    return new Picture(3, List.of(), Map.of(), BLANK.status(), Optional.empty());
+  private static StatusSnapshot waitsForPods() {
+    return new StatusSnapshot(3, List.of(), Map.of(), BLANK.status(), Optional.empty());
   }
 
   @Test
@@ -71,8 +72,8 @@ class ChangesTest {
 
   @Test
   void aLaggingMemberIsNamedOnce() {
-    Picture behind = picture("PRIMARY", true, "mongo-2 is 170 s behind the primary");
-    Picture still = picture("PRIMARY", true, "mongo-2 is 171 s behind the primary");
+    StatusSnapshot behind = picture("PRIMARY", true, "mongo-2 is 170 s behind the primary");
+    StatusSnapshot still = picture("PRIMARY", true, "mongo-2 is 171 s behind the primary");
 
     assertThat(Changes.between(picture("PRIMARY", true), behind))
         .containsExactly("rs0 is not healthy: mongo-2 is 170 s behind the primary");
@@ -103,8 +104,8 @@ class ChangesTest {
             "Create one",
             List.of(),
             false);
-    Picture before = picture("STARTUP", false);
-    Picture now = before.with(before.status().with(List.of(missing)));
+    StatusSnapshot before = picture("STARTUP", false);
+    StatusSnapshot now = before.with(before.status().with(List.of(missing)));
 
     assertThat(Table.render(now, Colours.NONE))
         .containsSequence("persistentvolumeclaim/data-mongo-0: it has no volume", "  Create one");

@@ -2,11 +2,12 @@ package io.setkeeper.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.cluster.PodInfo;
-import io.setkeeper.cli.status.MongodVersion;
-import io.setkeeper.cli.status.SetStatus;
-import io.setkeeper.cli.status.problem.Problem;
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.MongodVersion;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.problem.Problem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +19,10 @@ class MilestonesTest {
   private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
   private static final String URI = "mongodb://127.0.0.1:27117/?replicaSet=rs0";
 
-  private final Milestones milestones = new Milestones(Picture.blank("rs0"), START);
+  private final Milestones milestones = new Milestones(StatusSnapshot.blank("rs0"), START);
 
   /** A pod with one container, in a set whose sidecar has published a decision. */
-  private static Picture picture(boolean ready, boolean whole, String decision) {
+  private static StatusSnapshot picture(boolean ready, boolean whole, String decision) {
     PodInfo.Container mongod = new PodInfo.Container("mongo", OptionalLong.of(7), 0, "", "");
     PodInfo pod =
         new PodInfo("mongo-0", ready ? 1 : 0, "Running", "127.1.1.10", "", List.of(mongod));
@@ -37,10 +38,10 @@ class MilestonesTest {
             List.of(),
             MongodVersion.UNKNOWN,
             List.of());
-    return new Picture(1, List.of(pod), Map.of(), status, Optional.of(URI));
+    return new StatusSnapshot(1, List.of(pod), Map.of(), status, Optional.of(URI));
   }
 
-  private List<String> after(int seconds, Picture picture) {
+  private List<String> after(int seconds, StatusSnapshot picture) {
     return milestones.after(picture, START.plusSeconds(seconds));
   }
 
@@ -58,7 +59,7 @@ class MilestonesTest {
 
   @Test
   void aWaitThatLastsIsReportedOnce() {
-    Picture waits = picture(false, false, "Waiting for mongo-0");
+    StatusSnapshot waits = picture(false, false, "Waiting for mongo-0");
     assertThat(after(1, waits)).isEmpty();
     assertThat(after(5, waits)).isEmpty();
     assertThat(after(6, waits)).containsExactly("rs0: Waiting for mongo-0");
@@ -67,8 +68,9 @@ class MilestonesTest {
 
   @Test
   void aProblemIsReportedOnceAndOnlyIfItLasts() {
-    Picture waits = picture(false, false, "Waiting for mongo-0");
-    Picture fails = waits.with(waits.status().with(List.of(crash("mongo-0"), crash("mongo-1"))));
+    StatusSnapshot waits = picture(false, false, "Waiting for mongo-0");
+    StatusSnapshot fails =
+        waits.with(waits.status().with(List.of(crash("mongo-0"), crash("mongo-1"))));
     after(1, waits);
     assertThat(after(2, fails)).isEmpty();
     assertThat(after(3, waits)).isEmpty();

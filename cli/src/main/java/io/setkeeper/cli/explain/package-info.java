@@ -1,7 +1,0 @@
-/**
- * The explanation of what a sidecar would do next to a replica set, and why. It changes nothing.
- */
-@NullMarked
-package io.setkeeper.cli.explain;
-
-import org.jspecify.annotations.NullMarked;

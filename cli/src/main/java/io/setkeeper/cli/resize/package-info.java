@@ -1,8 +1,0 @@
-/**
- * The verb {@code resize}. It carries out the plan of {@link io.setkeeper.core.plan.Resize} on a
- * set's objects.
- */
-@NullMarked
-package io.setkeeper.cli.resize;
-
-import org.jspecify.annotations.NullMarked;

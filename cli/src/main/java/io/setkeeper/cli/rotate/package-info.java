@@ -1,8 +1,0 @@
-/**
- * The verb {@code rotate}. It replaces the secrets by which the members, and the sidecars, know
- * each other. These are in Secrets, which this package reads and writes.
- */
-@NullMarked
-package io.setkeeper.cli.rotate;
-
-import org.jspecify.annotations.NullMarked;

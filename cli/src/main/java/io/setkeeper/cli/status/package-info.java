@@ -1,8 +1,0 @@
-/**
- * The status of a replica set, as seen from outside. The sidecar's own reconciler, applied to a
- * snapshot, decides whether the set is whole.
- */
-@NullMarked
-package io.setkeeper.cli.status;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The verb {@code tls}. It carries out the plan of {@link io.setkeeper.core.plan.TlsTransition} on
- * a set's objects.
- */
-@NullMarked
-package io.setkeeper.cli.tls;
-
-import org.jspecify.annotations.NullMarked;

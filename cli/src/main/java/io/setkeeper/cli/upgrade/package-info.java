@@ -1,8 +1,0 @@
-/**
- * The verb {@code upgrade}. It carries out the plan of {@link io.setkeeper.core.plan.Upgrade} on a
- * set's objects.
- */
-@NullMarked
-package io.setkeeper.cli.upgrade;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,12 @@
+package io.setkeeper.cli.view;
+
+import io.setkeeper.status.StatusSnapshot;
+
+/** An output on which the pictures of a replica set are shown, one after the other. */
+public interface StatusOutput {
+  /** Shows the next picture. */
+  void show(StatusSnapshot now);
+
+  /** Ends a line that would be redrawn, before something else is written. */
+  default void end() {}
+}

@@ -1,0 +1,47 @@
+package io.setkeeper.keeper.metrics;
+
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A check that the alerts and the Grafana board ask only for metrics that exist. */
+class MonitoredMetricsTest {
+  private static final Path FOLDER = Path.of("../..", "deploy", "chart", "monitoring");
+  private static final Pattern SHOWN = Pattern.compile("(?m)^(setkeeper_\\w+)");
+  private static final Pattern ASKED =
+      Pattern.compile("\\b(setkeeper_\\w+|mongodb_(?!exporter\\b)\\w+)");
+
+  /**
+   * The metrics of percona/mongodb_exporter 0.53.0 that are in use, each with the source file that
+   * makes or names it. It is not part of the build, so nothing checks them.
+   */
+  private static final Map<String, String> OF_THE_EXPORTER =
+      Map.of(
+          "mongodb_up", "exporter/general_collector.go",
+          "mongodb_mongod_replset_my_state", "exporter/v1_compatibility.go",
+          "mongodb_mongod_replset_oplog_head_timestamp", "exporter/v1_compatibility.go",
+          "mongodb_mongod_replset_oplog_tail_timestamp", "exporter/v1_compatibility.go",
+          "mongodb_ss_connections", "exporter/metrics.go",
+          "mongodb_ss_opcounters", "exporter/metrics.go");
+
+  private static Set<String> found(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(it -> it.group(1)).collect(toSet());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rules.yaml", "board.json"})
+  void everyMetricExists(String file) throws IOException {
+    Set<String> known = new HashSet<>(OF_THE_EXPORTER.keySet());
+    known.addAll(found(SHOWN, Scrape.text()));
+    assertThat(found(ASKED, Files.readString(FOLDER.resolve(file)))).isNotEmpty().isSubsetOf(known);
+  }
+}

@@ -1,0 +1,99 @@
+package io.setkeeper.kubernetes;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.core.state.Claim;
+import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.manifests.model.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A reader of a replica set's objects. It asks the API server each time. */
+public final class ClusterReader {
+  private final NamespacedApi api;
+  private final SetScope scope;
+  private final Zones zones;
+
+  public ClusterReader(KubernetesClient client, SetScope scope) {
+    this.api = new NamespacedApi(client, scope.namespace());
+    this.scope = scope;
+    this.zones = new Zones(api);
+  }
+
+  /**
+   * Reads everything as the API server has it now. This takes five requests, one for each further
+   * page of a list, and one for each node that is not known yet.
+   */
+  public ClusterView read() {
+    zones.retry();
+    try {
+      Optional<GenericKubernetesResource> statefulSet =
+          api.get(Kind.STATEFUL_SET, scope.statefulSet());
+      List<GenericKubernetesResource> pods = api.list(scope.pods());
+      return new ClusterView(
+          StateMapper.statefulSet(statefulSet, true),
+          StateMapper.pods(pods, scope, zones::of),
+          Containers.ends(pods),
+          statefulSet.map(this::claims).orElse(List.of()),
+          record(),
+          lease());
+    } catch (ApiFailure e) {
+      return unknown(e.words());
+    }
+  }
+
+  /**
+   * Reads only the StatefulSet. This does not count as a fresh view, because nothing else is read.
+   */
+  StatefulSetView statefulSet() {
+    try {
+      return StateMapper.statefulSet(api.get(Kind.STATEFUL_SET, scope.statefulSet()), false);
+    } catch (ApiFailure e) {
+      return new StatefulSetView.Unknown(e.words());
+    }
+  }
+
+  Zones zones() {
+    return zones;
+  }
+
+  /** Only an initiation needs the claims. If they can't be listed, everything else still works. */
+  private List<Claim> claims(GenericKubernetesResource statefulSet) {
+    try {
+      return StateMapper.claims(api.list(Selection.claims(statefulSet)), statefulSet);
+    } catch (ApiFailure e) {
+      return List.of(Claim.unlisted(e.words()));
+    }
+  }
+
+  private SetRecord record() {
+    try {
+      return api.get(Kind.CONFIG_MAP, scope.recordName())
+          .map(Records::read)
+          .orElseGet(SetRecord.None::new);
+    } catch (ApiFailure e) {
+      return new SetRecord.Unknown(e.words());
+    }
+  }
+
+  private LeaseView lease() {
+    try {
+      return Leases.read(api.get(Kind.LEASE, scope.recordName()));
+    } catch (ApiFailure e) {
+      return new LeaseView.Unknown(e.words());
+    }
+  }
+
+  static ClusterView unknown(String why) {
+    return new ClusterView(
+        new StatefulSetView.Unknown(why),
+        List.of(),
+        Map.of(),
+        List.of(),
+        new SetRecord.Unknown(why),
+        new LeaseView.Unknown(why));
+  }
+}

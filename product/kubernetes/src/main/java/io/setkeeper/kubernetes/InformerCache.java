@@ -1,0 +1,172 @@
+package io.setkeeper.kubernetes;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.core.reconcile.LeaseAge;
+import io.setkeeper.core.reconcile.RecordCache;
+import io.setkeeper.core.reconcile.StatefulSetCache;
+import io.setkeeper.core.state.Claim;
+import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.manifests.model.Kind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The cached objects of a replica set. Watches keep the StatefulSet, the pods and the record up to
+ * date. Claims and Lease are as old as the last full read: only the initiation of a set uses them,
+ * and it reads everything again before it acts.
+ */
+public final class InformerCache implements AutoCloseable {
+  private final ClusterReader cluster;
+  private final SetScope scope;
+  private final Informer statefulSet;
+  private final Informer pods;
+  private final Informer configMap;
+  private volatile List<Claim> claims = List.of();
+  private volatile LeaseView lease = new LeaseView.Free();
+  private volatile LeaseAge leaseAge = LeaseAge.UNREAD;
+  private volatile RecordCache record = RecordCache.EMPTY;
+  private final StatefulSetCache statefulSetCache = new StatefulSetCache();
+
+  /**
+   * Opens the watches. Their objects arrive later.
+   *
+   * @param onChange called from any thread when something changed
+   */
+  public InformerCache(KubernetesClient client, SetScope scope, Runnable onChange) {
+    this(client, scope, System::nanoTime, onChange);
+  }
+
+  /**
+   * As above, with a clock.
+   *
+   * @param nanos as {@link System#nanoTime}
+   */
+  InformerCache(KubernetesClient client, SetScope scope, LongSupplier nanos, Runnable onChange) {
+    NamespacedApi api = new NamespacedApi(client, scope.namespace());
+    this.cluster = new ClusterReader(client, scope);
+    this.scope = scope;
+    this.statefulSet =
+        new Informer(
+            Kind.STATEFUL_SET,
+            scope.namespace(),
+            api.informer(Kind.STATEFUL_SET, scope.statefulSet()),
+            nanos,
+            () -> {
+              statefulSetCache.watched();
+              onChange.run();
+            });
+    this.pods =
+        new Informer(Kind.POD, scope.namespace(), api.informer(scope.pods()), nanos, onChange);
+    this.configMap =
+        new Informer(
+            Kind.CONFIG_MAP,
+            scope.namespace(),
+            api.informer(Kind.CONFIG_MAP, scope.recordName()),
+            nanos,
+            onChange);
+    watches().forEach(Informer::start);
+  }
+
+  /**
+   * Everything as the watches show it. Only the zone of a new node takes a request. If the
+   * StatefulSet or the pods can't be watched, nothing is known. If the record can't be watched,
+   * only the record is unknown.
+   */
+  public ClusterView cached() {
+    Optional<Informer> missing =
+        Stream.of(statefulSet, pods).filter(watch -> !watch.synced()).findFirst();
+    if (missing.isPresent()) {
+      return ClusterReader.unknown(missing.get().problem());
+    }
+    return new ClusterView(
+        statefulSetCache.newest(watchedStatefulSet(), statefulSet.deafFor()),
+        StateMapper.pods(pods.objects(), scope, cluster.zones()::of),
+        Containers.ends(pods.objects()),
+        claims,
+        record(),
+        lease);
+  }
+
+  /** The last failure of a pod's mongod, as the watch shows it. */
+  public Optional<MongodEnd> mongodEnd(String pod) {
+    return Optional.ofNullable(Containers.ends(pods.objects()).get(pod));
+  }
+
+  /** Whether a process beside a pod's mongod makes backups, as the watch shows the pod. */
+  public boolean hasBackup(String pod) {
+    return pods.objects().stream()
+        .filter(object -> object.getMetadata().getName().equals(pod))
+        .anyMatch(Containers::hasBackup);
+  }
+
+  /** Reads everything as the API server has it now. */
+  public ClusterView fresh() {
+    ClusterView view = cluster.read();
+    claims = view.claims();
+    lease = measured(view.lease(), Instant.now());
+    if (!(view.record() instanceof SetRecord.Unknown)) {
+      wrote(view.record()); // the watch may be behind this read, too
+    }
+    return view.with(lease);
+  }
+
+  /** The Lease that was just read, with its end by this sidecar's clock ({@link LeaseAge}). */
+  LeaseView measured(LeaseView read, Instant now) {
+    leaseAge = leaseAge.after(read, now);
+    return leaseAge.measured(read);
+  }
+
+  /**
+   * Why a reconfig that was decided on this view of the StatefulSet must be dropped; empty if it
+   * may be made ({@link StatefulSetCache}).
+   */
+  public Optional<String> outdated(StatefulSetView decidedOn) {
+    return StatefulSetCache.mustBeRead(decidedOn, statefulSet.deafFor())
+        ? statefulSetCache.objection(decidedOn, cluster.statefulSet())
+        : Optional.empty();
+  }
+
+  boolean isBroken() {
+    return StatefulSetCache.isOld(statefulSet.deafFor());
+  }
+
+  private StatefulSetView watchedStatefulSet() {
+    return StateMapper.statefulSet(statefulSet.objects().stream().findFirst(), false);
+  }
+
+  /** Stores a record that was just written, or read from the API server. */
+  void wrote(SetRecord written) {
+    record = record.with(watchedRecord(), written);
+  }
+
+  private SetRecord record() {
+    SetRecord watched = watchedRecord();
+    record = record.after(watched);
+    return record.newest(watched);
+  }
+
+  private SetRecord watchedRecord() {
+    if (!configMap.synced()) {
+      return new SetRecord.Unknown(configMap.problem());
+    }
+    return configMap.objects().stream()
+        .findFirst()
+        .map(Records::read)
+        .orElseGet(SetRecord.None::new);
+  }
+
+  private Stream<Informer> watches() {
+    return Stream.of(statefulSet, pods, configMap);
+  }
+
+  @Override
+  public void close() {
+    watches().forEach(Informer::close);
+  }
+}

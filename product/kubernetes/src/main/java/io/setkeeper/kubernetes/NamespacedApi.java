@@ -1,0 +1,117 @@
+package io.setkeeper.kubernetes;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.MixedOperation;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.impl.ListerWatcher;
+import io.setkeeper.manifests.model.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The objects of one namespace on the API server. Every failure is an {@link ApiFailure} with a
+ * message for people. Every list and watch names one object or a {@link Selection}, so no caller
+ * holds what belongs to others.
+ */
+final class NamespacedApi {
+  private final KubernetesClient client;
+  private final String namespace;
+  private final Lister lister;
+
+  NamespacedApi(KubernetesClient client, String namespace) {
+    this.client = client;
+    this.namespace = namespace;
+    this.lister = new Lister(client, namespace);
+  }
+
+  /** Reads one object; empty if it does not exist. */
+  Optional<GenericKubernetesResource> get(Kind kind, String name) throws ApiFailure {
+    return call("get", kind, name, () -> resources(kind).withName(name).get());
+  }
+
+  /** Lists the selected objects. */
+  List<GenericKubernetesResource> list(Selection selection) throws ApiFailure {
+    return call("list", selection.kind(), "", () -> lister.list(selection).getItems())
+        .orElseThrow();
+  }
+
+  /** An informer of the selected objects. It has not started yet. */
+  @SuppressWarnings("unchecked") // each of the client's operations is the source of its informers
+  SharedIndexInformer<GenericKubernetesResource> informer(Selection selection) {
+    var labelled =
+        (ListerWatcher<GenericKubernetesResource, ?>)
+            resources(selection.kind()).withLabels(selection.labels());
+    return new SelectionSource(selection, lister, labelled).informer();
+  }
+
+  /** An informer of one object. It has not started yet. */
+  SharedIndexInformer<GenericKubernetesResource> informer(Kind kind, String name) {
+    return resources(kind).withField("metadata.name", name).runnableInformer(0);
+  }
+
+  GenericKubernetesResource create(Kind kind, GenericKubernetesResource object) throws ApiFailure {
+    String name = object.getMetadata().getName();
+    return call("create", kind, name, () -> resources(kind).resource(object).create())
+        .orElse(object);
+  }
+
+  /** Replaces an object. Fails with 409 if the object no longer has the given resourceVersion. */
+  GenericKubernetesResource replace(Kind kind, GenericKubernetesResource object) throws ApiFailure {
+    String name = object.getMetadata().getName();
+    return call("update", kind, name, () -> resources(kind).resource(object).update())
+        .orElse(object);
+  }
+
+  /** Applies a JSON merge patch to an object. */
+  void merge(Kind kind, String name, Map<String, ?> patch) throws ApiFailure {
+    String json = client.getKubernetesSerialization().asJson(patch);
+    PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+    call("patch", kind, name, () -> resources(kind).withName(name).patch(merge, json));
+  }
+
+  private NonNamespaceOperation<
+          GenericKubernetesResource,
+          GenericKubernetesResourceList,
+          Resource<GenericKubernetesResource>>
+      resources(Kind kind) {
+    MixedOperation<
+            GenericKubernetesResource,
+            GenericKubernetesResourceList,
+            Resource<GenericKubernetesResource>>
+        all = client.genericKubernetesResources(context(kind));
+    return kind.namespaced() ? all.inNamespace(namespace) : all;
+  }
+
+  private static ResourceDefinitionContext context(Kind kind) {
+    return new ResourceDefinitionContext.Builder()
+        .withGroup(kind.group().isEmpty() ? null : kind.group())
+        .withVersion(kind.version())
+        .withKind(kind.kind())
+        .withPlural(kind.plural())
+        .withNamespaced(kind.namespaced())
+        .build();
+  }
+
+  String namespace() {
+    return namespace;
+  }
+
+  private <T> Optional<T> call(String verb, Kind kind, String name, Supplier<T> request)
+      throws ApiFailure {
+    try {
+      return Optional.ofNullable(request.get());
+    } catch (KubernetesClientException e) {
+      throw ApiFailure.of(verb, kind, namespace, name, e);
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.setkeeper.kubernetes;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.SidecarContract;
+import java.time.Duration;
+import java.util.Map;
+
+/** The sidecar's own pod, the only one that it labels and annotates. */
+public final class OwnPod {
+  /**
+   * The label for the member's role. A Service that selects {@code primary} follows the primary.
+   */
+  public static final String ROLE = SidecarContract.ROLE;
+
+  /** The annotation for what the sidecar does or waits for. */
+  public static final String DECISION = "setkeeper.io/decision";
+
+  /** The annotation for the reason. */
+  public static final String REASON = "setkeeper.io/reason";
+
+  /** The annotation for the state of the backups, beside the process that makes them. */
+  public static final String BACKUP = "setkeeper.io/backup";
+
+  private final NamespacedApi api;
+  private final String name;
+
+  public OwnPod(KubernetesClient client, String namespace, String name) {
+    this.api = new NamespacedApi(client, namespace);
+    this.name = name;
+  }
+
+  /** Whether the pod is terminating, as the API server has it now. */
+  public sealed interface Fate {
+    /** The pod is not terminating, as far as the API server knows. */
+    record Stays() implements Fate {}
+
+    /**
+     * The pod is terminating or gone.
+     *
+     * @param grace its grace period
+     */
+    record Ends(Duration grace) implements Fate {}
+
+    /** The API server refused the request or did not answer. */
+    record Unknown(String why) implements Fate {}
+  }
+
+  /** Asks the API server, because a watch may be behind. */
+  public Fate fate() {
+    try {
+      return api.get(Kind.POD, name)
+          .map(pod -> StateMapper.grace(pod).<Fate>map(Fate.Ends::new).orElseGet(Fate.Stays::new))
+          .orElseGet(() -> new Fate.Ends(Duration.ZERO));
+    } catch (ApiFailure e) {
+      return new Fate.Unknown(e.words());
+    }
+  }
+
+  /** Writes role, decision and reason on the pod. */
+  public Outcome publish(String role, String decision, String reason) {
+    return merge(
+        Map.of(
+            "labels",
+            Map.of(ROLE, role),
+            "annotations",
+            Map.of(DECISION, decision, REASON, reason)));
+  }
+
+  /** Writes the state of the backups on the pod. */
+  public Outcome publishBackup(String report) {
+    return merge(Map.of("annotations", Map.of(BACKUP, report)));
+  }
+
+  private Outcome merge(Map<String, ?> metadata) {
+    try {
+      api.merge(Kind.POD, name, Map.of("metadata", metadata));
+      return new Outcome.Done();
+    } catch (ApiFailure e) {
+      return e.outcome();
+    }
+  }
+}

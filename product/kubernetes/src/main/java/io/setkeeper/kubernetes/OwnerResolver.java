@@ -1,0 +1,103 @@
+package io.setkeeper.kubernetes;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.manifests.model.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The replica set that a pod belongs to. */
+public sealed interface OwnerResolver {
+  /**
+   * The set is known.
+   *
+   * @param setName the name from its mongod's {@code --replSet}; empty if the pod's command line
+   *     does not have it
+   * @param subdomain the Service under which the pod has its name: the StatefulSet's {@code
+   *     serviceName} when the pod was created; empty if it had none
+   * @param end the last failure of the pod's mongod
+   */
+  record Known(
+      String statefulSet,
+      Optional<String> setName,
+      Optional<String> subdomain,
+      Optional<MongodEnd> end)
+      implements OwnerResolver {
+    /** The set of a pod whose mongod has not failed. */
+    public Known(String statefulSet, Optional<String> setName, Optional<String> subdomain) {
+      this(statefulSet, setName, subdomain, Optional.empty());
+    }
+  }
+
+  /** The API server refused the request or did not answer. It may answer later. */
+  record NotYet(String why) implements OwnerResolver {}
+
+  /**
+   * The pod does not belong to a set that the sidecar can manage. The reason includes the remedy.
+   */
+  record None(String why) implements OwnerResolver {}
+
+  /**
+   * Reads a pod from the API server and finds its set.
+   *
+   * @param podLabels the labels by which the sidecar finds the set's pods. Its own pod must have
+   *     them. Otherwise the sidecar would wait forever for pods that it never gets.
+   */
+  static OwnerResolver of(
+      KubernetesClient client, String namespace, String pod, Map<String, String> podLabels) {
+    try {
+      return new NamespacedApi(client, namespace)
+          .get(Kind.POD, pod)
+          .map(object -> of(object, pod, podLabels))
+          .orElseGet(
+              () ->
+                  new None(
+                      "there is no pod %s in namespace %s: HOSTNAME must be the pod's own name, as"
+                              .formatted(pod, namespace)
+                          + " Kubernetes sets it (without hostNetwork)"));
+    } catch (ApiFailure e) {
+      return new NotYet(e.words());
+    }
+  }
+
+  private static OwnerResolver of(
+      GenericKubernetesResource object, String pod, Map<String, String> podLabels) {
+    Optional<String> owner = Fields.statefulSet(object);
+    if (owner.isEmpty()) {
+      return new None(
+          "pod %s has no StatefulSet: the sidecar must be a container of a StatefulSet's pods"
+              .formatted(pod));
+    }
+    Map<String, String> labels =
+        Optional.ofNullable(object.getMetadata().getLabels()).orElse(Map.of());
+    if (!labels.entrySet().containsAll(podLabels.entrySet())) {
+      return new None(
+          "MONGO_SIDECAR_POD_LABELS selects pods with %s, but pod %s has %s: set it to labels that the pods of StatefulSet %s have"
+              .formatted(text(podLabels), pod, text(labels), owner.get()));
+    }
+    List<String> sidecars = Containers.keepers(object);
+    if (sidecars.size() > 1) {
+      return new None(
+          "pod %s has more than one sidecar that manages the set, and they would undo each other's changes: containers %s; remove all but one of them from StatefulSet %s"
+              .formatted(pod, String.join(" and ", sidecars), owner.get()));
+    }
+    return new Known(
+        owner.get(),
+        Containers.setName(object),
+        Fields.text(object, "spec", "subdomain"),
+        Containers.end(object));
+  }
+
+  private static String text(Map<String, String> labels) {
+    return labels.isEmpty()
+        ? "no labels"
+        : new TreeMap<>(labels)
+            .entrySet().stream()
+                .map(label -> label.getKey() + "=" + label.getValue())
+                .collect(Collectors.joining(","));
+  }
+}

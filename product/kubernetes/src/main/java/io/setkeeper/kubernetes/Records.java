@@ -1,0 +1,193 @@
+package io.setkeeper.kubernetes;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.manifests.model.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The set's record as a ConfigMap. The ConfigMap has no owner, so it outlives the StatefulSet. */
+final class Records {
+  private static final String STATE = "state";
+  private static final String INITIATING = "initiating";
+  private static final String INITIATED = "initiated";
+  private static final String POD = "pod";
+  private static final String POD_UID = "podUid";
+  private static final String CLAIM_UIDS = "claimUids";
+  private static final String REPLICA_SET_ID = "replicaSetId";
+  private static final String HIGHEST_ID = "highestId";
+
+  /**
+   * The first of the reserved {@code _id}s, and the term/version of the config that they are
+   * reserved for.
+   */
+  private static final String SET_APART_FROM = "setApartFrom";
+
+  private static final String SET_APART_FOR = "setApartFor";
+
+  private static final Pattern CONFIG = Pattern.compile("(-?[0-9]{1,18})/([0-9]{1,18})");
+
+  /** The version of the newest config that a majority was known to have. */
+  private static final String CONFIGS_FROM = "configsFrom";
+
+  /** The pods whose mongods may exit, or have exited and are not back yet. */
+  private static final String DEPARTURES = "departures";
+
+  /** The recovery orders, one per line. */
+  private static final String ORDERS = "orders";
+
+  /**
+   * The annotation with the resourceVersion that a write replaces. It makes every write a change:
+   * the API server keeps the resourceVersion of an object that is replaced by an equal one.
+   */
+  private static final String REPLACES = "setkeeper.io/replaces";
+
+  private Records() {}
+
+  static SetRecord read(GenericKubernetesResource configMap) {
+    String version = configMap.getMetadata().getResourceVersion();
+    String state = data(configMap, STATE);
+    return switch (state) {
+      case INITIATING -> initiating(configMap, version);
+      case INITIATED -> initiated(configMap, version);
+      default ->
+          broken(
+              configMap,
+              "%s is '%s', neither %s nor %s".formatted(STATE, state, INITIATING, INITIATED));
+    };
+  }
+
+  private static SetRecord initiating(GenericKubernetesResource configMap, String version) {
+    String pod = data(configMap, POD);
+    String uid = data(configMap, POD_UID);
+    return pod.isEmpty() || uid.isEmpty()
+        ? broken(configMap, POD + " or " + POD_UID + " is missing")
+        : new SetRecord.Initiating(version, pod, uid, list(configMap, CLAIM_UIDS));
+  }
+
+  private static SetRecord initiated(GenericKubernetesResource configMap, String version) {
+    String highest = data(configMap, HIGHEST_ID);
+    String id = data(configMap, REPLICA_SET_ID);
+    if (id.isEmpty()) {
+      return broken(configMap, REPLICA_SET_ID + " is missing");
+    }
+    return isId(highest)
+        ? new SetRecord.Initiated(
+            version,
+            id,
+            Integer.parseInt(highest),
+            reserved(configMap),
+            orders(configMap),
+            oldestVersion(configMap),
+            Set.copyOf(list(configMap, DEPARTURES)))
+        : broken(configMap, "%s is '%s', not a number".formatted(HIGHEST_ID, highest));
+  }
+
+  /** The reserved {@code _id}s. Empty if they can't be read: they count as used then. */
+  private static Optional<SetRecord.SetApart> reserved(GenericKubernetesResource configMap) {
+    String from = data(configMap, SET_APART_FROM);
+    Matcher config = CONFIG.matcher(data(configMap, SET_APART_FOR));
+    return isId(from) && config.matches()
+        ? Optional.of(
+            new SetRecord.SetApart(
+                Integer.parseInt(from),
+                new ConfigVersion(
+                    Long.parseLong(config.group(1)), Long.parseLong(config.group(2)))))
+        : Optional.empty();
+  }
+
+  /** 0 if it can't be read: the next sidecar whose mongod is primary writes it again. */
+  private static long oldestVersion(GenericKubernetesResource configMap) {
+    String version = data(configMap, CONFIGS_FROM);
+    return version.matches("[0-9]{1,18}") ? Long.parseLong(version) : 0;
+  }
+
+  private static boolean isId(String text) {
+    return text.matches("[0-9]{1,10}") && Long.parseLong(text) <= Integer.MAX_VALUE;
+  }
+
+  private static List<String> list(GenericKubernetesResource configMap, String key) {
+    return Stream.of(data(configMap, key).split(",", -1)).filter(it -> !it.isEmpty()).toList();
+  }
+
+  private static List<String> orders(GenericKubernetesResource configMap) {
+    return data(configMap, ORDERS).lines().filter(line -> !line.isBlank()).toList();
+  }
+
+  private static SetRecord broken(GenericKubernetesResource configMap, String what) {
+    return new SetRecord.Unknown(
+        "ConfigMap %s, the set's record, is broken: %s; repair it, or delete it if the set was never"
+                .formatted(configMap.getMetadata().getName(), what)
+            + " initiated");
+  }
+
+  /**
+   * The ConfigMap of a record.
+   *
+   * @param replaced the resourceVersion that it replaces; empty to create it
+   */
+  static GenericKubernetesResource write(
+      SetScope scope, SetRecord record, Optional<String> replaced) {
+    GenericKubernetesResource configMap = new GenericKubernetesResource();
+    configMap.setApiVersion(Kind.CONFIG_MAP.apiVersion());
+    configMap.setKind(Kind.CONFIG_MAP.kind());
+    ObjectMetaBuilder metadata =
+        new ObjectMetaBuilder()
+            .withName(scope.recordName())
+            .withNamespace(scope.namespace())
+            .addToLabels("app.kubernetes.io/managed-by", "setkeeper");
+    replaced.ifPresent(it -> metadata.withResourceVersion(it).addToAnnotations(REPLACES, it));
+    configMap.setMetadata(metadata.build());
+    configMap.setAdditionalProperty("data", new TreeMap<>(data(record)));
+    return configMap;
+  }
+
+  private static Map<String, String> data(SetRecord record) {
+    return switch (record) {
+      case SetRecord.Initiating(String version, String pod, String uid, List<String> claims) ->
+          Map.of(STATE, INITIATING, POD, pod, POD_UID, uid, CLAIM_UIDS, String.join(",", claims));
+      case SetRecord.Initiated initiated -> initiated(initiated);
+      case SetRecord.Unknown unknown -> throw notARecord(unknown);
+      case SetRecord.None none -> throw notARecord(none);
+    };
+  }
+
+  private static Map<String, String> initiated(SetRecord.Initiated record) {
+    Map<String, String> data = new TreeMap<>();
+    data.put(STATE, INITIATED);
+    data.put(REPLICA_SET_ID, record.replicaSetId());
+    data.put(HIGHEST_ID, Integer.toString(record.highestId()));
+    data.put(ORDERS, String.join("\n", record.orders()));
+    if (record.oldestVersion() > 0) {
+      data.put(CONFIGS_FROM, Long.toString(record.oldestVersion()));
+    }
+    if (!record.departures().isEmpty()) {
+      data.put(DEPARTURES, String.join(",", new TreeSet<>(record.departures())));
+    }
+    record
+        .reserved()
+        .ifPresent(
+            ids -> {
+              data.put(SET_APART_FROM, Integer.toString(ids.firstId()));
+              data.put(SET_APART_FOR, "%d/%d".formatted(ids.base().term(), ids.base().version()));
+            });
+    return data;
+  }
+
+  private static IllegalArgumentException notARecord(SetRecord record) {
+    return new IllegalArgumentException("a record that can't be written: " + record);
+  }
+
+  private static String data(GenericKubernetesResource configMap, String key) {
+    return Fields.text(configMap, "data", key).orElse("");
+  }
+}

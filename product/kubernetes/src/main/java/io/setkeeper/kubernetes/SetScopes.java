@@ -1,0 +1,85 @@
+package io.setkeeper.kubernetes;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** A reader of a replica set's scope from the API server. */
+public final class SetScopes {
+  private static final String DEFAULT_DOMAIN = "cluster.local";
+
+  private SetScopes() {}
+
+  /**
+   * The scope of a StatefulSet, as seen from outside its pods. It follows the environment of the
+   * sidecar in the pod template. Without these variables, members are named by the StatefulSet's
+   * own governing Service, on mongod's port. Empty if there is no such StatefulSet.
+   *
+   * @throws IllegalStateException if the API server refuses the request or does not answer; the
+   *     message has the reason
+   */
+  public static Optional<SetScope> of(
+      KubernetesClient client, String namespace, String statefulSet) {
+    return read(client, namespace, statefulSet).map(object -> scope(object, namespace));
+  }
+
+  /**
+   * The scope of a StatefulSet that was read already.
+   *
+   * @param statefulSet the object in JSON
+   */
+  public static SetScope of(String statefulSet) {
+    GenericKubernetesResource object =
+        Serialization.unmarshal(statefulSet, GenericKubernetesResource.class);
+    return scope(object, Objects.requireNonNullElse(object.getMetadata().getNamespace(), ""));
+  }
+
+  static Optional<GenericKubernetesResource> read(
+      KubernetesClient client, String namespace, String statefulSet) {
+    try {
+      return new NamespacedApi(client, namespace).get(Kind.STATEFUL_SET, statefulSet);
+    } catch (ApiFailure e) {
+      throw new IllegalStateException(e.words(), e);
+    }
+  }
+
+  static SetScope scope(GenericKubernetesResource statefulSet, String namespace) {
+    String name = statefulSet.getMetadata().getName();
+    PodTemplate template = Containers.template(statefulSet.get("spec", "template", "spec"));
+    return new SetScope(
+        namespace,
+        name,
+        Map.of(),
+        variable(template, SidecarContract.SERVICE)
+            .or(() -> Fields.text(statefulSet, "spec", "serviceName"))
+            .orElse(name),
+        variable(template, List.of("KUBERNETES_CLUSTER_DOMAIN")).orElse(DEFAULT_DOMAIN),
+        variable(template, List.of("MONGO_PORT"))
+            .filter(port -> port.matches("[1-9][0-9]{0,4}"))
+            .map(Integer::parseInt)
+            .filter(port -> port <= 65_535)
+            .or(() -> template.member().map(Mongod::port))
+            .orElse(HostPort.DEFAULT_PORT));
+  }
+
+  /**
+   * The value of an environment variable in the pod template, under one of these names, if it is
+   * literal.
+   */
+  private static Optional<String> variable(PodTemplate template, List<String> names) {
+    return template.allContainers().stream()
+        .flatMap(container -> container.variable(names).stream())
+        .map(String::strip)
+        .filter(value -> !value.isEmpty())
+        .findFirst();
+  }
+}

@@ -1,0 +1,71 @@
+package io.setkeeper.kubernetes;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.setkeeper.manifests.model.Kind;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The zones of the nodes. From 1.35 on, Kubernetes copies a node's zone to the labels of its pods.
+ * Before, the node is read, once, because it does not move. Nodes belong to the cluster, so the
+ * sidecar can read them only with a ClusterRole. Without one, members have no zone, and everything
+ * else works.
+ */
+final class Zones {
+  private static final Logger log = LoggerFactory.getLogger(Zones.class);
+
+  /** The well-known label (Kubernetes: reference/labels-annotations-taints). */
+  private static final String LABEL = "topology.kubernetes.io/zone";
+
+  private final NamespacedApi api;
+  private final Map<String, Optional<String>> known = new ConcurrentHashMap<>();
+  private volatile boolean forbidden;
+  private volatile boolean failed;
+
+  Zones(NamespacedApi api) {
+    this.api = api;
+  }
+
+  /** The zone in the labels of a pod or a node. */
+  static Optional<String> of(GenericKubernetesResource object) {
+    return Optional.ofNullable(
+        Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.<String, String>of())
+            .get(LABEL));
+  }
+
+  /** The zone of a node; empty if it has none or is not known. */
+  Optional<String> of(String node) {
+    Optional<String> zone = known.get(node);
+    if (zone != null) {
+      return zone;
+    }
+    return forbidden || failed ? Optional.empty() : ask(node);
+  }
+
+  /**
+   * Allows the requests again that failed the last time. Until then, no further node is read, so a
+   * slow API server delays a pass only once.
+   */
+  void retry() {
+    failed = false;
+  }
+
+  private Optional<String> ask(String node) {
+    try {
+      Optional<String> zone = api.get(Kind.NODE, node).flatMap(Zones::of);
+      known.put(node, zone);
+      return zone;
+    } catch (ApiFailure e) {
+      forbidden = e.isForbidden();
+      failed = true;
+      if (forbidden) {
+        log.warn("Zone tags are not set: {}", e.words());
+      }
+      return Optional.empty();
+    }
+  }
+}

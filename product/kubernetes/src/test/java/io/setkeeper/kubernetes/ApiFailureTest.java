@@ -1,0 +1,25 @@
+package io.setkeeper.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.manifests.model.Kind;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class ApiFailureTest {
+  @Test
+  void aWriteWithoutAnAnswerMayHaveBeenCarriedOut() {
+    ApiFailure failure =
+        ApiFailure.of(
+            "update",
+            Kind.CONFIG_MAP,
+            "shop",
+            "mongo-setkeeper",
+            new KubernetesClientException("Operation failed", new IOException("timed out")));
+
+    assertThat(failure.outcome()).isInstanceOf(Outcome.Unknown.class);
+    assertThat(failure.words()).contains("can't be reached", "timed out");
+  }
+}

@@ -1,0 +1,69 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.rule.Credentials;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The check of login and TLS: mongod has its files, and the sidecar can connect. */
+final class AccessCheck implements Check {
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    List<Finding> findings = new ArrayList<>();
+    Mongod member = set.member();
+    String container = "container " + member.container().name();
+    boolean x509 = member.value("--clusterAuthMode").filter(m -> m.contains("x509")).isPresent();
+    if (member.has("--auth") && !member.has("--keyFile") && !x509 && member.gaps().isEmpty()) {
+      findings.add(
+          Finding.error(
+              "key-file",
+              set.item(),
+              container
+                  + ": mongod has --auth and no --keyFile, and a member of a replica set does not"
+                  + " start so",
+              "Put a key into a Secret, mount it, and add --keyFile PATH"));
+    }
+    member
+        .value("--keyFile")
+        .filter(path -> !member.mayFind(set.pod(), path))
+        .ifPresent(
+            path ->
+                findings.add(
+                    Finding.warning(
+                        "key-file",
+                        set.item(),
+                        "%s: no volume has the key file %s: without it mongod does not start"
+                            .formatted(container, path),
+                        "Mount the Secret with the key there, unless the image has it")));
+    set.keeper().ifPresent(sidecar -> sidecar(set, sidecar).forEach(findings::add));
+    return findings.stream();
+  }
+
+  private static Stream<Finding> sidecar(DeclaredSet set, Container sidecar) {
+    Stream<Finding> login =
+        set.member().demandsLogin() && !Credentials.hasLogin(sidecar)
+            ? Stream.of(
+                Finding.error(
+                    "sidecar-login",
+                    set.item(),
+                    "mongod requires a login, and container %s has none".formatted(sidecar.name()),
+                    "Give it MONGODB_USERNAME and MONGODB_PASSWORD from a Secret, or the key file"
+                        + " as SETKEEPER_KEY_FILE"))
+            : Stream.empty();
+    Stream<Finding> tls =
+        set.member().demandsTls() && !Credentials.hasTls(sidecar)
+            ? Stream.of(
+                Finding.error(
+                    "sidecar-tls",
+                    set.item(),
+                    "mongod requires TLS, and container %s does not use it"
+                        .formatted(sidecar.name()),
+                    "Set MONGO_SSL_ENABLED to \"true\", and MONGO_TLS_CA to the file with the"
+                        + " certificate authority"))
+            : Stream.empty();
+    return Stream.concat(login, tls);
+  }
+}

@@ -1,0 +1,41 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.template.BackupSupport;
+import io.setkeeper.manifests.template.Container;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The check of the container that makes backups: it can open copies of the member's files. */
+final class BackupCheck implements Check {
+  private static final String NAME = "backup";
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    return set.template().containers().stream()
+        .filter(Container::isBackup)
+        .flatMap(container -> finding(set, container).stream());
+  }
+
+  private static Optional<Finding> finding(DeclaredSet set, Container container) {
+    String image = set.mongod().image();
+    // In a sandbox of an earlier version, the container has an image of its own.
+    if (container.hasCommand() && !container.image().equals(image)) {
+      return Optional.of(
+          Finding.error(
+              NAME,
+              set.item(),
+              "container %s has the image %s, and mongod has %s: only the same mongod can open copies of the data"
+                  .formatted(container.name(), container.image(), image),
+              "Give container %s the image %s".formatted(container.name(), image)));
+    }
+    return BackupSupport.obstacle(set.pod(), set.member())
+        .map(
+            why ->
+                Finding.error(
+                    NAME,
+                    set.item(),
+                    "container %s can't make backups: %s".formatted(container.name(), why),
+                    "Remove the container"));
+  }
+}

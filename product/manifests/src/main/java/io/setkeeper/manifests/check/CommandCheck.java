@@ -1,0 +1,44 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The check of mongod's command line: the set's name, the address, and what is not shown. */
+final class CommandCheck implements Check {
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    List<Finding> findings = new ArrayList<>();
+    Item item = set.item();
+    String container = "container " + set.mongod().name();
+    for (String gap : set.member().gaps()) {
+      findings.add(
+          Finding.warning(
+              "unknown-options",
+              item,
+              "%s: %s, so what mongod does is not checked".formatted(container, gap),
+              "Name the file with that ConfigMap, too, if there is one"));
+    }
+    if (!set.member().has("--replSet") && set.member().gaps().isEmpty()) {
+      findings.add(
+          Finding.error(
+              "set-name",
+              item,
+              "%s: mongod has no --replSet, so it is a member of no replica set"
+                  .formatted(container),
+              "Add --replSet NAME to its command, or replication.replSetName to its config file"));
+    }
+    if (!set.member().listensForOthers()) {
+      findings.add(
+          Finding.error(
+              "bind-address",
+              item,
+              "%s: mongod listens on loopback only, and no member reaches another"
+                  .formatted(container),
+              "Add --bind_ip_all to its command"));
+    }
+    return findings.stream();
+  }
+}

@@ -1,0 +1,25 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.rule.RelatedObjects;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The check that a drain can evict the pods. */
+final class EvictionCheck implements Check {
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    List<Item> budgets = RelatedObjects.budgets(set, scope.objects()).toList();
+    return budgets.size() < 2
+        ? Stream.empty()
+        : Stream.of(
+            Finding.error(
+                "two-budgets",
+                set.item(),
+                "its pods have more than one PodDisruptionBudget (%s), and then none can be evicted"
+                    .formatted(budgets.stream().map(Item::name).collect(Collectors.joining(", "))),
+                "Remove all but one of them"));
+  }
+}

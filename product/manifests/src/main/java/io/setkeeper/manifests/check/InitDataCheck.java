@@ -1,0 +1,50 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.template.Container;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The check for data that the entry point of the official image writes before a member joins. A
+ * replica set takes only members without data of their own, so at most one of them would join.
+ */
+final class InitDataCheck implements Check {
+  private static final List<String> VARIABLES =
+      List.of("MONGO_INITDB_ROOT_USERNAME", "MONGO_INITDB_ROOT_USERNAME_FILE");
+
+  private static final String SCRIPTS = "/docker-entrypoint-initdb.d";
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    return set.member().usesEntryPoint()
+        ? cause(set.mongod()).map(cause -> finding(set, cause)).stream()
+        : Stream.empty();
+  }
+
+  private static Optional<String> cause(Container mongod) {
+    return VARIABLES.stream()
+        .filter(mongod::isTold)
+        .findFirst()
+        .or(
+            () ->
+                Fields.objects(mongod.tree(), "volumeMounts").stream()
+                    .map(mount -> Json.text(mount, "mountPath"))
+                    .filter(path -> path.startsWith(SCRIPTS))
+                    .findFirst());
+  }
+
+  private static Finding finding(DeclaredSet set, String cause) {
+    return Finding.error(
+        "init-data",
+        set.item(),
+        ("container %s: with %s the image's entry point writes data into each member before it"
+                + " joins, and a replica set takes only empty ones")
+            .formatted(set.mongod().name(), cause),
+        "Remove it from mongod. The sidecar creates the first user from MONGODB_USERNAME and"
+            + " MONGODB_PASSWORD; other data belongs into the set once it has formed");
+  }
+}

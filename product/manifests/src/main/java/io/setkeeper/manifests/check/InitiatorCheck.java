@@ -1,0 +1,111 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The check for somebody else who initiates the set or changes its members: a hook, a Job, an init
+ * container of an old Helm chart, or the entry point of an image. Two initiators can form two sets.
+ */
+final class InitiatorCheck implements Check {
+  private static final String NAME = "second-initiator";
+
+  /** Commands and programs that initiate a set or change its members. */
+  private static final Pattern INITIATES =
+      Pattern.compile(
+          "rs\\.(initiate|add|addArb|remove|reconfig)\\s*\\(|replSet(Initiate|Reconfig)|peer-finder");
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    return Stream.of(containers(set, scope), hooks(set), jobs(set, scope)).flatMap(found -> found);
+  }
+
+  private static Stream<Finding> containers(DeclaredSet set, Scope scope) {
+    return set.template().allContainers().stream()
+        .filter(container -> !container.isSidecar())
+        .filter(container -> initiates(container, set, scope))
+        .map(
+            container ->
+                finding(
+                    set.item(),
+                    "container %s forms the replica set, too, and so there can be two sets"
+                        .formatted(container.name()),
+                    container.isTold(Mongod.BITNAMI)
+                        ? "Use the official image, mongo, with the command mongod --replSet NAME"
+                        : "Remove that container, or what initiates the set in it"));
+  }
+
+  private static boolean initiates(Container container, DeclaredSet set, Scope scope) {
+    return container.isTold(Mongod.BITNAMI)
+        || Stream.of("command", "args")
+            .flatMap(list -> Fields.texts(container.tree(), list).stream())
+            .anyMatch(word -> INITIATES.matcher(word).find())
+        || scripts(container, set, scope).anyMatch(script -> INITIATES.matcher(script).find());
+  }
+
+  /** The texts of the ConfigMaps from which a container runs scripts. */
+  private static Stream<String> scripts(Container container, DeclaredSet set, Scope scope) {
+    List<String> words =
+        Stream.of("command", "args")
+            .flatMap(list -> Fields.texts(container.tree(), list).stream())
+            .toList();
+    return Fields.objects(container.tree(), "volumeMounts").stream()
+        .filter(m -> words.stream().anyMatch(word -> word.contains(Json.text(m, "mountPath"))))
+        .flatMap(
+            mount ->
+                Fields.objects(set.pod(), "volumes").stream()
+                    .filter(v -> Json.text(v, "name").equals(Json.text(mount, "name"))))
+        .flatMap(
+            volume ->
+                scope
+                    .objects()
+                    .find("ConfigMap", Json.text(volume, "configMap", "name"), set.item())
+                    .stream())
+        .flatMap(configMap -> Fields.strings(configMap.tree(), "data").values().stream());
+  }
+
+  private static Stream<Finding> hooks(DeclaredSet set) {
+    return set.template().allContainers().stream()
+        .filter(
+            container ->
+                Fields.texts(container.tree(), "lifecycle", "postStart", "exec", "command").stream()
+                    .anyMatch(word -> INITIATES.matcher(word).find()))
+        .map(
+            container ->
+                finding(
+                    set.item(),
+                    "the postStart hook of container %s forms the replica set, too"
+                        .formatted(container.name()),
+                    "Remove the hook"));
+  }
+
+  private static Stream<Finding> jobs(DeclaredSet set, Scope scope) {
+    return Stream.of("Job", "CronJob", "Pod", "Deployment")
+        .flatMap(kind -> scope.objects().items(kind))
+        .filter(job -> scope.objects().together(job, set.item()))
+        .filter(job -> mentions(job.tree(), set.name()))
+        .map(
+            job ->
+                finding(
+                    job,
+                    "it forms the replica set of StatefulSet %s, too".formatted(set.name()),
+                    "Remove it"));
+  }
+
+  private static boolean mentions(JsonNode job, String set) {
+    String text = job.toString();
+    return INITIATES.matcher(text).find() && text.contains(set);
+  }
+
+  private static Finding finding(Item item, String problem, String remedy) {
+    return Finding.error(NAME, item, problem, remedy + ": the sidecar forms the set");
+  }
+}

@@ -1,0 +1,56 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.DeclaredSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The check for a StatefulSet that an operator maintains, and would change back. */
+public final class OperatorCheck implements Check {
+  private static final Set<String> OWNERS =
+      Set.of(
+          "MongoDBCommunity",
+          "MongoDB",
+          "PerconaServerMongoDB",
+          "PerconaServerMongoDBCluster",
+          "Cluster",
+          "Component",
+          "InstanceSet");
+
+  /** What a person can do about it. */
+  public static final String REMEDY =
+      "Change the custom resource of that operator instead. Setkeeper manages only StatefulSets"
+          + " that nobody else writes";
+
+  private static final String MANAGER = "app.kubernetes.io/managed-by";
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    return operator(set.item().tree()).stream()
+        .map(
+            operator ->
+                Finding.error(
+                    "operator",
+                    set.item(),
+                    "it belongs to %s, which changes it back and manages the replica set itself"
+                        .formatted(operator),
+                    REMEDY));
+  }
+
+  /** The operator that a StatefulSet belongs to. */
+  public static Optional<String> operator(JsonNode statefulSet) {
+    Map<String, String> labels = Fields.strings(statefulSet, "metadata", "labels");
+    return Fields.objects(statefulSet, "metadata", "ownerReferences").stream()
+        .filter(owner -> OWNERS.contains(Json.text(owner, "kind")))
+        .map(owner -> "%s %s".formatted(Json.text(owner, "kind"), Json.text(owner, "name")))
+        .findFirst()
+        .or(
+            () ->
+                Optional.ofNullable(labels.get(MANAGER))
+                    .filter(manager -> manager.contains("operator")));
+  }
+}

@@ -1,0 +1,39 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.template.ShellOfMongo;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The check for probes and hooks that call a client which the image does not have. */
+final class ShellCheck implements Check {
+  private static final String NAME = "missing-shell";
+
+  private static final String PROBE =
+      "Use a tcpSocket probe on mongod's port, and no liveness probe: setkeeper modernize does that";
+
+  private static final String HOOK =
+      "Let the sidecar answer the hook: setkeeper modernize does that";
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    return ShellOfMongo.calls(set.mongod()).flatMap(call -> finding(set, call).stream());
+  }
+
+  private static Optional<Finding> finding(DeclaredSet set, ShellOfMongo.Call call) {
+    String image = set.mongod().image();
+    String what = call.name();
+    return ShellOfMongo.missing(call.command(), image)
+        .map(
+            shell ->
+                "the %s of container %s calls %s, which image %s does not have, so it always fails"
+                    .formatted(what, set.mongod().name(), shell, image))
+        .map(
+            problem ->
+                switch (what) {
+                  case "preStop" -> Finding.warning(NAME, set.item(), problem, HOOK);
+                  case "postStart" -> Finding.error(NAME, set.item(), problem, "Remove the hook");
+                  default -> Finding.error(NAME, set.item(), problem, PROBE);
+                });
+  }
+}

@@ -1,0 +1,85 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.rule.RemovedProvisioners;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The check that somebody provisions the volumes. */
+final class StorageClassCheck implements Check {
+  static final String NAME = "storage-class";
+  private static final String KIND = "StorageClass";
+
+  /** The provisioners that need a CSI driver, which clusters may or may not have. */
+  private static final Map<String, String> DRIVERS =
+      Map.of(
+          "kubernetes.io/aws-ebs", "ebs.csi.aws.com",
+          "kubernetes.io/azure-disk", "disk.csi.azure.com",
+          "kubernetes.io/azure-file", "file.csi.azure.com",
+          "kubernetes.io/gce-pd", "pd.csi.storage.gke.io",
+          "kubernetes.io/cinder", "cinder.csi.openstack.org",
+          "kubernetes.io/vsphere-volume", "csi.vsphere.vmware.com",
+          "kubernetes.io/portworx-volume", "pxd.portworx.com");
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    return set.claims().stream()
+        .flatMap(claim -> ClaimClasses.of(claim).stream())
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .filter(name -> scope.objects().items(KIND).noneMatch(c -> c.name().equals(name)))
+        .map(
+            name ->
+                new Finding(
+                    NAME,
+                    scope.missing(KIND),
+                    set.item().file(),
+                    set.item().toString(),
+                    ("its claims have StorageClass %s, which is not in %s: without it they stay"
+                            + " pending")
+                        .formatted(name, scope.place(KIND)),
+                    "Use a class of the cluster: kubectl get storageclass lists them, and"
+                        + " setkeeper modernize --storage-class NAME writes it"));
+  }
+
+  /** The findings about the classes themselves. */
+  static Stream<Finding> ofClasses(Scope scope) {
+    return scope
+        .objects()
+        .items(KIND)
+        .flatMap(
+            item ->
+                Stream.concat(provisioner(item, scope), GlusterfsClasses.findings(item, scope)));
+  }
+
+  private static Stream<Finding> provisioner(Item item, Scope scope) {
+    String provisioner = Json.text(item.tree(), "provisioner");
+    return Stream.concat(
+        RemovedProvisioners.gone(item)
+            .filter(_ -> !RemovedProvisioners.isGlusterfs(item))
+            .filter(gone -> scope.kubernetes().map(v -> v.has(gone)).orElse(true))
+            .map(
+                gone ->
+                    Finding.warning(
+                        NAME,
+                        item,
+                        ("from Kubernetes %s on nothing provisions this class, and its claims stay"
+                                + " pending")
+                            .formatted(gone),
+                        "There, use --storage-class NAME with a class of the cluster (kubectl get"
+                            + " storageclass lists them)"))
+            .stream(),
+        Stream.ofNullable(DRIVERS.get(provisioner))
+            .map(
+                driver ->
+                    Finding.warning(
+                        NAME,
+                        item,
+                        "current versions of Kubernetes provision %s by the CSI driver %s"
+                            .formatted(provisioner, driver),
+                        "Check that the cluster has it: kubectl get csidriver " + driver)));
+  }
+}

@@ -1,0 +1,55 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.template.KnownImages;
+import java.util.stream.Stream;
+
+/** The check of the image: the release of MongoDB that it has. */
+final class VersionCheck implements Check {
+  private static final String NAME = "mongodb-version";
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    String image = set.mongod().image();
+    return set.member()
+        .version()
+        .map(version -> version(set, image, version))
+        .orElseGet(() -> unknown(set, image));
+  }
+
+  private static Stream<Finding> unknown(DeclaredSet set, String image) {
+    boolean named = image.contains("@") || image.matches(".*:v?\\d[^/]*");
+    return named || !KnownImages.isMongod(image)
+        ? Stream.empty()
+        : Stream.of(
+            Finding.warning(
+                NAME,
+                set.item(),
+                "image %s has no version: a pod that moves may get another MongoDB than the others"
+                    .formatted(image),
+                "Write the version that runs, such as mongo:8.0"));
+  }
+
+  private static Stream<Finding> version(DeclaredSet set, String image, MongoVersion version) {
+    if (version.isSince(5, 0)) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        version.isSince(4, 4)
+            ? Finding.warning(
+                NAME,
+                set.item(),
+                ("the image is %s. Before MongoDB 5.0, the sidecar can maintain a set that has all"
+                        + " its members, but it can't form one or add a member")
+                    .formatted(image),
+                "Form a new set with MongoDB 5.0 or later")
+            : Finding.error(
+                NAME,
+                set.item(),
+                ("the image is %s, but the sidecar needs MongoDB 5.0 or later, or 4.4 for a set"
+                        + " that runs already")
+                    .formatted(image),
+                "Upgrade one major version at a time, before the sidecar is replaced"));
+  }
+}

@@ -1,0 +1,56 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.template.Mongod;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The check that each member keeps its data on a volume of its own. */
+final class VolumeCheck implements Check {
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    if (!set.member().gaps().isEmpty()) {
+      return Stream.empty();
+    }
+    String folder = set.member().dataFolder();
+    Optional<Mongod.Mount> mount = set.member().mount(set.pod(), folder);
+    if (mount.isEmpty()) {
+      return Stream.of(none(set, "no volume is mounted at %s".formatted(folder)));
+    }
+    JsonNode volume = mount.get().volume();
+    if (Json.has(volume, "emptyDir")) {
+      return Stream.of(none(set, "the volume at %s is an emptyDir".formatted(folder)));
+    }
+    String claim = Json.text(volume, "persistentVolumeClaim", "claimName");
+    boolean own =
+        Json.has(mount.get().mount(), "subPathExpr")
+            || set.member().option("--dbpath").filter(path -> !path.known()).isPresent();
+    return claim.isEmpty() || own ? Stream.empty() : shared(set, claim);
+  }
+
+  private static Finding none(DeclaredSet set, String problem) {
+    return Finding.warning(
+        "no-volume",
+        set.item(),
+        "%s: a member loses its data when its pod is deleted, and the set loses all of it with all"
+                .formatted(problem)
+            + " pods",
+        "Add a volumeClaimTemplate, and mount it there");
+  }
+
+  private static Stream<Finding> shared(DeclaredSet set, String claim) {
+    return set.replicas() < 2
+        ? Stream.empty()
+        : Stream.of(
+            Finding.error(
+                "shared-claim",
+                set.item(),
+                ("all its pods keep their data on one claim, %s: only one mongod can use it, and"
+                        + " the others end at once")
+                    .formatted(claim),
+                "Replace the volume by a volumeClaimTemplate, so that each pod has a claim of its"
+                    + " own"));
+  }
+}

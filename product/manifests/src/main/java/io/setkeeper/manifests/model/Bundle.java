@@ -1,0 +1,192 @@
+package io.setkeeper.manifests.model;
+
+import io.setkeeper.manifests.Limits;
+import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.text.Edit;
+import io.setkeeper.manifests.text.ObjectText;
+import io.setkeeper.manifests.text.ParsedFile;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * All of the user's files. Immutable: a step returns a new bundle, which shares everything that was
+ * not changed.
+ *
+ * <p>{@link #items()} and {@link #sets()} begin at the object that was changed last. A rule that is
+ * asked again after each step thus continues where it was, and does not search all files again.
+ */
+public final class Bundle {
+  private final List<ParsedFile> files;
+  private final String namespace;
+  private final Items items;
+
+  /** The replica sets that were looked up, because rules ask for them after each step. */
+  private final Map<Item, Optional<DeclaredSet>> sets;
+
+  /** The object that was changed last. */
+  private final Optional<Item> last;
+
+  private Bundle(
+      List<ParsedFile> files,
+      String namespace,
+      Items items,
+      Map<Item, Optional<DeclaredSet>> sets,
+      Optional<Item> last) {
+    this.files = files;
+    this.namespace = namespace;
+    this.items = items;
+    this.sets = sets;
+    this.last = last;
+  }
+
+  /**
+   * Bundles files.
+   *
+   * @param namespace the namespace for objects that name none
+   * @throws UnusableManifest for something that is not a Kubernetes object, and for more
+   *     StatefulSets than {@link Limits#STATEFUL_SETS}
+   */
+  public Bundle(List<ParsedFile> files, String namespace) {
+    this(List.copyOf(files), namespace, Items.in(files), new HashMap<>(), Optional.empty());
+    if (items.of("StatefulSet").size() > Limits.STATEFUL_SETS) {
+      throw new UnusableManifest(
+          "There are %d StatefulSets: the limit is %d for all files together"
+              .formatted(items.of("StatefulSet").size(), Limits.STATEFUL_SETS),
+          "Name fewer files at once");
+    }
+    items.all().forEach(item -> item.check(files.get(item.fileIndex())));
+  }
+
+  /** The files, in the order in which they were given. */
+  public List<ParsedFile> files() {
+    return files;
+  }
+
+  /** The namespace for objects that name none. */
+  public String namespace() {
+    return namespace;
+  }
+
+  /** The objects in the files. The items of a List are returned one by one. */
+  public List<Item> items() {
+    return Items.from(last, items.all());
+  }
+
+  /** The objects of a kind, in their order. */
+  public Stream<Item> items(String kind) {
+    return items.of(kind).stream();
+  }
+
+  /** The object of that kind and name in the same namespace as another object. */
+  public Optional<Item> find(String kind, String name, Item like) {
+    return items(kind).filter(i -> i.name().equals(name) && together(i, like)).findFirst();
+  }
+
+  /** Whether two objects are in the same namespace. */
+  public boolean together(Item one, Item other) {
+    return namespace(one).equals(namespace(other));
+  }
+
+  /** The namespace of an object. */
+  public String namespace(Item item) {
+    return item.namespace().isEmpty() ? namespace : item.namespace();
+  }
+
+  /** The StatefulSets whose pods form replica sets. */
+  public Stream<DeclaredSet> sets() {
+    return Items.from(last, items.of("StatefulSet")).stream()
+        .flatMap(item -> sets.computeIfAbsent(item, set -> DeclaredSet.of(set, this)).stream());
+  }
+
+  /** The same bundle, whose objects are in the order of the files. */
+  public Bundle inOrder() {
+    return new Bundle(files, namespace, items, sets, Optional.empty());
+  }
+
+  /**
+   * Applies a step.
+   *
+   * @throws UnusableManifest if this can't be done without changing something else
+   */
+  public Bundle apply(Step step) {
+    List<Edit.Within> within = within(step);
+    Item item = within.isEmpty() ? step.item() : edited(step.item(), within);
+    Bundle bundle = within.isEmpty() ? this : replace(step.item(), item);
+    return bundle.beside(item, step);
+  }
+
+  /**
+   * Applies steps that were found together, each for another object. For many objects, this is
+   * faster than one step after the other.
+   *
+   * @throws UnusableManifest if this can't be done without changing something else
+   */
+  public Bundle applyAll(List<Step> steps) {
+    Map<ObjectText, ObjectText> edited = new HashMap<>();
+    for (Step step : steps) {
+      if (!within(step).isEmpty()) {
+        edited.put(step.item().text(), edited(step.item(), within(step)).text());
+      }
+    }
+    List<ParsedFile> changed = files.stream().map(file -> file.replace(edited)).toList();
+    Bundle bundle =
+        new Bundle(changed, namespace, Items.in(changed), new HashMap<>(), Optional.empty());
+    for (Step step : steps) {
+      if (within(step).isEmpty()) {
+        bundle = bundle.beside(step.item(), step);
+      }
+    }
+    return bundle.inOrder();
+  }
+
+  private static List<Edit.Within> within(Step step) {
+    return step.edits().stream()
+        .filter(Edit.Within.class::isInstance)
+        .map(Edit.Within.class::cast)
+        .toList();
+  }
+
+  private Item edited(Item item, List<Edit.Within> edits) {
+    ParsedFile file = files.get(item.fileIndex());
+    return new Item(item.file(), item.fileIndex(), file.edit(item.text(), edits));
+  }
+
+  private Bundle replace(Item item, Item by) {
+    sets.remove(item);
+    if (item.is("ConfigMap")) {
+      sets.clear(); // it may have the config file of a mongod
+    }
+    ParsedFile file = files.get(item.fileIndex()).replace(item.text(), by.text());
+    return new Bundle(with(item, file), namespace, items.replace(item, by), sets, Optional.of(by));
+  }
+
+  /** Applies the edits that add or remove whole objects. */
+  private Bundle beside(Item item, Step step) {
+    Bundle bundle = this;
+    for (Edit edit : step.edits()) {
+      ParsedFile file = bundle.files.get(item.fileIndex());
+      switch (edit) {
+        case Edit.AddObjects(var objects) ->
+            bundle = bundle.withObjectsOf(file.add(item.text(), objects), item);
+        case Edit.Drop drop -> bundle = bundle.withObjectsOf(file.remove(item.text()), item);
+        case Edit.Within done -> {}
+      }
+    }
+    return bundle;
+  }
+
+  private Bundle withObjectsOf(ParsedFile file, Item item) {
+    List<ParsedFile> changed = with(item, file);
+    return new Bundle(changed, namespace, Items.in(changed), sets, Optional.of(item));
+  }
+
+  private List<ParsedFile> with(Item item, ParsedFile file) {
+    List<ParsedFile> changed = new ArrayList<>(files);
+    changed.set(item.fileIndex(), file);
+    return changed;
+  }
+}

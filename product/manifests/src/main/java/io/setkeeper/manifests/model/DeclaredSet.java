@@ -1,0 +1,129 @@
+package io.setkeeper.manifests.model;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A StatefulSet whose pods are the members of a replica set.
+ *
+ * @param member what its mongod does
+ * @param keeper the first container that maintains the set, old or new; empty if it is maintained
+ *     by hand
+ * @param labels the labels of the pods
+ * @param selector the labels by which the StatefulSet selects its pods
+ */
+public record DeclaredSet(
+    Item item,
+    PodTemplate template,
+    Mongod member,
+    Optional<Container> keeper,
+    SortedMap<String, String> labels,
+    SortedMap<String, String> selector) {
+  /**
+   * The replica set of a StatefulSet. Empty if its pods do not run MongoDB, or form no replica set.
+   */
+  public static Optional<DeclaredSet> of(Item item, Bundle bundle) {
+    PodTemplate template =
+        new PodTemplate(
+            item.tree().at(Pods.POD), name -> bundle.find("ConfigMap", name, item).map(Item::tree));
+    return template.member().map(member -> of(item, template, member));
+  }
+
+  private static DeclaredSet of(Item item, PodTemplate template, Mongod member) {
+    SortedMap<String, String> labels =
+        sorted(Fields.strings(item.tree(), "spec", "template", "metadata", "labels"));
+    SortedMap<String, String> selector =
+        sorted(Fields.strings(item.tree(), "spec", "selector", "matchLabels"));
+    return new DeclaredSet(
+        item,
+        template,
+        member,
+        template.sidecars().stream().findFirst(),
+        labels,
+        selector.isEmpty() ? labels : selector);
+  }
+
+  private static SortedMap<String, String> sorted(Map<String, String> labels) {
+    return Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+  }
+
+  /** The container that runs mongod. */
+  public Container mongod() {
+    return member.container();
+  }
+
+  /** The StatefulSet's name. */
+  public String name() {
+    return item.name();
+  }
+
+  /** The number of pods. */
+  public int replicas() {
+    return Fields.number(item.tree(), 1, "spec", "replicas");
+  }
+
+  /** The pod's spec. */
+  public JsonNode pod() {
+    return template.spec();
+  }
+
+  /**
+   * The labels that select these pods and no others: those of the selector, with the label that
+   * tells sets of the same labels apart.
+   */
+  public Map<String, String> ownLabels() {
+    Map<String, String> own = new TreeMap<>(selector());
+    Optional.ofNullable(labels().get(SidecarContract.STATEFUL_SET))
+        .ifPresent(name -> own.put(SidecarContract.STATEFUL_SET, name));
+    return own;
+  }
+
+  /** The ServiceAccount of the pods, if one is named. */
+  public Optional<String> account() {
+    return Stream.of("serviceAccountName", "serviceAccount")
+        .map(field -> Json.text(pod(), field))
+        .filter(name -> !name.isEmpty() && !name.equals("default"))
+        .findFirst();
+  }
+
+  /** The name for objects that are added for the set and have no name of their own. */
+  public String addedName() {
+    return name() + "-setkeeper";
+  }
+
+  /** The governing Service's name; empty if none is named. */
+  public String service() {
+    return Json.text(item.tree(), "spec", "serviceName");
+  }
+
+  /** The port of the mongods. */
+  public int port() {
+    return member.port();
+  }
+
+  /** The port of the sidecars; 0 if they do not listen. */
+  public int keeperPort() {
+    return keeper
+        .flatMap(k -> k.variable("SETKEEPER_HTTP_PORT"))
+        .filter(port -> port.matches("\\d{1,5}"))
+        .map(Integer::valueOf)
+        .orElse(SidecarContract.HTTP_PORT);
+  }
+
+  /** The templates of the claims. */
+  public List<? extends JsonNode> claims() {
+    return Fields.objects(item.tree(), "spec", "volumeClaimTemplates");
+  }
+}

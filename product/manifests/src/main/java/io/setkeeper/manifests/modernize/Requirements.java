@@ -1,0 +1,103 @@
+package io.setkeeper.manifests.modernize;
+
+import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.check.OperatorCheck;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.Pods;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.text.ParsedFile;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The conditions that the files must meet before anything is changed. */
+public final class Requirements {
+  private Requirements() {}
+
+  /**
+   * Checks the conditions.
+   *
+   * @throws UnusableManifest if there is no replica set in the files, or one that two sidecars
+   *     would maintain
+   */
+  static void check(Bundle bundle) {
+    checkOperators(bundle);
+    checkSets(bundle);
+    bundle.sets().forEach(Requirements::check);
+  }
+
+  private static void checkOperators(Bundle bundle) {
+    bundle
+        .items("StatefulSet")
+        .forEach(
+            item ->
+                OperatorCheck.operator(item.tree())
+                    .ifPresent(
+                        operator -> {
+                          throw new UnusableManifest(
+                              "%s in %s belongs to %s, which changes it back and manages the replica set itself"
+                                  .formatted(item, item.file(), operator),
+                              OperatorCheck.REMEDY);
+                        }));
+  }
+
+  /**
+   * Checks that the files have a replica set.
+   *
+   * @throws UnusableManifest if they have none
+   */
+  public static void checkSets(Bundle bundle) {
+    if (bundle.sets().findAny().isEmpty()) {
+      bundle.items("StatefulSet").forEach(Requirements::checkStandalone);
+      throw new UnusableManifest(
+          "There is no StatefulSet of a MongoDB replica set, with a container that has --replSet,"
+              + " in %s"
+                  .formatted(
+                      bundle.files().stream()
+                          .map(ParsedFile::name)
+                          .collect(Collectors.joining(", "))),
+          "Name the file with it, too. --replSet belongs on mongod's command line, or"
+              + " replication.replSetName into its config file");
+    }
+  }
+
+  private static void checkStandalone(Item item) {
+    new PodTemplate(item.tree().at(Pods.POD), ConfigMaps.NONE)
+        .mongod()
+        .ifPresent(
+            mongod -> {
+              throw mongod.gaps().isEmpty()
+                  ? new UnusableManifest(
+                      "%s in %s runs mongod without --replSet, so it is no replica set"
+                          .formatted(item, item.file()),
+                      "Add --replSet NAME to mongod's command line to make it one. Its data stays")
+                  : new UnusableManifest(
+                      "%s in %s may be a replica set, but the files do not show it: container %s: %s"
+                          .formatted(
+                              item,
+                              item.file(),
+                              mongod.container().name(),
+                              mongod.gaps().getFirst()),
+                      "Name the file with that ConfigMap, too, or write --replSet NAME into mongod's"
+                          + " command line");
+            });
+  }
+
+  private static void check(DeclaredSet set) {
+    List<Container> keepers = set.template().knownSidecars();
+    if (keepers.size() > 1) {
+      throw new UnusableManifest(
+          "%s in %s has more than one sidecar, and they would undo each other's changes: %s"
+              .formatted(
+                  set.item(),
+                  set.item().file(),
+                  keepers.stream()
+                      .map(k -> "container %s (%s)".formatted(k.name(), k.image()))
+                      .collect(Collectors.joining(" and "))),
+          "Remove all but one of them");
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.template.MongodOption;
+import io.setkeeper.manifests.template.Origin;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The rule that makes mongod listen on all addresses. By default it listens only on loopback. */
+final class BindAll implements Rule.OfSet {
+  private static final String FLAG = "--bind_ip_all";
+
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    if (set.member().listensForOthers()) {
+      return Stream.empty();
+    }
+    OptionEdits edits = new OptionEdits(set, bundle);
+    // mongod refuses both on its command line, but there --bind_ip_all wins over a config file.
+    Optional<MongodOption> loopback =
+        set.member()
+            .option("--bind_ip")
+            .filter(option -> !(option.origin() instanceof Origin.ConfigFile));
+    return loopback
+        .map(
+            option ->
+                edits.remove(
+                    option,
+                    "mongod without --bind_ip " + option.value(),
+                    "no member would reach another"))
+        .orElseGet(
+            () ->
+                edits.add(
+                    FLAG,
+                    "mongod with " + FLAG,
+                    "from MongoDB 3.6 on it listens only on loopback by default, and no member"
+                        + " would reach another"))
+        .stream();
+  }
+}

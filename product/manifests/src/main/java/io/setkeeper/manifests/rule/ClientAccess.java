@@ -1,0 +1,89 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.template.Container;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The NetworkPolicy of a set. Once a pod has one, it accepts only the connections that the policy
+ * lists. So none is added if the files show clients from outside the cluster, which a policy can't
+ * name, and the ports of other containers, such as an exporter's, stay open for all.
+ */
+public final class ClientAccess {
+  private static final String CLIENTS =
+      """
+        policyTypes:
+        - Ingress
+        ingress:
+        - from:
+          - podSelector: {}
+          - namespaceSelector:
+              matchLabels:
+                setkeeper.io/client: "true"
+          ports:
+          - port: PORT
+      """;
+
+  private static final Set<String> OUTSIDE = Set.of("NodePort", "LoadBalancer");
+
+  private ClientAccess() {}
+
+  /** The Services that let clients from outside the cluster in. */
+  public static Stream<Item> outside(DeclaredSet set, Bundle bundle) {
+    return RelatedObjects.of("Service", set, bundle)
+        .filter(service -> RelatedObjects.leadsTo(set, service))
+        .filter(
+            service ->
+                OUTSIDE.contains(Json.text(service.tree(), "spec", "type"))
+                    || !service.tree().path("spec").path("externalIPs").isEmpty());
+  }
+
+  /** The policies that cover the set's pods. */
+  public static Stream<Item> policies(DeclaredSet set, Bundle bundle) {
+    return RelatedObjects.of("NetworkPolicy", set, bundle)
+        .filter(policy -> RelatedObjects.selects(set, policy));
+  }
+
+  static boolean needsNoPolicy(DeclaredSet set, Bundle bundle) {
+    return policies(set, bundle).findAny().isPresent()
+        || outside(set, bundle).findAny().isPresent();
+  }
+
+  /** The ports of the containers that are neither mongod nor the sidecar. */
+  public static Set<Integer> otherPorts(DeclaredSet set) {
+    Set<Integer> ports = new TreeSet<>();
+    for (Container container : set.template().containers()) {
+      if (!container.equals(set.mongod()) && !container.isSidecar()) {
+        Fields.objects(container.tree(), "ports")
+            .forEach(port -> ports.add(Fields.number(port, 0, "containerPort")));
+      }
+    }
+    ports.remove(0);
+    return ports;
+  }
+
+  static String policy(DeclaredSet set, ModernizeOptions options) {
+    StringBuilder text =
+        new StringBuilder(Names.head("networking.k8s.io/v1", "NetworkPolicy", set))
+            .append("spec:\n  podSelector:\n    matchLabels:\n")
+            .append(Yaml.map(set.ownLabels(), 6))
+            .append("\n")
+            .append(CLIENTS.replace("PORT", Integer.toString(set.port())));
+    if (set.keeperPort() != 0) {
+      text.append("    - port: %d\n".formatted(set.keeperPort()));
+    }
+    Set<Integer> others = otherPorts(set);
+    if (!others.isEmpty()) {
+      text.append("  # The ports of the other containers are open for all.\n  - ports:\n");
+      others.forEach(port -> text.append("    - port: %d\n".formatted(port)));
+    }
+    return text.toString();
+  }
+}

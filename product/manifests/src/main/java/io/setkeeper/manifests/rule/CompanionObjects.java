@@ -1,0 +1,92 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.text.Edit;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The rule that adds missing objects beside the StatefulSet. A set needs them, or is better off
+ * with them.
+ */
+final class CompanionObjects implements Rule.OfSet {
+  private static final List<Companion> ALL =
+      List.of(
+          new Companion(
+              "ServiceAccount",
+              "ServiceAccount %s",
+              "the account of the pods",
+              Rights::hasAccount,
+              Rights::account),
+          new Companion(
+              "Role",
+              "Role %s",
+              "the permissions that the sidecar needs, and no others",
+              Rights::hasRole,
+              Rights::role),
+          new Companion(
+              "RoleBinding",
+              "RoleBinding %s",
+              "it gives the Role to the pods' account",
+              Rights::hasBinding,
+              Rights::binding),
+          new Companion(
+              "Service",
+              "Service %s, which follows the primary",
+              "for clients that can't follow a replica set by themselves; it selects by the label"
+                  + " setkeeper.io/role, which the sidecar sets",
+              RelatedObjects::hasPrimaryService,
+              RelatedObjects::primaryService),
+          new Companion(
+              "PodDisruptionBudget",
+              "PodDisruptionBudget %s, one pod at a time",
+              "a drain must not stop a majority",
+              RelatedObjects::hasBudget,
+              RelatedObjects::budget),
+          new Companion(
+              "NetworkPolicy",
+              "NetworkPolicy %s",
+              "only pods in the same namespace, and in namespaces with the label"
+                  + " setkeeper.io/client: \"true\", can connect to mongods and sidecars; label the"
+                  + " namespaces of your clients",
+              ClientAccess::needsNoPolicy,
+              ClientAccess::policy));
+
+  /** The check whether the files have a companion object. */
+  @FunctionalInterface
+  interface Presence {
+    boolean has(DeclaredSet set, Bundle bundle);
+  }
+
+  /** The writer of a companion object. */
+  @FunctionalInterface
+  interface Writer {
+    String write(DeclaredSet set, ModernizeOptions options);
+  }
+
+  /**
+   * A companion object.
+   *
+   * @param what its description, with a placeholder for its name
+   */
+  private record Companion(String kind, String what, String why, Presence presence, Writer writer) {
+
+    Step step(DeclaredSet set, ModernizeOptions options) {
+      return Step.of(
+          set.item(),
+          new Edit.AddObjects(List.of(writer.write(set, options))),
+          "adds " + what.formatted(Names.of(kind, set)),
+          why);
+    }
+  }
+
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    return ALL.stream()
+        .filter(companion -> !companion.presence.has(set, bundle))
+        .map(companion -> companion.step(set, options));
+  }
+}

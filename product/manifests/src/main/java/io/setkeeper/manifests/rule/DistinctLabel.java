@@ -1,0 +1,53 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.template.SidecarContract;
+import io.setkeeper.manifests.text.Edit;
+import io.setkeeper.manifests.text.Scalars;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+
+/**
+ * The rule that tells the pods of two sets apart if the selector of one matches the pods of the
+ * other. The selector of a StatefulSet can't be changed, but its pods can get another label. The
+ * objects that are added select by it: otherwise the Service of one set's primary would also lead
+ * to the other's, and its writes would end up there.
+ */
+final class DistinctLabel implements Rule.OfSet {
+  private static final JsonPointer LABELS = JsonPointer.compile("/spec/template/metadata/labels");
+
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    return set.labels().containsKey(SidecarContract.STATEFUL_SET)
+        ? Stream.empty()
+        : bundle
+            .sets()
+            .filter(other -> !other.name().equals(set.name()))
+            .filter(other -> bundle.together(other.item(), set.item()))
+            .filter(other -> isMixedUp(set, other))
+            .limit(1)
+            .map(other -> step(set, other));
+  }
+
+  private static boolean isMixedUp(DeclaredSet one, DeclaredSet other) {
+    return matches(one, other) || matches(other, one);
+  }
+
+  private static boolean matches(DeclaredSet selecting, DeclaredSet selected) {
+    return Fields.matches(selecting.selector(), selected.labels());
+  }
+
+  private static Step step(DeclaredSet set, DeclaredSet other) {
+    String label = SidecarContract.STATEFUL_SET + ": " + Scalars.text(set.name());
+    return Step.of(
+        set.item(),
+        new Edit.Put(LABELS, label, Optional.empty()),
+        "the pods' label " + label,
+        "the pods of StatefulSet %s have the same labels".formatted(other.name()));
+  }
+}

@@ -1,0 +1,44 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Pods;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.text.Edit;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.IntNode;
+
+/**
+ * The rule for the termination grace period. The preStop hook needs time, and so does mongod, which
+ * quiesces for 15 s by default.
+ */
+final class GracePeriod implements Rule.OfSet {
+  private static final String FIELD = "terminationGracePeriodSeconds";
+
+  /** With less than this, the preStop hook has to hurry; see docs/keeper.md, Endpoints. */
+  private static final int ENOUGH = 40;
+
+  private static final int SECONDS = 60;
+
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    JsonNode now = set.pod().path(FIELD);
+    if (now.asInt(0) >= ENOUGH) {
+      return Stream.empty();
+    }
+    Edit edit =
+        now.isNumber()
+            ? new Edit.Replace(Pods.POD.appendProperty(FIELD), IntNode.valueOf(SECONDS))
+            : new Edit.Put(Pods.POD, FIELD + ": " + SECONDS, Optional.of("containers"));
+    return Stream.of(
+        Step.of(
+            set.item(),
+            edit,
+            "%s %d in place of %s".formatted(FIELD, SECONDS, now.isNumber() ? now : "30"),
+            "the hand-over takes time, and mongod quiesces for 15 s before it ends; killing it"
+                + " earlier causes a failover"));
+  }
+}

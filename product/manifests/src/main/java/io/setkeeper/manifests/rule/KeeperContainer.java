@@ -1,0 +1,76 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Pods;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.SidecarContract;
+import io.setkeeper.manifests.text.Edit;
+import io.setkeeper.manifests.text.Scalars;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * The rule that puts Setkeeper's sidecar in the place of the old one, with its environment. If
+ * there is none, the sidecar is added beside mongod.
+ */
+final class KeeperContainer implements Rule.OfSet {
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    return set.keeper()
+        .map(keeper -> Stream.concat(image(set, keeper, options), command(set, keeper)))
+        .orElseGet(() -> Stream.of(added(set, options)));
+  }
+
+  private static Stream<Step> image(DeclaredSet set, Container keeper, ModernizeOptions options) {
+    if (keeper.image().equals(options.image()) || (keeper.isSetkeeper() && !options.imageGiven())) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        Step.of(
+            set.item(),
+            new Edit.Replace(
+                keeper.at().appendProperty("image"), StringNode.valueOf(options.image())),
+            "container %s: image %s in place of %s"
+                .formatted(keeper.name(), options.image(), keeper.image()),
+            keeper.isSetkeeper()
+                ? "requested with --image"
+                : "the old sidecar can cause two primaries, and MongoDB 5.1 and later refuse its"
+                    + " driver; its variables are kept, and Setkeeper reads them"));
+  }
+
+  /** Removes the command. It belongs to the old image, and does not exist in the new one. */
+  private static Stream<Step> command(DeclaredSet set, Container keeper) {
+    List<Edit> edits =
+        Stream.of("command", "args", "workingDir")
+            .filter(field -> keeper.tree().has(field))
+            .<Edit>map(field -> new Edit.Remove(keeper.at().appendProperty(field)))
+            .toList();
+    return edits.isEmpty()
+        ? Stream.empty()
+        : Stream.of(
+            new Step(
+                set.item(),
+                edits,
+                "container %s without a command".formatted(keeper.name()),
+                "the sidecar's image has its own command, and no shell"));
+  }
+
+  private static Step added(DeclaredSet set, ModernizeOptions options) {
+    List<String> lines = new ArrayList<>();
+    lines.add("name: setkeeper");
+    lines.add("image: " + Scalars.text(options.image()));
+    lines.add("env:");
+    lines.add("- name: MONGO_SIDECAR_POD_LABELS");
+    lines.add("  value: " + Scalars.text(SidecarContract.text(set.selector())));
+    return Step.of(
+        set.item(),
+        new Edit.Append(Pods.POD.appendProperty("containers"), String.join("\n", lines)),
+        "container setkeeper, image " + options.image(),
+        "nothing maintained the replica set: its members did not follow the pods");
+  }
+}

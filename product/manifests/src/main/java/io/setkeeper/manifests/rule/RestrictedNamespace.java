@@ -1,0 +1,85 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Pods;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.KnownImages;
+import io.setkeeper.manifests.text.Edit;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The rule for sets in a namespace that enforces the Pod Security Standard "restricted", which
+ * accepts no pod that may run as root. Elsewhere, the user of mongod stays: the files of an
+ * existing volume may belong to root.
+ */
+public final class RestrictedNamespace implements Rule.OfSet {
+  private static final String ENFORCE = "pod-security.kubernetes.io/enforce";
+  private static final String CONTEXT = "securityContext";
+
+  /** The user {@code mongodb} of the official images. */
+  private static final String POD =
+      """
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 999
+        runAsGroup: 999
+        fsGroup: 999
+        seccompProfile:
+          type: RuntimeDefault
+      """;
+
+  private static final String CONTAINER =
+      """
+      securityContext:
+        allowPrivilegeEscalation: false
+        capabilities:
+          drop:
+          - ALL
+      """;
+
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    return isEnforced(set.item(), bundle)
+        ? Stream.concat(
+            pod(set).stream(),
+            set.template().allContainers().stream().flatMap(c -> container(set, c).stream()))
+        : Stream.empty();
+  }
+
+  /** Whether the files show that the object's namespace enforces the standard. */
+  public static boolean isEnforced(Item item, Bundle bundle) {
+    String namespace = bundle.namespace(item);
+    return bundle
+        .items("Namespace")
+        .filter(n -> n.name().equals(namespace))
+        .anyMatch(n -> Json.text(n.tree(), "metadata", "labels", ENFORCE).equals("restricted"));
+  }
+
+  private static Optional<Step> pod(DeclaredSet set) {
+    return set.pod().has(CONTEXT) || !KnownImages.isMongod(set.mongod().image())
+        ? Optional.empty()
+        : Optional.of(
+            Step.of(
+                set.item(),
+                new Edit.Put(Pods.POD, POD, Optional.of("containers")),
+                "the pod's securityContext, with user 999",
+                "its namespace enforces the Pod Security Standard \"restricted\""));
+  }
+
+  private static Optional<Step> container(DeclaredSet set, Container container) {
+    return container.tree().has(CONTEXT)
+        ? Optional.empty()
+        : Optional.of(
+            Step.of(
+                set.item(),
+                new Edit.Put(container.at(), CONTAINER, Optional.empty()),
+                "container %s: securityContext with no privileges".formatted(container.name()),
+                "its namespace enforces the Pod Security Standard \"restricted\""));
+  }
+}

@@ -1,0 +1,97 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.text.Scalars;
+
+/** The permissions that the sidecar needs at the API server. docs/access.md has the reasons. */
+final class Rights {
+  private static final String RBAC = "rbac.authorization.k8s.io/v1";
+
+  private Rights() {}
+
+  static boolean hasAccount(DeclaredSet set, Bundle bundle) {
+    return bundle.find("ServiceAccount", Names.account(set), set.item()).isPresent();
+  }
+
+  static String account(DeclaredSet set, ModernizeOptions options) {
+    return Names.head("v1", "ServiceAccount", set);
+  }
+
+  static boolean hasRole(DeclaredSet set, Bundle bundle) {
+    return bundle.find("Role", Names.of("Role", set), set.item()).isPresent();
+  }
+
+  /**
+   * The Role. Its rules name their objects where Kubernetes can restrict access by name. It can't
+   * do so for objects that are created, or found by their labels.
+   */
+  static String role(DeclaredSet set, ModernizeOptions options) {
+    return Names.head(RBAC, "Role", set)
+        + """
+        rules:
+        # Reads the desired state of the set.
+        - apiGroups: [apps]
+          resources: [statefulsets]
+          resourceNames: [SET]
+          verbs: [get, list, watch]
+        # Reads the pods. Writes the role label and the newest decision on its own pod.
+        - apiGroups: [""]
+          resources: [pods]
+          verbs: [get, list, watch, patch]
+        # Finds volumes that may hold a config. Until that is known, no set is initiated.
+        - apiGroups: [""]
+          resources: [persistentvolumeclaims]
+          verbs: [list]
+        # Keeps the set's durable record.
+        - apiGroups: [""]
+          resources: [configmaps]
+          resourceNames: [SET-setkeeper]
+          verbs: [get, list, watch, update]
+        - apiGroups: [""]
+          resources: [configmaps]
+          verbs: [create]
+        # Decides which sidecar initiates the set.
+        - apiGroups: [coordination.k8s.io]
+          resources: [leases]
+          resourceNames: [SET-setkeeper]
+          verbs: [get, update]
+        - apiGroups: [coordination.k8s.io]
+          resources: [leases]
+          verbs: [create]
+        # Events, which kubectl describe shows.
+        - apiGroups: [""]
+          resources: [events]
+          verbs: [get, create, patch]
+        """
+            .replace("SET", set.name());
+  }
+
+  static boolean hasBinding(DeclaredSet set, Bundle bundle) {
+    String role = Names.of("Role", set);
+    return bundle
+        .items("RoleBinding")
+        .filter(b -> bundle.together(b, set.item()))
+        .anyMatch(b -> Json.text(b.tree(), "roleRef", "name").equals(role));
+  }
+
+  static String binding(DeclaredSet set, ModernizeOptions options) {
+    String namespace =
+        set.item().namespace().isEmpty() ? options.namespace() : set.item().namespace();
+    return Names.head(RBAC, "RoleBinding", set)
+        + """
+        roleRef:
+          apiGroup: rbac.authorization.k8s.io
+          kind: Role
+          name: %s
+        subjects:
+        - kind: ServiceAccount
+          name: %s
+          namespace: %s
+        """
+            .formatted(
+                Names.of("Role", set), Scalars.text(Names.account(set)), Scalars.text(namespace));
+  }
+}

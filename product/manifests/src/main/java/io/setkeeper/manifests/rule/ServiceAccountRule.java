@@ -1,0 +1,53 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Pods;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.text.Edit;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.StringNode;
+
+/** The rule that gives the pods their own ServiceAccount, and its token. */
+final class ServiceAccountRule implements Rule.OfSet {
+  private static final String NAME = "serviceAccountName";
+  private static final String TOKEN = "automountServiceAccountToken";
+
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    return Stream.of(name(set), token(set)).flatMap(Optional::stream);
+  }
+
+  private static Optional<Step> name(DeclaredSet set) {
+    if (set.account().isPresent()) {
+      return Optional.empty();
+    }
+    String name = set.addedName();
+    Edit edit =
+        Json.has(set.pod(), NAME)
+            ? new Edit.Replace(Pods.POD.appendProperty(NAME), StringNode.valueOf(name))
+            : new Edit.Put(Pods.POD, NAME + ": " + name, Optional.of("containers"));
+    return Optional.of(
+        Step.of(
+            set.item(),
+            edit,
+            NAME + " " + name,
+            "the sidecar reads pods and writes its record: its own account is allowed that, and"
+                + " nothing else"));
+  }
+
+  private static Optional<Step> token(DeclaredSet set) {
+    return Json.text(set.pod(), TOKEN).equals("false")
+        ? Optional.of(
+            Step.of(
+                set.item(),
+                new Edit.Replace(Pods.POD.appendProperty(TOKEN), BooleanNode.TRUE),
+                TOKEN + ": true",
+                "without the token, the sidecar can't use the API server"))
+        : Optional.empty();
+  }
+}

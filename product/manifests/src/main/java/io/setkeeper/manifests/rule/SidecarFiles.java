@@ -1,0 +1,148 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Pods;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.text.Edit;
+import io.setkeeper.manifests.text.Scalars;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The rule that gives the sidecar the files that it needs to connect to a mongod with a login or
+ * with TLS. They are in Secrets that mongod's container mounts.
+ *
+ * <p>The sidecar gets a volume of its own for each Secret. mongod wants a key file that only its
+ * owner can read, and the sidecar runs as another user.
+ */
+final class SidecarFiles implements Rule.OfSet {
+  /** The mode 0444, in decimal, as YAML 1.1 and 1.2 both read it. */
+  private static final int READABLE = 292;
+
+  private static final String FOLDER = "/etc/setkeeper";
+
+  /**
+   * A file that the sidecar needs.
+   *
+   * @param variable the sidecar's variable with its path
+   * @param path its path in mongod's container
+   */
+  private record Needed(String variable, String path, String why) {}
+
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    return set.keeper().stream()
+        .flatMap(
+            keeper ->
+                Stream.concat(
+                    needed(set, keeper).flatMap(file -> step(set, keeper, file).stream()),
+                    tls(set, keeper).stream()));
+  }
+
+  private static Stream<Needed> needed(DeclaredSet set, Container keeper) {
+    List<Needed> files = new ArrayList<>();
+    Mongod member = set.member();
+    if (member.demandsLogin()) {
+      member
+          .value("--keyFile")
+          .ifPresent(
+              path ->
+                  files.add(
+                      new Needed(
+                          "SETKEEPER_KEY_FILE",
+                          path,
+                          "the members require a login, and accept it also before they know a user")));
+    }
+    if (member.demandsTls()) {
+      member
+          .value("--tlsCAFile", "--sslCAFile")
+          .ifPresent(path -> files.add(new Needed("MONGO_TLS_CA", path, "mongod requires TLS")));
+      member
+          .value("--tlsCertificateKeyFile", "--sslPEMKeyFile")
+          .ifPresent(path -> files.add(new Needed("MONGO_TLS_CERT", path, "mongod requires TLS")));
+    }
+    return files.stream()
+        .filter(file -> !keeper.isTold(file.variable()) && !keeper.mayBeToldMore());
+  }
+
+  private static Optional<Step> tls(DeclaredSet set, Container keeper) {
+    return set.member().demandsTls() && !Credentials.hasTls(keeper)
+        ? Optional.of(
+            new Variable(set, keeper)
+                .set(List.of("MONGO_SSL_ENABLED", "MONGO_TLS"), "true", "mongod requires TLS"))
+        : Optional.empty();
+  }
+
+  private static Optional<Step> step(DeclaredSet set, Container keeper, Needed file) {
+    return set.member()
+        .mount(set.pod(), file.path())
+        .filter(mount -> Json.has(mount.volume(), "secret"))
+        .map(mount -> step(set, keeper, file, mount));
+  }
+
+  private static Step step(DeclaredSet set, Container keeper, Needed file, Mongod.Mount mount) {
+    String secret = Json.text(mount.volume(), "secret", "secretName");
+    String volume = "setkeeper-" + Json.text(mount.volume(), "name");
+    Optional<String> mounted =
+        Fields.objects(keeper.tree(), "volumeMounts").stream()
+            .filter(m -> Json.text(m, "name").equals(volume))
+            .map(m -> Json.text(m, "mountPath"))
+            .findFirst();
+    String folder = mounted.orElseGet(() -> prefix(keeper) + Json.text(mount.volume(), "name"));
+    List<Edit> edits = new ArrayList<>();
+    if (Fields.objects(set.pod(), "volumes").stream()
+        .noneMatch(v -> Json.text(v, "name").equals(volume))) {
+      edits.add(
+          new Edit.Append(
+              Pods.POD.appendProperty("volumes"),
+              "name: %s\nsecret:\n  secretName: %s\n  defaultMode: %d%s"
+                  .formatted(volume, Scalars.text(secret), READABLE, items(mount.volume()))));
+    }
+    if (mounted.isEmpty()) {
+      String entry = "name: %s\nmountPath: %s\nreadOnly: true".formatted(volume, folder);
+      edits.add(
+          keeper.tree().path("volumeMounts").isEmpty()
+              ? new Edit.Put(
+                  keeper.at(),
+                  "volumeMounts:\n- " + entry.replace("\n", "\n  ") + "\n",
+                  Optional.empty())
+              : new Edit.Append(keeper.at().appendProperty("volumeMounts"), entry));
+    }
+    edits.add(
+        new Variable(set, keeper).add(file.variable(), folder + "/" + mount.inVolume(file.path())));
+    return new Step(
+        set.item(),
+        edits,
+        "container %s: %s from Secret %s".formatted(keeper.name(), file.variable(), secret),
+        file.why());
+  }
+
+  /** The start of a new mount's path. Inside a mount of the user's, it could hide a file. */
+  private static String prefix(Container keeper) {
+    boolean isMounted =
+        Fields.objects(keeper.tree(), "volumeMounts").stream()
+            .anyMatch(m -> Json.text(m, "mountPath").matches(FOLDER + "/?"));
+    return FOLDER + (isMounted ? "-" : "/");
+  }
+
+  private static String items(JsonNode volume) {
+    StringBuilder items = new StringBuilder();
+    for (JsonNode item : Fields.objects(volume, "secret", "items")) {
+      items.append(items.isEmpty() ? "\n  items:" : "");
+      items.append(
+          "\n  - key: %s\n    path: %s"
+              .formatted(
+                  Scalars.text(Json.text(item, "key")), Scalars.text(Json.text(item, "path"))));
+    }
+    return items.toString();
+  }
+}

@@ -1,0 +1,90 @@
+package io.setkeeper.manifests.modernize;
+
+import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.manifests.model.BackupWish;
+import io.setkeeper.manifests.model.KubernetesVersion;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Shortcuts that modernize a text. */
+final class Runs {
+  static final ModernizeOptions PLAIN =
+      new ModernizeOptions(
+          "setkeeper/keeper:1.0", false, Optional.empty(), Optional.empty(), "default");
+  private static final Path RECIPE = Path.of("../../examples/mongo");
+
+  private Runs() {}
+
+  static ModernizeOptions target(String version) {
+    return new ModernizeOptions(
+        PLAIN.image(),
+        false,
+        Optional.of(KubernetesVersion.parse(version)),
+        Optional.empty(),
+        PLAIN.namespace());
+  }
+
+  static ModernizeOptions storageClass(String name) {
+    return new ModernizeOptions(
+        PLAIN.image(), false, Optional.empty(), Optional.of(name), PLAIN.namespace());
+  }
+
+  static ModernizeOptions backup() {
+    return new ModernizeOptions(
+        PLAIN.image(),
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        PLAIN.namespace(),
+        Optional.of(
+            new BackupWish(
+                "s3:https://s3.example.org/shop", "a-new-password", "setkeeper/backup:1.0")));
+  }
+
+  static Result of(String text, ModernizeOptions options) {
+    return Modernizer.modernize(List.of(new Source("set.yaml", text)), options);
+  }
+
+  static Result of(String text) {
+    return of(text, PLAIN);
+  }
+
+  /** The text of the result's only file. */
+  static String text(String text) {
+    return of(text).files().getFirst().text();
+  }
+
+  static List<Source> recipe() throws IOException {
+    try (Stream<Path> files = Files.list(RECIPE)) {
+      return files
+          .sorted()
+          .map(file -> new Source(file.getFileName().toString(), read(file)))
+          .toList();
+    }
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new java.io.UncheckedIOException(e);
+    }
+  }
+
+  static List<String> what(Result result) {
+    return result.changes().stream().map(Change::what).toList();
+  }
+
+  static String findings(Result result) {
+    return String.join("\n", result.findings().stream().map(Finding::problem).toList());
+  }
+
+  static String notes(Result result) {
+    return String.join("\n", result.notes().stream().map(Note::what).toList());
+  }
+}

@@ -1,0 +1,95 @@
+package io.setkeeper.operations;
+
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.ProblemText;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The state of a set that is being changed. Pure.
+ *
+ * @param statefulSet the StatefulSet as the API server has it
+ * @param container the container that runs mongod
+ * @param snapshot what the members report
+ */
+public record ObservedSet(
+    ObjectNode statefulSet, String container, Snapshot snapshot, SetStatus status) {
+  /** The state as the plan needs it. */
+  public SetState forPlan() {
+    return new SetState(
+        rollOut(),
+        versions(),
+        status.healthy() ? Optional.empty() : Optional.of(status.obstacle()));
+  }
+
+  /** The primary's release and the FCV; empty without a primary, or without a login. */
+  public Optional<Compatibility> versions() {
+    return primary().flatMap(Mongod.InSet::compatibility);
+  }
+
+  public Optional<Mongod.InSet> primary() {
+    return snapshot.ownMongod() instanceof Mongod.InSet in && in.writable()
+        ? Optional.of(in)
+        : Optional.empty();
+  }
+
+  /** The image of mongod in the pod template. */
+  public String image() {
+    return Fields.objects(statefulSet, "spec", "template", "spec", "containers").stream()
+        .filter(it -> Json.text(it, "name").equals(container))
+        .map(it -> Json.text(it, "image"))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** An annotation of the StatefulSet; empty if it has none of this name. */
+  public Optional<String> annotation(String name) {
+    return Optional.of(Json.text(statefulSet, "metadata", "annotations", name))
+        .filter(text -> !text.isEmpty());
+  }
+
+  /** The number of pods that the StatefulSet wants. */
+  public int pods() {
+    return Fields.number(statefulSet, 1, "spec", "replicas");
+  }
+
+  /**
+   * The replacement of pods that is under way. At its end, the controller reports both revisions as
+   * equal. They are equal from the beginning if the template is changed back before that, so the
+   * pods of the newest revision count, too.
+   */
+  private Optional<SetState.RollOut> rollOut() {
+    boolean isSeen = isSeenByController();
+    int updated = Fields.number(statefulSet, 0, "status", "updatedReplicas");
+    if (isSeen
+        && revision("currentRevision").equals(revision("updateRevision"))
+        && updated >= pods()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new SetState.RollOut(isSeen ? updated : 0, pods(), isSeen ? halted() : Optional.empty()));
+  }
+
+  /** Whether the revisions in the status are those of the present template. */
+  public boolean isSeenByController() {
+    return Fields.number(statefulSet, 0, "status", "observedGeneration")
+        >= Fields.number(statefulSet, 0, "metadata", "generation");
+  }
+
+  private Optional<String> halted() {
+    List<Problem> lasting = status.problems().stream().filter(Problem::lasting).toList();
+    return ProblemText.of(lasting).stream().map(ProblemText::causeAndLog).findFirst();
+  }
+
+  public String revision(String which) {
+    return Json.text(statefulSet, "status", which);
+  }
+}

@@ -1,0 +1,68 @@
+package io.setkeeper.operations;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.StoredData;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.StatusReader;
+import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.problem.Commands;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The set that a verb changes: what it reads, and where it writes. */
+public record SetClient(Kube kube, Place place, MongoSet set, StatusReader observer) {
+  /** Reads the present state. This takes seconds if a member does not answer. */
+  public ObservedSet look() {
+    StatusSnapshot picture = observer.look();
+    ObjectNode object = kube.find(statefulSet()).orElseThrow(set::gone);
+    return new ObservedSet(object, set.container(), observer.snapshot(), picture.status());
+  }
+
+  public Ref statefulSet() {
+    return Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name());
+  }
+
+  public StatefulSetPatches patches() {
+    return new StatefulSetPatches(kube, statefulSet());
+  }
+
+  /** The pod template, with mongod's config file if that is in a ConfigMap. */
+  public PodTemplate template(ObservedSet seen) {
+    return MongoSet.template(kube, seen.statefulSet());
+  }
+
+  public List<JsonNode> pods() {
+    return kube.list(Kind.POD, set.namespace()).stream()
+        .filter(pod -> set.owns(Json.name(pod)))
+        .toList();
+  }
+
+  /** What a person should know before the pods are replaced one by one. */
+  public List<String> warnings(ObservedSet seen) {
+    return Stream.concat(
+            RollOutChecks.warnings(seen).stream(),
+            RollOutChecks.oplog(
+                storedData(seen).map(StoredData::oplogWindow), ReplacementTime.time(pods()))
+                .stream())
+        .toList();
+  }
+
+  /** The size of the data that each member has, as the primary tells it; empty if it does not. */
+  public Optional<StoredData> storedData(ObservedSet seen) {
+    return seen.snapshot().selfPod().flatMap(pod -> observer.send(pod, Mongods::storedData));
+  }
+
+  /** The commands that a person can type about this set. */
+  public Commands commands() {
+    return new Commands(place, set.namespace());
+  }
+}

@@ -1,0 +1,41 @@
+package io.setkeeper.operations;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The changes of a StatefulSet. Each names the {@code resourceVersion} that the decision was based
+ * on, so the API server refuses it if anything has changed since.
+ */
+public record StatefulSetPatches(Kube kube, Ref statefulSet) {
+  /** Sets annotations of the StatefulSet. Its pods stay. An empty value removes an annotation. */
+  public void annotate(ObservedSet seen, Map<String, Optional<String>> annotations) {
+    kube.patch(statefulSet, patch(seen, annotations));
+  }
+
+  /**
+   * Changes the pod template, so that Kubernetes replaces the pods one by one.
+   *
+   * @param template a strategic merge patch of the template: other containers and fields stay
+   * @param annotations annotations of the StatefulSet itself
+   */
+  public void replacePods(
+      ObservedSet seen, ObjectNode template, Map<String, Optional<String>> annotations) {
+    ObjectNode patch = patch(seen, annotations);
+    patch.putObject("spec").set("template", template);
+    kube.patch(statefulSet, patch);
+  }
+
+  private static ObjectNode patch(ObservedSet seen, Map<String, Optional<String>> annotations) {
+    ObjectNode patch = Json.object();
+    ObjectNode metadata = patch.putObject("metadata");
+    metadata.put("resourceVersion", Json.text(seen.statefulSet(), "metadata", "resourceVersion"));
+    ObjectNode values = metadata.putObject("annotations");
+    annotations.forEach((name, value) -> values.put(name, value.orElse(null)));
+    return patch;
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * The verb {@code resize}. It carries out the plan of {@link io.setkeeper.core.plan.Resize} on a
+ * set's objects.
+ */
+@NullMarked
+package io.setkeeper.operations.resize;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,97 @@
+package io.setkeeper.operations.restore;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.Ref;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The reader of the objects that a replica set's pods need: what they mount, the names of the
+ * members, the sidecars' rights, and who can connect.
+ *
+ * @param namespace the replica set's
+ */
+record ReferencedObjects(Kube kube, String namespace) {
+  /** The labels by which a namespace enforces a Pod Security Standard begin with this. */
+  static final String POD_SECURITY = "pod-security.kubernetes.io/";
+
+  /** The objects, in the order in which they can be created. */
+  List<Manifest> of(ObjectNode original) {
+    JsonNode pod = Json.at(original, "spec", "template", "spec");
+    List<Manifest> found = new ArrayList<>();
+    kube.find(Ref.to(Kind.NAMESPACE, "", namespace))
+        .filter(
+            it ->
+                Fields.strings(it, "metadata", "labels").keySet().stream()
+                    .anyMatch(label -> label.startsWith(POD_SECURITY)))
+        .ifPresent(it -> found.add(manifest(Kind.NAMESPACE, it)));
+    for (Kind type : List.of(Kind.SERVICE, Kind.CONFIG_MAP, Kind.SECRET, Kind.SERVICE_ACCOUNT)) {
+      all(type).filter(it -> RestoreManifests.needs(original, it.ref())).forEach(found::add);
+    }
+    List<Manifest> bindings =
+        all(Kind.ROLE_BINDING).filter(it -> binds(it.object(), account(pod))).toList();
+    all(Kind.ROLE)
+        .filter(role -> bindings.stream().anyMatch(it -> refersTo(it.object(), role)))
+        .forEach(found::add);
+    found.addAll(bindings);
+    Map<String, String> labels = Fields.strings(original, "spec", "template", "metadata", "labels");
+    all(Kind.NETWORK_POLICY)
+        .filter(
+            it ->
+                labels
+                    .entrySet()
+                    .containsAll(
+                        Fields.strings(it.object(), "spec", "podSelector", "matchLabels")
+                            .entrySet()))
+        .forEach(found::add);
+    return found;
+  }
+
+  /**
+   * Names the Secrets by which the nodes pull the pods' images in the StatefulSet itself. They can
+   * be those of the pods' account, and each namespace has its own account {@code default}.
+   */
+  void namePullSecrets(ObjectNode original) {
+    ObjectNode pod = Json.with(original, "spec", "template", "spec");
+    if (pod.path("imagePullSecrets").isEmpty()) {
+      kube.find(Ref.to(Kind.SERVICE_ACCOUNT, namespace, account(pod)))
+          .map(account -> account.path("imagePullSecrets"))
+          .filter(secrets -> !secrets.isEmpty())
+          .ifPresent(secrets -> pod.set("imagePullSecrets", secrets));
+    }
+  }
+
+  private Stream<Manifest> all(Kind type) {
+    return kube.list(type, namespace).stream().map(it -> manifest(type, (ObjectNode) it));
+  }
+
+  private Manifest manifest(Kind type, ObjectNode object) {
+    return new Manifest("", Ref.to(type, namespace, Json.name(object)), object);
+  }
+
+  /** The name of a pod's service account. */
+  static String account(JsonNode pod) {
+    return Fields.optional(pod, "serviceAccountName").orElse("default");
+  }
+
+  private static boolean binds(JsonNode binding, String account) {
+    return Fields.objects(binding, "subjects").stream()
+        .anyMatch(
+            subject ->
+                Json.text(subject, "kind").equals("ServiceAccount")
+                    && Json.text(subject, "name").equals(account));
+  }
+
+  private static boolean refersTo(JsonNode binding, Manifest role) {
+    return Json.text(binding, "roleRef", "kind").equals("Role")
+        && Json.text(binding, "roleRef", "name").equals(role.ref().name());
+  }
+}

@@ -1,0 +1,52 @@
+package io.setkeeper.operations.restore;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.remote.cluster.MongoSet;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What a user wants to have restored. Pure.
+ *
+ * @param to the last second whose writes count
+ * @param readOnly whether it is only to be read
+ * @param image the image of the restored mongods; empty for that of the original's
+ */
+public record RestoreRequest(Instant to, boolean readOnly, Optional<String> image) {
+  private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss");
+
+  /** The namespace of the restored set. A second can be restored while somebody looks at it. */
+  String namespace(MongoSet set, ZoneId zone) {
+    return set.name() + (readOnly ? "-at-" : "-") + NAME.format(to.atZone(zone));
+  }
+
+  /** Changes a restored StatefulSet as requested. */
+  void applyTo(ObjectNode statefulSet) {
+    ObjectNode pod = Json.with(statefulSet, "spec", "template", "spec");
+    PodTemplate template = new PodTemplate(pod, ConfigMaps.NONE);
+    ObjectNode mongod = (ObjectNode) template.member().orElseThrow().container().tree();
+    String old = Json.text(mongod, "image");
+    List<JsonNode> sidecars = template.sidecars().stream().map(Container::tree).toList();
+    for (String list : List.of("initContainers", "containers")) {
+      Fields.objects(pod, list).stream()
+          .filter(container -> Json.text(container, "image").equals(old))
+          .forEach(container -> container.put("image", image.orElse(old)));
+      // A sidecar would try to give the set a primary.
+      Json.list(pod, list).removeIf(container -> readOnly && sidecars.contains(container));
+    }
+    if (readOnly) {
+      Json.with(statefulSet, "spec").put("replicas", 1);
+      // These may ask the sidecar.
+      mongod.remove(List.of("lifecycle", "startupProbe", "readinessProbe", "livenessProbe"));
+    }
+  }
+}

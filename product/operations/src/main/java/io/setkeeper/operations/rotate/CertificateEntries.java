@@ -1,0 +1,109 @@
+package io.setkeeper.operations.rotate;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.mongodb.CertificateText;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+
+/**
+ * The entries of Secrets that are the mongods' certificate and the CAs that they trust.
+ *
+ * @param isSeenBySidecar whether the sidecar has the same certificate, and so notices a new one
+ */
+record CertificateEntries(
+    Kube kube, String namespace, SecretEntry certificate, SecretEntry ca, boolean isSeenBySidecar) {
+  /** What to do with files that this command can't change. */
+  static final String BY_HAND =
+      "Replace it there (docs/day-two.md, Renew certificates). With another CA, restart the pods"
+          + " after each of three steps: both CAs, the new certificate, the new CA alone";
+
+  private static final String[] CERTIFICATE = {"--tlsCertificateKeyFile", "--sslPEMKeyFile"};
+  private static final String[] CA = {"--tlsCAFile", "--sslCAFile"};
+
+  /** Both files as they are now. */
+  record Read(
+      SetSecret certificateSecret,
+      CertificateText certificate,
+      SetSecret caSecret,
+      CertificateText ca) {}
+
+  /**
+   * Finds the files of a set.
+   *
+   * @throws Refusal if the mongods do not use TLS, or if a file does not come from a Secret
+   */
+  static CertificateEntries of(Kube kube, String namespace, PodTemplate template) {
+    Mongod member =
+        template
+            .member()
+            .filter(it -> it.value(CERTIFICATE).isPresent())
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        "The mongods have no certificate (--tlsCertificateKeyFile)",
+                        "Switch TLS on first: setkeeper tls on --secret NAME"));
+    SecretEntry certificate = entry(template, member, CERTIFICATE);
+    return new CertificateEntries(
+        kube,
+        namespace,
+        certificate,
+        entry(template, member, CA),
+        isSeenBySidecar(template, member, certificate));
+  }
+
+  private static SecretEntry entry(PodTemplate template, Mongod member, String... flags) {
+    String path =
+        member
+            .value(flags)
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        "The mongods have no file with the CAs that they trust (%s)"
+                            .formatted(flags[0]),
+                        "Give them one, so that they trust only each other's certificates"));
+    return SecretEntry.ofFile(template.spec(), member.container(), path)
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    "The file %s of container %s does not come from a Secret"
+                        .formatted(path, member.container().name()),
+                    BY_HAND));
+  }
+
+  /** Kubernetes never updates a mount with a subPath. */
+  private static boolean isSeenBySidecar(
+      PodTemplate template, Mongod member, SecretEntry certificate) {
+    boolean isUpdated =
+        member
+            .mount(template.spec(), member.value(CERTIFICATE).orElseThrow())
+            .filter(mount -> !Json.has(mount.mount(), "subPath"))
+            .filter(mount -> !Json.has(mount.volume(), "emptyDir"))
+            .isPresent();
+    return isUpdated
+        && template.sidecars().stream()
+            .flatMap(
+                sidecar ->
+                    sidecar.variable("MONGO_TLS_CERT").stream()
+                        .flatMap(
+                            path -> SecretEntry.ofFile(template.spec(), sidecar, path).stream()))
+            .anyMatch(certificate::equals);
+  }
+
+  Read read() {
+    SetSecret first = SetSecret.read(kube, namespace, certificate.secret());
+    SetSecret second =
+        ca.secret().equals(certificate.secret())
+            ? first
+            : SetSecret.read(kube, namespace, ca.secret());
+    return new Read(first, text(first, certificate), second, text(second, ca));
+  }
+
+  private static CertificateText text(SetSecret secret, SecretEntry entry) {
+    return new CertificateText(
+        "The entry %s of Secret %s".formatted(entry.key(), entry.secret()),
+        secret.required(entry.key()));
+  }
+}

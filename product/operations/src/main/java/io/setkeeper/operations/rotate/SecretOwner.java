@@ -1,0 +1,66 @@
+package io.setkeeper.operations.rotate;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What keeps a Secret's content elsewhere, and would write the former one back: a controller, Helm
+ * or a GitOps tool. Pure.
+ */
+final class SecretOwner {
+  private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+
+  /** A label or annotation that a tool sets on the objects that it applies. */
+  private record Trace(String name, String tool) {}
+
+  private static final List<Trace> TRACES =
+      List.of(
+          new Trace("cert-manager.io/certificate-name", "cert-manager"),
+          new Trace("reconcile.external-secrets.io/managed", "the External Secrets Operator"),
+          new Trace("meta.helm.sh/release-name", "Helm"),
+          new Trace("argocd.argoproj.io/tracking-id", "Argo CD"),
+          new Trace("kustomize.toolkit.fluxcd.io/name", "Flux"),
+          new Trace("helm.toolkit.fluxcd.io/name", "Flux"));
+
+  private SecretOwner() {}
+
+  /** Who that is; empty if it is nobody. */
+  static Optional<String> of(JsonNode secret) {
+    return Stream.of(
+            Fields.objects(secret, "metadata", "ownerReferences").stream()
+                .map(owner -> Json.text(owner, "kind") + " " + Json.text(owner, "name")),
+            TRACES.stream().filter(it -> note(secret, it.name()).isPresent()).map(Trace::tool),
+            note(secret, MANAGED_BY).stream())
+        .flatMap(found -> found)
+        .findFirst();
+  }
+
+  private static Optional<String> note(JsonNode secret, String name) {
+    return Fields.optional(secret, "metadata", "annotations", name)
+        .or(() -> Fields.optional(secret, "metadata", "labels", name));
+  }
+
+  /**
+   * What keeps a change of the Secret from lasting, as a sentence with its remedy.
+   *
+   * @param byHand what to do where the content is kept
+   */
+  static Optional<String> obstacle(SetSecret secret, String byHand) {
+    return of(secret.object())
+        .map(
+            owner ->
+                "%s would write the former content of Secret %s back. %s"
+                    .formatted(owner, secret.name(), byHand))
+        .or(
+            () ->
+                Fields.flag(secret.object(), "immutable")
+                    ? Optional.of(
+                        "Secret %s is immutable: create one with another name and the same content, and name it in the StatefulSet"
+                            .formatted(secret.name()))
+                    : Optional.empty());
+  }
+}

@@ -1,0 +1,79 @@
+package io.setkeeper.operations.rotate;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.remote.cluster.MongoSet;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The pods of others that use an entry of a set's Secret. Pure.
+ *
+ * @param pods all pods of the namespace
+ */
+record SecretReaders(MongoSet set, List<? extends JsonNode> pods) {
+  /** The names of the pods that get the entry as a file or a variable. */
+  List<String> of(SecretEntry entry) {
+    return others().filter(pod -> uses(pod, entry)).map(Json::name).toList();
+  }
+
+  /** The names of those that use it as their key file: other mongods, or a mongos. */
+  List<String> asKeyFile(SecretEntry entry) {
+    return withOption(entry, "--keyFile").toList();
+  }
+
+  /** The names of those that use it for their own TLS: other mongods, or a mongos. */
+  List<String> asCertificate(SecretEntry entry) {
+    return Stream.of("--tlsCertificateKeyFile", "--sslPEMKeyFile")
+        .flatMap(option -> withOption(entry, option))
+        .toList();
+  }
+
+  private Stream<String> withOption(SecretEntry entry, String option) {
+    return others()
+        .filter(pod -> uses(pod, entry) && Json.at(pod, "spec").toString().contains(option))
+        .map(Json::name);
+  }
+
+  private Stream<? extends JsonNode> others() {
+    return pods.stream().filter(pod -> !set.owns(Json.name(pod)));
+  }
+
+  private static boolean uses(JsonNode pod, SecretEntry entry) {
+    Stream<JsonNode> volumes =
+        Fields.objects(pod, "spec", "volumes").stream()
+            .flatMap(
+                volume ->
+                    Stream.concat(
+                        Stream.of(volume.path("secret")),
+                        Fields.objects(volume, "projected", "sources").stream()
+                            .map(source -> source.path("secret"))));
+    return volumes.anyMatch(source -> hasFile(source, entry))
+        || Stream.of("containers", "initContainers")
+            .flatMap(list -> Fields.objects(pod, "spec", list).stream())
+            .anyMatch(container -> hasVariable(container, entry));
+  }
+
+  private static boolean hasFile(JsonNode source, SecretEntry entry) {
+    boolean isNamed =
+        Json.text(source, "secretName").equals(entry.secret())
+            || Json.text(source, "name").equals(entry.secret());
+    return isNamed
+        && (source.path("items").isEmpty()
+            || Fields.objects(source, "items").stream()
+                .anyMatch(item -> Json.text(item, "key").equals(entry.key())));
+  }
+
+  private static boolean hasVariable(JsonNode container, SecretEntry entry) {
+    return Fields.objects(container, "envFrom").stream()
+            .anyMatch(from -> Json.text(from, "secretRef", "name").equals(entry.secret()))
+        || Fields.objects(container, "env").stream()
+            .map(variable -> Json.at(variable, "valueFrom", "secretKeyRef"))
+            .anyMatch(
+                from ->
+                    Json.text(from, "name").equals(entry.secret())
+                        && Json.text(from, "key").equals(entry.key()));
+  }
+}

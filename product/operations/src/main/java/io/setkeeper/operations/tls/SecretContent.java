@@ -1,0 +1,85 @@
+package io.setkeeper.operations.tls;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.CertificateText;
+import io.setkeeper.mongodb.TlsSettings;
+import io.setkeeper.operations.PrivateFolder;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The files in a Secret for TLS.
+ *
+ * @param files their contents by their keys in the Secret, in base64
+ */
+record SecretContent(TlsSecret secret, Map<String, String> files) {
+  /**
+   * Reads the Secret.
+   *
+   * @throws Refusal if it does not exist, or lacks a file
+   */
+  static SecretContent read(Kube kube, String namespace, TlsSecret secret) {
+    ObjectNode object =
+        kube.find(Ref.to(Kind.SECRET, namespace, secret.name()))
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        "There is no Secret '%s' in namespace '%s'"
+                            .formatted(secret.name(), namespace),
+                        "Create it with cert-manager, or: kubectl create secret generic %s -n %s --from-file=%s --from-file=%s"
+                            .formatted(
+                                secret.name(), namespace, secret.certificate(), secret.ca())));
+    Map<String, String> files = Fields.strings(object, "data");
+    for (String key : List.of(secret.certificate(), secret.ca())) {
+      if (!files.containsKey(key)) {
+        throw new Refusal(
+            "The Secret %s has no key '%s'. It has %s"
+                .formatted(secret.name(), key, new TreeSet<>(files.keySet())),
+            key.equals(secret.ca())
+                ? "Add the certificate of the CA, or name the key that has it: --ca KEY"
+                : "mongod reads the certificate and its key from one file. cert-manager writes it with additionalOutputFormats: [{type: CombinedPEM}]. Or name the key that has both: --certificate KEY");
+      }
+    }
+    return new SecretContent(secret, files);
+  }
+
+  /** The certificate of all members, with its key. */
+  CertificateText certificate() {
+    return text(secret.certificate());
+  }
+
+  /** The CAs that the members trust. */
+  CertificateText ca() {
+    return text(secret.ca());
+  }
+
+  private CertificateText text(String key) {
+    byte[] text = Base64.getDecoder().decode(files.getOrDefault(key, ""));
+    return new CertificateText(key, new String(text, StandardCharsets.UTF_8));
+  }
+
+  /** Does some work with the files, which are deleted at its end. */
+  <T> T with(Function<TlsSettings, T> work) {
+    try (PrivateFolder folder = PrivateFolder.create()) {
+      return work.apply(
+          new TlsSettings(
+              Optional.of(folder.write(secret.ca(), ca().text())),
+              Optional.of(folder.write(secret.certificate(), certificate().text())),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              false,
+              false));
+    }
+  }
+}

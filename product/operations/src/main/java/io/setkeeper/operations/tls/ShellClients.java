@@ -1,0 +1,34 @@
+package io.setkeeper.operations.tls;
+
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.ShellOfMongo;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The probes and hooks in a pod template that connect to mongod without TLS. */
+final class ShellClients {
+  /** MongoDB's shell, as a program of the command or in a script. */
+  private static final Pattern SHELL = Pattern.compile("(^|[\\s/;&|`(\"'])mongo(sh)?(\\s|$)");
+
+  private static final Pattern TLS = Pattern.compile("--tls|--ssl|[?&](tls|ssl)=true");
+
+  private ShellClients() {}
+
+  /** Each one with its remedy. */
+  static List<String> in(PodTemplate template) {
+    return template.allContainers().stream()
+        .flatMap(
+            container ->
+                ShellOfMongo.calls(container)
+                    .filter(call -> isPlain(String.join(" ", call.command())))
+                    .map(
+                        call ->
+                            "the %s of container %s calls MongoDB's shell without TLS: add --tls --tlsCAFile, or use a tcpSocket probe"
+                                .formatted(call.name(), container.name())))
+        .toList();
+  }
+
+  private static boolean isPlain(String command) {
+    return SHELL.matcher(command).find() && !TLS.matcher(command).find();
+  }
+}

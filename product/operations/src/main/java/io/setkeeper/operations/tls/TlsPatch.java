@@ -1,0 +1,264 @@
+package io.setkeeper.operations.tls;
+
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The patch of a pod template that gives its pods another use of TLS.
+ *
+ * <p>The result is what Setkeeper's chart makes of the same choice, with each list in the same
+ * order. Otherwise the next {@code helm upgrade} would replace the pods again. So a list is
+ * replaced as a whole: merged into it, a new element would come first.
+ */
+final class TlsPatch {
+  static final String VOLUME = "tls";
+  static final String MONGOD_FOLDER = "/etc/mongod/tls";
+  static final String SIDECAR_FOLDER = "/etc/setkeeper/tls";
+  private static final Set<String> FOLDERS = Set.of(MONGOD_FOLDER, SIDECAR_FOLDER);
+
+  /** The first volume that the chart adds for backups. */
+  private static final String BACKUP_PROGRAM = "backup-program";
+
+  /** The mode 0444: mongod and the sidecar are different users. */
+  private static final int READABLE = 292;
+
+  private static final String ENABLED = PresentTls.SWITCHES.getFirst();
+  private static final String CA = "MONGO_TLS_CA";
+  private static final String CERTIFICATE = "MONGO_TLS_CERT";
+
+  /** The sidecar refuses files for TLS if it does not use it. */
+  private static final Set<String> VARIABLES =
+      Set.of(
+          ENABLED,
+          PresentTls.SWITCHES.getLast(),
+          CA,
+          CERTIFICATE,
+          "MONGO_TLS_KEY",
+          "MONGO_TLS_PASS",
+          "MONGO_TLS_CRL");
+
+  /** The chart writes the variables for TLS after the last of these. */
+  private static final Set<String> BEFORE =
+      Set.of(
+          "MONGO_SIDECAR_POD_LABELS",
+          "KUBERNETES_MONGO_SERVICE_NAME",
+          "KUBERNETES_CLUSTER_DOMAIN",
+          "SETKEEPER_BACKUP_OF",
+          "SETKEEPER_BACKUP_EVERY",
+          "MONGODB_USERNAME",
+          "MONGODB_PASSWORD",
+          "SETKEEPER_KEY_FILE");
+
+  private final PodTemplate template;
+  private final Mongod mongod;
+  private final Container sidecar;
+  private final TlsUse use;
+  private final Optional<TlsSecret> secret;
+
+  private TlsPatch(
+      PodTemplate template,
+      Mongod mongod,
+      Container sidecar,
+      TlsUse use,
+      Optional<TlsSecret> secret) {
+    this.template = template;
+    this.mongod = mongod;
+    this.sidecar = sidecar;
+    this.use = use;
+    this.secret = secret;
+  }
+
+  /**
+   * The patch; empty if the template is like that already.
+   *
+   * @param secret the Secret with the files; empty to keep the files that the template names
+   * @param anyClient whether clients need no certificate
+   */
+  static Optional<ObjectNode> of(
+      PodTemplate template, TlsUse use, Optional<TlsSecret> secret, boolean anyClient) {
+    return template
+        .member()
+        .flatMap(
+            mongod ->
+                template.sidecars().stream()
+                    .findFirst()
+                    .map(sidecar -> new TlsPatch(template, mongod, sidecar, use, secret)))
+        .flatMap(patch -> patch.make(anyClient));
+  }
+
+  private Optional<ObjectNode> make(boolean anyClient) {
+    ObjectNode spec = Json.object();
+    for (Container container : template.allContainers()) {
+      ObjectNode changed = Json.object().put("name", container.name());
+      if (isMongod(container)) {
+        words(changed, anyClient);
+      } else if (isClient(container)) {
+        replace(changed, "env", container.tree(), variables(container));
+      }
+      replace(changed, "volumeMounts", container.tree(), mounts(container));
+      if (changed.size() > 1) {
+        Json.list(spec, container.list()).add(changed);
+      }
+    }
+    replace(spec, "volumes", template.spec(), volumes());
+    ObjectNode patch = Json.object();
+    patch.set("spec", spec);
+    return spec.isEmpty() ? Optional.empty() : Optional.of(patch);
+  }
+
+  private boolean isMongod(Container container) {
+    return container.equals(mongod.container());
+  }
+
+  /** Whether the container connects to the mongods. The backup process does so as the sidecar. */
+  private boolean isClient(Container container) {
+    return container.equals(sidecar) || container.isBackup();
+  }
+
+  private boolean isOff() {
+    return use.mode() == TlsMode.DISABLED;
+  }
+
+  private void words(ObjectNode changed, boolean anyClient) {
+    MongodWords now = MongodWords.of(mongod);
+    List<String> options = new ArrayList<>();
+    secret.ifPresent(
+        files -> {
+          String folder = folder(mongod.container(), files).orElse(MONGOD_FOLDER);
+          options.addAll(List.of("--tlsCertificateKeyFile", folder + "/" + files.certificate()));
+          options.addAll(List.of("--tlsCAFile", folder + "/" + files.ca()));
+        });
+    if (anyClient && !PresentTls.of(template).anyClient()) {
+      options.add("--tlsAllowConnectionsWithoutCertificates");
+    }
+    MongodWords next = now.with(mongod, use.mode(), options);
+    if (!next.command().equals(now.command())) {
+      next.command().forEach(Json.list(changed, "command")::add);
+    }
+    if (!next.args().equals(now.args())) {
+      next.args().forEach(Json.list(changed, "args")::add);
+    }
+  }
+
+  private List<ObjectNode> variables(Container client) {
+    List<ObjectNode> variables = Fields.objects(client.tree(), "env");
+    boolean isRight = use.sidecars() && PresentTls.isSwitchedOn(client);
+    if (isRight && PresentTls.of(template).secret().equals(secret)) {
+      return variables;
+    }
+    variables.removeIf(variable -> VARIABLES.contains(Json.text(variable, "name")));
+    if (use.sidecars() && secret.isPresent()) {
+      String folder = folder(client, secret.get()).orElse(SIDECAR_FOLDER);
+      int at = 0;
+      for (int i = 0; i < variables.size(); i++) {
+        at = BEFORE.contains(Json.text(variables.get(i), "name")) ? i + 1 : at;
+      }
+      variables.addAll(
+          at,
+          List.of(
+              variable(ENABLED, "true"),
+              variable(CA, folder + "/" + secret.get().ca()),
+              variable(CERTIFICATE, folder + "/" + secret.get().certificate())));
+    }
+    return variables;
+  }
+
+  private static ObjectNode variable(String name, String value) {
+    return Json.object().put("name", name).put("value", value);
+  }
+
+  /** The folder at which a container has the files of a Secret; empty if it has none yet. */
+  private Optional<String> folder(Container container, TlsSecret files) {
+    List<String> volumes =
+        Fields.objects(template.spec(), "volumes").stream()
+            .filter(PresentTls::isWhole)
+            .filter(volume -> Json.text(volume, "secret", "secretName").equals(files.name()))
+            .map(volume -> Json.text(volume, "name"))
+            .toList();
+    return Fields.objects(container.tree(), "volumeMounts").stream()
+        .filter(mount -> volumes.contains(Json.text(mount, "name")) && !Json.has(mount, "subPath"))
+        .map(mount -> Json.text(mount, "mountPath").replaceFirst("/$", ""))
+        .findFirst();
+  }
+
+  /** Whether the container needs the files of the Secret, and has no folder with them. */
+  private boolean lacksFiles(Container container) {
+    return (isMongod(container) || isClient(container))
+        && secret.filter(files -> folder(container, files).isEmpty()).isPresent();
+  }
+
+  private List<ObjectNode> mounts(Container container) {
+    List<ObjectNode> mounts = Fields.objects(container.tree(), "volumeMounts");
+    if (isOff() && (isMongod(container) || isClient(container))) {
+      mounts.removeIf(mount -> FOLDERS.contains(Json.text(mount, "mountPath")));
+    } else if (!isOff() && lacksFiles(container)) {
+      String folder = isMongod(container) ? MONGOD_FOLDER : SIDECAR_FOLDER;
+      mounts.removeIf(mount -> Json.text(mount, "mountPath").equals(folder));
+      add(mounts, Json.object().put("name", VOLUME).put("mountPath", folder).put("readOnly", true));
+    }
+    return mounts;
+  }
+
+  /** The volume goes only if no container mounts it any more. */
+  private List<ObjectNode> volumes() {
+    List<ObjectNode> volumes = Fields.objects(template.spec(), "volumes");
+    List<Container> containers = template.allContainers();
+    if (isOff()) {
+      boolean isMounted =
+          containers.stream()
+              .flatMap(container -> mounts(container).stream())
+              .anyMatch(mount -> Json.text(mount, "name").equals(VOLUME));
+      volumes.removeIf(volume -> !isMounted && Json.text(volume, "name").equals(VOLUME));
+    } else if (containers.stream().anyMatch(this::lacksFiles)) {
+      ObjectNode volume = Json.object().put("name", VOLUME);
+      volume
+          .putObject("secret")
+          .put("secretName", secret.map(TlsSecret::name).orElseThrow())
+          .put("defaultMode", READABLE);
+      if (!volumes.contains(volume)) {
+        volumes.removeIf(other -> Json.text(other, "name").equals(VOLUME));
+        add(volumes, volume);
+      }
+    }
+    return volumes;
+  }
+
+  /** Adds a volume, or its mount, where the chart has it: before those of the backups. */
+  private static void add(List<ObjectNode> list, ObjectNode added) {
+    int at = 0;
+    while (at < list.size() && !Json.text(list.get(at), "name").equals(BACKUP_PROGRAM)) {
+      at++;
+    }
+    list.add(at, added);
+  }
+
+  /** Sets a list to its new elements if they differ. */
+  private static void replace(
+      ObjectNode patch, String property, JsonNode now, List<ObjectNode> next) {
+    if (Fields.objects(now, property).equals(next)) {
+      return;
+    }
+    if (next.isEmpty()) {
+      patch.putNull(property);
+      return;
+    }
+    ArrayNode list = patch.putArray(property);
+    // Where there is no list yet, Kubernetes would take this for its first element.
+    if (!Fields.objects(now, property).isEmpty()) {
+      list.addObject().put("$patch", "replace");
+    }
+    next.forEach(list::add);
+  }
+}

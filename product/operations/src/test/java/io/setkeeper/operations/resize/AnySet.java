@@ -1,0 +1,103 @@
+package io.setkeeper.operations.resize;
+
+import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.status.SetStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A set {@code db} whose pods have claims of 100Gi from the template {@code data}. */
+final class AnySet {
+  private AnySet() {}
+
+  /** The set with these annotations on its StatefulSet, in JSON. */
+  static ObservedSet of(List<Member> members, String annotations) {
+    ObjectNode statefulSet =
+        Json.parse(
+            """
+            {"metadata": {"name": "db", "namespace": "shop", "annotations": %s},
+             "spec": {"replicas": %d, "updateStrategy": {"type": "RollingUpdate"},
+               "volumeClaimTemplates": [%s]}}
+            """
+                .formatted(annotations, members.size(), claim("data")));
+    ReplicaSetConfig config =
+        new ReplicaSetConfig("rs0", new ConfigVersion(1, 1), members, Optional.of("65aa"));
+    Mongod.InSet primary =
+        new Mongod.InSet(
+            0,
+            MemberState.PRIMARY,
+            true,
+            1,
+            config,
+            true,
+            List.of(),
+            Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
+            true);
+    Snapshot snapshot =
+        new Snapshot(
+            "db-0",
+            new StatefulSetView.Absent(),
+            IntStream.range(0, members.size()).mapToObj(AnySet::pod).toList(),
+            List.of(),
+            new SetRecord.None(),
+            new LeaseView.Free(),
+            Map.of("db-0", primary));
+    return new ObservedSet(statefulSet, "mongo", snapshot, SetStatus.unknown("rs0"));
+  }
+
+  static ObservedSet ofVoters(int size) {
+    return of(IntStream.range(0, size).mapToObj(i -> Member.voter(i, host(i))).toList(), "{}");
+  }
+
+  static HostPort host(int ordinal) {
+    return new HostPort("db-" + ordinal, HostPort.DEFAULT_PORT);
+  }
+
+  private static Pod pod(int ordinal) {
+    return new Pod(
+        "db-" + ordinal,
+        ordinal,
+        "uid-" + ordinal,
+        host(ordinal),
+        Optional.empty(),
+        true,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** The set's volumes, with a StorageClass {@code disks}. */
+  static MemberVolumes volumes(ObservedSet set, WantedVolume wanted) {
+    return new MemberVolumes(
+        set,
+        wanted,
+        IntStream.range(0, set.pods())
+            .mapToObj(ordinal -> "data-db-" + ordinal)
+            .collect(Collectors.toMap(name -> name, AnySet::claim)));
+  }
+
+  private static JsonNode claim(String name) {
+    return Json.parse(
+        """
+        {"metadata": {"name": "%s"},
+         "spec": {"storageClassName": "disks", "resources": {"requests": {"storage": "100Gi"}}},
+         "status": {"capacity": {"storage": "100Gi"}}}
+        """
+            .formatted(name));
+  }
+}

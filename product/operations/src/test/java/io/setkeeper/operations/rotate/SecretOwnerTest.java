@@ -1,0 +1,34 @@
+package io.setkeeper.operations.rotate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.manifests.json.Json;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SecretOwnerTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "\"ownerReferences\": [{\"kind\": \"SealedSecret\", \"name\": \"db\"}] | SealedSecret db",
+        "\"annotations\": {\"cert-manager.io/certificate-name\": \"db\"} | cert-manager",
+        "\"labels\": {\"app.kubernetes.io/managed-by\": \"Helm\"} | Helm",
+        "\"labels\": {\"app.kubernetes.io/managed-by\": \"vault\"} | vault",
+        "\"annotations\": {\"argocd.argoproj.io/tracking-id\": \"shop:/Secret\"} | Argo CD"
+      })
+  void whoWritesTheSecretBackIsNamed(String metadata, String owner) {
+    assertThat(SecretOwner.of(Json.parse("{\"metadata\": {%s}}".formatted(metadata))))
+        .contains(owner);
+  }
+
+  @Test
+  void aSecretThatWasAppliedByHandHasNoOwner() {
+    assertThat(
+            SecretOwner.of(
+                Json.parse("{\"metadata\": {\"labels\": {\"app.kubernetes.io/name\": \"db\"}}}")))
+        .isEmpty();
+  }
+}

@@ -1,0 +1,106 @@
+package io.setkeeper.operations.rotate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.testkit.FakeApi;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The search for the secrets of a set in its manifests. */
+class SecretsOfASetTest {
+  private static final String PASSWORD =
+      "{\"name\": \"MONGODB_PASSWORD\", \"valueFrom\": {\"secretKeyRef\": {\"name\": \"access\", \"key\": \"pw\"}}}";
+  private static final String USER = "{\"name\": \"MONGODB_USERNAME\", \"value\": \"keeper\"}";
+  private static final String KEY_FILE =
+      "{\"name\": \"SETKEEPER_KEY_FILE\", \"value\": \"/etc/key\"}";
+
+  private final FakeApi api;
+  private final Kube kube;
+
+  SecretsOfASetTest(@TempDir Path folder) throws IOException {
+    api = new FakeApi();
+    kube = Kube.open(api.kubeconfig(folder));
+  }
+
+  @AfterEach
+  void close() {
+    kube.close();
+    api.close();
+  }
+
+  private static PodTemplate template(String argument, String... variables) {
+    return new PodTemplate(
+        Json.parse(
+            """
+            {"containers": [
+               {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0", "%s"],
+                "volumeMounts": [{"name": "key", "mountPath": "/etc/mongod"}]},
+               {"name": "keeper", "image": "setkeeper/keeper", "env": [%s]}],
+             "volumes": [{"name": "key", "secret": {"secretName": "access"}}]}
+            """
+                .formatted(argument, String.join(", ", variables))),
+        ConfigMaps.NONE);
+  }
+
+  @Test
+  void theKeyFileIsFoundBehindItsMount() {
+    assertThat(KeyFileEntry.of(kube, "shop", template("--keyFile=/etc/mongod/key")).entry())
+        .isEqualTo(new SecretEntry("access", "key"));
+  }
+
+  @Test
+  void aKeyFileFromElsewhereIsNamedWithTheStepsByHand() {
+    assertThatThrownBy(() -> KeyFileEntry.of(kube, "shop", template("--keyFile=/srv/key")))
+        .hasMessageContaining("/srv/key of container mongo does not come from a Secret")
+        .hasMessageContaining("the old and the new key");
+  }
+
+  @Test
+  void aSecretThatIsGoneIsNamed() {
+    KeyFileEntry file = KeyFileEntry.of(kube, "shop", template("--keyFile=/etc/mongod/key"));
+
+    assertThatThrownBy(file::read)
+        .hasMessageContaining("There is no Secret 'access' in namespace 'shop'");
+  }
+
+  @Test
+  void thePasswordIsFoundInItsVariable() {
+    PasswordEntry password =
+        PasswordEntry.of(kube, "shop", template("--auth", USER, PASSWORD, KEY_FILE));
+
+    assertThat(password.entry()).isEqualTo(new SecretEntry("access", "pw"));
+    assertThat(password.with("x")).hasToString("keeper@admin");
+  }
+
+  @Test
+  void sidecarsThatWouldBeLockedOutKeepTheirPassword() {
+    assertThatThrownBy(() -> PasswordEntry.of(kube, "shop", template("--auth", USER, PASSWORD)))
+        .hasMessageContaining("locked out")
+        .hasMessageContaining("Give them the key file first");
+  }
+
+  @Test
+  void aPasswordInTheStatefulSetIsNotChanged() {
+    String literal = "{\"name\": \"MONGODB_PASSWORD\", \"value\": \"x\"}";
+
+    assertThatThrownBy(
+            () -> PasswordEntry.of(kube, "shop", template("--auth", USER, literal, KEY_FILE)))
+        .hasMessageContaining("is written in the StatefulSet")
+        .hasMessageContaining("secretKeyRef");
+  }
+
+  @Test
+  void aSetWithoutTlsHasNoCertificate() {
+    assertThatThrownBy(() -> CertificateEntries.of(kube, "shop", template("--auth")))
+        .hasMessageContaining("no certificate (--tlsCertificateKeyFile)");
+  }
+}

@@ -1,0 +1,83 @@
+package io.setkeeper.operations.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Trial;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What is checked before a set of MongoDB 5.0 gets another release. */
+class PreconditionsTest {
+  private static final MongoVersion V6 = new MongoVersion(6, 0);
+  private static final MongoVersion V8 = new MongoVersion(8, 0);
+
+  private final Trial trial = new Trial();
+  private final ObservedSet set = new ObedientSet(trial.api()).look();
+  private final ObjectNode pod = set.statefulSet().withObject("/spec/template/spec");
+
+  @AfterEach
+  void close() {
+    trial.close();
+  }
+
+  private Preconditions on(String... kernels) {
+    PodTemplate template = new PodTemplate(pod, ConfigMaps.NONE);
+    return new Preconditions(set, template, false, List.of(), new Kernels(List.of(kernels)));
+  }
+
+  @Test
+  void aProbeThatCallsTheShellThatTheNextImageLacksIsAnObstacle() {
+    pod.withObject("/containers/0")
+        .set("livenessProbe", Json.parse("{\"exec\": {\"command\": [\"mongo\", \"--version\"]}}"));
+
+    assertThat(on().obstacles(new MongoVersion(5, 0))).isEmpty();
+    assertThat(on().obstacles(V6))
+        .singleElement()
+        .asString()
+        .contains("livenessProbe", "mongo:6.0");
+  }
+
+  @Test
+  void aConfigFileThatCantBeReadIsNamedAsNotChecked() {
+    assertThat(on().warnings(V6)).isEmpty();
+
+    pod.withArray("/containers/0/command").add("--config=/etc/mongod.conf");
+
+    assertThat(on().warnings(V6))
+        .singleElement()
+        .asString()
+        .contains("/etc/mongod.conf", "not checked");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "6.1.0-37-amd64, false",
+    "6.18.9, false",
+    "6.19.0, true",
+    "6.19.14-200.fc43.x86_64, true",
+    "7.0.0-15-generic, true",
+    "7.0.13+, true",
+    "7.0.14, false",
+    "7.1.2, false"
+  })
+  void aKernelThatMongoDb8RefusesIsNamed(String kernel, boolean isNamed) {
+    assertThat(on("6.8.0", kernel).warnings(V8))
+        .hasSize(isNamed ? 1 : 0)
+        .allMatch(note -> note.contains("has " + kernel));
+    assertThat(on(kernel).warnings(V6)).isEmpty();
+  }
+
+  @Test
+  void whoMayNotReadTheNodesIsToldToLookAtThem() {
+    assertThat(on().warnings(V8)).singleElement().asString().contains("kubectl get nodes");
+  }
+}

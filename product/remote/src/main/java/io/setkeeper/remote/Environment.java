@@ -1,0 +1,69 @@
+package io.setkeeper.remote;
+
+import io.setkeeper.server.StateFolder;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The environment variables of the process, and the folders that they determine. Java's {@code
+ * user.home} is never used for these, because it ignores {@code HOME}.
+ */
+public record Environment(Map<String, String> variables) {
+
+  public Environment {
+    variables = Map.copyOf(variables);
+  }
+
+  /** The environment of this process. */
+  public static Environment ofProcess() {
+    return new Environment(System.getenv());
+  }
+
+  /** The value of a variable that is set and not empty. */
+  public Optional<String> get(String name) {
+    return Optional.ofNullable(variables.get(name)).filter(value -> !value.isEmpty());
+  }
+
+  /** The first program of this name on the PATH. */
+  public Optional<Path> onPath(String name) {
+    return Arrays.stream(get("PATH").orElse("").split(File.pathSeparator, -1))
+        .filter(folder -> !folder.isEmpty())
+        .map(folder -> Path.of(folder, name))
+        .filter(program -> Files.isRegularFile(program) && Files.isExecutable(program))
+        .findFirst();
+  }
+
+  /**
+   * The state folder of the sandbox that is used without {@code --state}: the one in the variable
+   * {@link StateFolder#VARIABLE}, or else as the XDG base directory specification defines it.
+   */
+  public Path stateHome() {
+    return get(StateFolder.VARIABLE)
+        .map(Path::of)
+        .orElseGet(() -> under("XDG_STATE_HOME", ".local/state"));
+  }
+
+  /** The folder for downloads and the error log, as the same specification defines it. */
+  public Path cacheHome() {
+    return under("XDG_CACHE_HOME", ".cache");
+  }
+
+  private Path under(String variable, String underHome) {
+    // The specification says to ignore a path that is not absolute.
+    return get(variable)
+        .map(Path::of)
+        .filter(Path::isAbsolute)
+        .or(() -> get("HOME").map(home -> Path.of(home).resolve(underHome)))
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    "Neither %s nor HOME is set, so there is no folder for files"
+                        .formatted(variable),
+                    "Set HOME, or name a folder with --state DIR"))
+        .resolve("setkeeper");
+  }
+}

@@ -1,0 +1,46 @@
+package io.setkeeper.remote.cluster;
+
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.mongodb.settings.AccessSettings;
+import io.setkeeper.mongodb.settings.UnusableSettings;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+
+/**
+ * The login and TLS settings for a set's mongods. They come from the sidecar's variables in the
+ * command's environment.
+ *
+ * <p>They are not read from the pods. A pod gets them from Secrets, which the user need not be
+ * allowed to read, and from files, which do not exist on this machine. The user may also log in
+ * with another account.
+ */
+public final class Access {
+  private Access() {}
+
+  /** The settings for the mongods of a set, as far as its place uses them. */
+  public static MongodAccess at(Place place, MongoSet set, Environment environment) {
+    return place.access(set, () -> of(environment));
+  }
+
+  /**
+   * Reads the settings.
+   *
+   * @throws Refusal if they can't be used, with every fault
+   */
+  public static MongodAccess of(Environment environment) {
+    try {
+      return AccessSettings.read(environment.variables());
+    } catch (UnusableSettings e) {
+      throw new Refusal(
+          "The login and TLS settings can't be used: " + e.getMessage(),
+          "They are the sidecar's variables, read from this command's environment");
+    }
+  }
+
+  /** The refusal for a file that a variable names and that is not valid. */
+  public static Refusal unusable(IllegalArgumentException e) {
+    return new Refusal(
+        "The login and TLS settings can't be used: " + e.getMessage(),
+        "One of the sidecar's variables in this command's environment names the file");
+  }
+}

@@ -1,0 +1,73 @@
+package io.setkeeper.remote.cluster;
+
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.remote.Refusal;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The cluster of a kubeconfig context. */
+public record ClusterPlace(KubeContext context) implements Place {
+  @Override
+  public Refusal refusal(ApiRefusal e, String rights) {
+    return switch (e.code()) {
+      case 0 -> new Refusal("The API server can't be reached: " + e.getMessage(), target());
+      case HttpURLConnection.HTTP_UNAUTHORIZED ->
+          new Refusal(
+              "The API server does not accept the credentials of " + this,
+              "Test them: kubectl get pods");
+      // The message names the account, the verb, the resource and the namespace.
+      case HttpURLConnection.HTTP_FORBIDDEN ->
+          new Refusal("Not allowed: " + e.getMessage(), "This verb needs " + rights);
+      default ->
+          new Refusal(
+              "The API server refused: %d %s".formatted(e.code(), e.getMessage()), target());
+    };
+  }
+
+  private String target() {
+    return "The request went to " + this;
+  }
+
+  /** The context may have a namespace of its own, so this one is always named. */
+  @Override
+  public String options(String namespace) {
+    return " -n " + namespace + context.options();
+  }
+
+  @Override
+  public String kubectlOptions() {
+    return context.options();
+  }
+
+  @Override
+  public MongodAccess access(MongoSet set, Supplier<MongodAccess> given) {
+    return given.get();
+  }
+
+  @Override
+  public boolean isLocal() {
+    return false;
+  }
+
+  @Override
+  public Optional<String> domain() {
+    return Optional.empty();
+  }
+
+  @Override
+  public long rssMiB(long pid) {
+    return -1;
+  }
+
+  @Override
+  public Optional<String> connection(MongoSet set, List<String> pods) {
+    return Optional.empty();
+  }
+
+  @Override
+  public String toString() {
+    return "context %s, %s".formatted(context.name(), context.server());
+  }
+}

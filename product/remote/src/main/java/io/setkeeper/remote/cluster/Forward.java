@@ -1,0 +1,169 @@
+package io.setkeeper.remote.cluster;
+
+import io.fabric8.kubernetes.client.PortForward;
+import io.fabric8.kubernetes.client.dsl.PodResource;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.WritableByteChannel;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * A port on 127.0.0.1 that forwards to a pod's port. Each connection has its own WebSocket to the
+ * API server.
+ *
+ * <p>fabric8 has such a listener too. But its connections to the pod outlive those to the port for
+ * as long as the pod lives, and it keeps every one of them in memory.
+ */
+final class Forward implements AutoCloseable {
+  private final PodResource pod;
+  private final int podPort;
+  private final ServerSocketChannel listener;
+  private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+  private volatile Optional<Throwable> lastFailure = Optional.empty();
+
+  private Forward(PodResource pod, int podPort, ServerSocketChannel listener) {
+    this.pod = pod;
+    this.podPort = podPort;
+    this.listener = listener;
+  }
+
+  /** Listens on a free port. The pod is contacted when a client connects. */
+  static Forward open(PodResource pod, int podPort) throws IOException {
+    ServerSocketChannel listener = ServerSocketChannel.open();
+    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    Forward forward = new Forward(pod, podPort, listener);
+    Thread.ofVirtual().name("forward-" + listener.socket().getLocalPort()).start(forward::accept);
+    return forward;
+  }
+
+  InetSocketAddress address() {
+    return (InetSocketAddress) listener.socket().getLocalSocketAddress();
+  }
+
+  /** The error of the last connection that failed. An answer of the pod clears it. */
+  Optional<Throwable> failure() {
+    removeClosed();
+    return lastFailure;
+  }
+
+  private void accept() {
+    while (listener.isOpen()) {
+      try {
+        SocketChannel client = listener.accept();
+        removeClosed();
+        Connection connection = new Connection(client);
+        connections.add(connection);
+        connection.handle = Optional.of(pod.portForward(podPort, connection, answers(client)));
+        if (!listener.isOpen()) {
+          connection.end();
+        }
+      } catch (IOException | RuntimeException e) {
+        if (listener.isOpen()) {
+          lastFailure = Optional.of(e);
+        }
+      }
+    }
+  }
+
+  /**
+   * The channel for the pod's answers. A pod that answers works, so an earlier error is cleared.
+   */
+  private WritableByteChannel answers(SocketChannel client) {
+    return new WritableByteChannel() {
+      @Override
+      public int write(ByteBuffer buffer) throws IOException {
+        lastFailure = Optional.empty();
+        return client.write(buffer);
+      }
+
+      @Override
+      public boolean isOpen() {
+        return client.isOpen();
+      }
+
+      @Override
+      public void close() throws IOException {
+        client.close();
+      }
+    };
+  }
+
+  private void removeClosed() {
+    connections.removeIf(
+        connection -> {
+          connection.failure().ifPresent(failure -> lastFailure = Optional.of(failure));
+          return !connection.isAlive();
+        });
+  }
+
+  @Override
+  public void close() throws IOException {
+    listener.close();
+    connections.forEach(Connection::end);
+  }
+
+  /** A client's connection, as the channel of what the client sends. */
+  private static final class Connection implements ReadableByteChannel {
+    private final SocketChannel client;
+    private volatile Optional<PortForward> handle = Optional.empty();
+
+    Connection(SocketChannel client) {
+      this.client = client;
+    }
+
+    /**
+     * Reads what the client sends. A WebSocket can't be half closed, so both directions end when
+     * the client's does.
+     */
+    @Override
+    public int read(ByteBuffer buffer) throws IOException {
+      int got = client.read(buffer);
+      if (got < 0) {
+        end();
+      }
+      return got;
+    }
+
+    boolean isAlive() {
+      return handle.map(PortForward::isAlive).orElse(true);
+    }
+
+    Optional<Throwable> failure() {
+      return handle.stream()
+          .flatMap(
+              forward ->
+                  Stream.of(forward.getServerThrowables(), forward.getClientThrowables())
+                      .flatMap(java.util.Collection::stream))
+          .findFirst();
+    }
+
+    void end() {
+      try {
+        if (handle.isPresent()) {
+          handle.get().close();
+        }
+        client.close();
+      } catch (IOException alreadyGone) {
+        // The connection was to be closed anyway.
+      }
+    }
+
+    @Override
+    public boolean isOpen() {
+      return client.isOpen();
+    }
+
+    @Override
+    public void close() throws IOException {
+      client.close();
+    }
+  }
+}

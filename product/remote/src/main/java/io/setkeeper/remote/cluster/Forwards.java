@@ -1,0 +1,160 @@
+package io.setkeeper.remote.cluster;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.keeper.access.AddressResolver;
+import io.setkeeper.mongodb.Timeouts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The connections to the pods' mongods through the API server's port-forward. Each pod has a local
+ * port, which stays open until this object is closed. A pod that is created again under the same
+ * name is behind the same port.
+ */
+public final class Forwards implements AddressResolver, AutoCloseable {
+  /** The remedy if port-forward is not allowed. */
+  public static final String REMEDY =
+      "Ask for a Role with the rule {apiGroups: [\"\"], resources: [pods/portforward], verbs: [get,"
+          + " create]}";
+
+  private final KubernetesClient client;
+  private final String namespace;
+  private final Map<String, Forward> open = new ConcurrentHashMap<>();
+
+  /**
+   * Creates the object. It opens no port yet.
+   *
+   * @param kube is not closed before this object
+   */
+  public Forwards(Kube kube, String namespace) {
+    this.client = kube.client();
+    this.namespace = namespace;
+  }
+
+  @Override
+  public Optional<HostPort> to(Pod pod) {
+    return pod.running() ? Optional.of(to(pod.name(), pod.host().port())) : Optional.empty();
+  }
+
+  /** The local address that forwards to a pod's port. The pod need not exist. */
+  public HostPort to(String pod, int port) {
+    Forward forward =
+        open.computeIfAbsent(
+            pod,
+            name -> {
+              try {
+                return Forward.open(client.pods().inNamespace(namespace).withName(name), port);
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
+    return new HostPort(
+        forward.address().getAddress().getHostAddress(), forward.address().getPort());
+  }
+
+  /**
+   * The timeouts for distant mongods. The API server, the node and its helpers first have to open
+   * each connection.
+   */
+  @Override
+  public Timeouts patience() {
+    return Timeouts.FAR;
+  }
+
+  @Override
+  public String failure(Pod pod, String why) {
+    return failure(pod.name(), why);
+  }
+
+  /** The reason why a pod did not answer. */
+  public String failure(String pod, String why) {
+    String cause = error(pod).map(this::message).orElse(why);
+    return "through the API server's port-forward: " + cause;
+  }
+
+  /**
+   * The way to those pods to which the API server refuses to forward: their own addresses. It is
+   * not for a mongod that is only slow or down, because outside the cluster the address may be
+   * another machine's.
+   */
+  AddressResolver bypass() {
+    return pod -> error(pod.name()).filter(it -> code(it) != 0).flatMap(_ -> POD_ADDRESS.to(pod));
+  }
+
+  /** Whether connections to a pod were begun, and none has failed. */
+  boolean isOpen(String pod) {
+    return open.containsKey(pod) && error(pod).isEmpty();
+  }
+
+  private Optional<Throwable> error(String pod) {
+    return Optional.ofNullable(open.get(pod)).flatMap(Forward::failure);
+  }
+
+  /** The reason why port-forward is not allowed, if the API server has denied it. */
+  public Optional<String> denial() {
+    return open.values().stream()
+        .flatMap(forward -> forward.failure().stream())
+        .filter(failure -> code(failure) == HttpURLConnection.HTTP_FORBIDDEN)
+        .map(this::message)
+        .findFirst();
+  }
+
+  private String message(Throwable thrown) {
+    return switch (code(thrown)) {
+      case 0 ->
+          simplified(
+              Objects.requireNonNullElse(root(thrown).getMessage(), root(thrown).toString()));
+      case HttpURLConnection.HTTP_FORBIDDEN ->
+          "this account may not create pods/portforward in namespace %s".formatted(namespace);
+      case HttpURLConnection.HTTP_NOT_FOUND ->
+          "the API server has no such pod, or does not support port-forward";
+      default -> "the API server answered with status " + code(thrown);
+    };
+  }
+
+  /**
+   * Simplifies the node's message for a refused connection, which names namespaces and containers.
+   */
+  private static String simplified(String message) {
+    return message.contains("error forwarding port") && message.contains("refused")
+        ? "nothing listens on the pod's port (connection refused)"
+        : message;
+  }
+
+  /** The HTTP status with which a connection was refused; 0 if there was none. */
+  private static int code(Throwable thrown) {
+    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+      if (cause instanceof WebSocketHandshakeException handshake) {
+        return handshake.getResponse().code();
+      }
+    }
+    return 0;
+  }
+
+  private static Throwable root(Throwable thrown) {
+    Throwable root = thrown;
+    while (root.getCause() != null) {
+      root = root.getCause();
+    }
+    return root;
+  }
+
+  @Override
+  public void close() {
+    for (Forward forward : open.values()) {
+      try {
+        forward.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,240 @@
+package io.setkeeper.remote.cluster;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.VersionInfo;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.http.Tunnel;
+import io.setkeeper.remote.kubeconfig.ApiConnection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A client of the API server that a kubeconfig names. It throws the server's errors as {@link
+ * ApiRefusal}.
+ */
+public final class Kube implements AutoCloseable {
+  private static final int NOT_FOUND = 404;
+
+  private final ApiConnection connection;
+  private final KubernetesClient client;
+
+  private Kube(ApiConnection connection) {
+    this.connection = connection;
+    this.client = connection.client();
+  }
+
+  /** A client with an open connection, which is closed with it. */
+  static Kube of(ApiConnection connection) {
+    return new Kube(connection);
+  }
+
+  /** Opens a client. It sends no request yet. */
+  public static Kube open(Path kubeconfig) {
+    try {
+      return open(Config.fromKubeconfig(Files.readString(kubeconfig)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Opens a client with fabric8's settings. */
+  static Kube open(Config config) {
+    config.setRequestRetryBackoffLimit(0);
+    KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build();
+    return new Kube(new ApiConnection(client, Optional.empty()));
+  }
+
+  /** fabric8's client, for requests that this class does not offer. */
+  public KubernetesClient client() {
+    return client;
+  }
+
+  /** The version of Kubernetes, such as {@code 1.34}. */
+  public String version() {
+    try {
+      VersionInfo version = client.getKubernetesVersion();
+      return version.getMajor() + "." + version.getMinor();
+    } catch (KubernetesClientException e) {
+      throw refusal(e);
+    }
+  }
+
+  /** The object, if it exists. */
+  public Optional<ObjectNode> find(Ref ref) {
+    return get(ref.path()).map(Json::parse);
+  }
+
+  /** The objects of a kind in a namespace, sorted by name. */
+  public List<JsonNode> list(Kind type, String namespace) {
+    String collection = Ref.to(type, namespace, "").collection();
+    List<JsonNode> items =
+        new ArrayList<>(
+            get(collection).map(t -> Fields.objects(Json.parse(t), "items")).orElse(List.of()));
+    items.sort(java.util.Comparator.comparing(Json::name));
+    return List.copyOf(items);
+  }
+
+  /** Creates an object. */
+  public void create(Ref ref, JsonNode object) {
+    send(ref.collection(), "POST", object.toString());
+  }
+
+  /** Creates an object, and returns it as the server has it now. */
+  public ObjectNode createNew(Ref ref, JsonNode object) {
+    try {
+      return Json.parse(client.raw(ref.collection(), "POST", object.toString()));
+    } catch (KubernetesClientException e) {
+      throw refusal(e);
+    }
+  }
+
+  /**
+   * Checks that the server would create an object, in a dry run that stores nothing. As for
+   * kubectl, the server refuses unknown fields. Otherwise it would silently drop them.
+   */
+  public void askToCreate(Ref ref, JsonNode object) {
+    send(ref.collection() + "?dryRun=All&fieldValidation=Strict", "POST", object.toString());
+  }
+
+  /**
+   * Changes an object by a strategic merge patch. If the patch has a {@code resourceVersion}, the
+   * server refuses it once the object has another one (409).
+   */
+  public void patch(Ref ref, JsonNode patch) {
+    ResourceDefinitionContext type =
+        new ResourceDefinitionContext.Builder()
+            .withGroup(ref.type().group())
+            .withVersion(ref.apiVersion().replaceFirst("^.*/", ""))
+            .withKind(ref.type().kind())
+            .withPlural(ref.type().plural())
+            .withNamespaced(ref.type().namespaced())
+            .build();
+    try {
+      client
+          .genericKubernetesResources(type)
+          .inNamespace(ref.namespace())
+          .withName(ref.name())
+          .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch.toString());
+    } catch (KubernetesClientException e) {
+      throw refusal(e);
+    }
+  }
+
+  /** Deletes an object. Its controller may take a while to finish this. */
+  public void delete(Ref ref) {
+    send(ref.path(), "DELETE", "{}");
+  }
+
+  /**
+   * Deletes an object, if it is still the one that was read: a successor of the same name stays.
+   */
+  public void delete(Ref ref, JsonNode seen) {
+    ObjectNode options = Json.object();
+    options.putObject("preconditions").put("uid", Json.uid(seen));
+    send(ref.path(), "DELETE", options.toString());
+  }
+
+  /**
+   * Deletes an object without those that it owns, if it is unchanged since it was read. A
+   * StatefulSet leaves its pods behind, and they go on.
+   */
+  public void deleteAlone(Ref ref, JsonNode seen) {
+    ObjectNode options = Json.object().put("propagationPolicy", "Orphan");
+    options
+        .putObject("preconditions")
+        .put("uid", Json.uid(seen))
+        .put("resourceVersion", Json.text(seen, "metadata", "resourceVersion"));
+    send(ref.path(), "DELETE", options.toString());
+  }
+
+  /** Deletes a pod without a grace period. Its processes are killed. */
+  public void deleteNow(Ref pod) {
+    send(pod.path(), "DELETE", "{\"gracePeriodSeconds\":0}");
+  }
+
+  /**
+   * Sets the number of replicas, whatever else changes in the object meanwhile. The controller
+   * updates the object's status all the time, and that must not make this request fail, so the
+   * request names no {@code resourceVersion}. It does name the {@code uid}: an object that was
+   * created again is a different one.
+   */
+  public void scale(Ref ref, int replicas) {
+    String path = ref.path() + "/scale";
+    ObjectNode scale =
+        get(path).map(Json::parse).orElseThrow(() -> new ApiRefusal(NOT_FOUND, ref + " not found"));
+    scale.withObjectProperty("metadata").remove("resourceVersion");
+    scale.withObjectProperty("spec").put("replicas", replicas);
+    send(path, "PUT", scale.toString());
+  }
+
+  /** The last lines of a container's log. */
+  public String lastLines(Ref pod, String container, int lines) {
+    return get("%s/log?container=%s&tailLines=%d"
+            .formatted(pod.path(), Ref.encoded(container), lines))
+        .orElse("");
+  }
+
+  /** The log of a container so far. */
+  public String logs(Ref pod, String container) {
+    return get(pod.path() + "/log?container=" + Ref.encoded(container)).orElse("");
+  }
+
+  private Optional<String> get(String path) {
+    try {
+      return Optional.ofNullable(client.raw(path));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw refusal(e);
+    }
+  }
+
+  private void send(String path, String method, String body) {
+    try {
+      client.raw(path, method, body);
+    } catch (KubernetesClientException e) {
+      throw refusal(e);
+    }
+  }
+
+  /**
+   * Converts an exception of fabric8. If a credential plugin or a proxy is the reason, the message
+   * names it.
+   */
+  private RuntimeException refusal(KubernetesClientException e) {
+    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+      if (cause instanceof Refusal refusal) {
+        return refusal;
+      }
+    }
+    ApiRefusal refusal = ApiRefusal.of(e);
+    return connection
+        .tunnel()
+        .flatMap(Tunnel::failure)
+        .filter(reason -> refusal.code() == 0)
+        .map(reason -> new ApiRefusal(0, reason))
+        .orElse(refusal);
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

@@ -1,0 +1,203 @@
+package io.setkeeper.remote.cluster;
+
+import io.setkeeper.kubernetes.SetScope;
+import io.setkeeper.kubernetes.SetScopes;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.remote.Refusal;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A StatefulSet whose pods form a replica set.
+ *
+ * @param name the StatefulSet's name
+ * @param setName the replica set's name, as its mongod is told; the StatefulSet's name if the
+ *     manifests do not show it
+ * @param service the Service that gives the members their host names
+ * @param domain the cluster's domain
+ * @param container the container that runs mongod
+ * @param port the port that mongod listens on
+ * @param demandsTls whether mongod's flags make it refuse connections without TLS
+ * @param demandsLogin whether they make it require a login
+ * @param claimTemplates the names of the StatefulSet's volumeClaimTemplates
+ */
+public record MongoSet(
+    String namespace,
+    String name,
+    String setName,
+    int replicas,
+    int firstOrdinal,
+    String service,
+    String domain,
+    String container,
+    int port,
+    boolean demandsTls,
+    boolean demandsLogin,
+    List<String> claimTemplates) {
+
+  public MongoSet {
+    claimTemplates = List.copyOf(claimTemplates);
+  }
+
+  /** Reads a StatefulSet. Empty if its pods are no members of a replica set. */
+  public static Optional<MongoSet> of(Kube kube, JsonNode statefulSet) {
+    return of(statefulSet, template(kube, statefulSet));
+  }
+
+  /** The pod template of a StatefulSet, with mongod's config file if it is in a ConfigMap. */
+  public static PodTemplate template(Kube kube, JsonNode statefulSet) {
+    return new PodTemplate(
+        Json.at(statefulSet, "spec", "template", "spec"),
+        name -> configMap(kube, Json.namespace(statefulSet), name));
+  }
+
+  /** Does the same without reading config files. */
+  public static Optional<MongoSet> of(JsonNode statefulSet) {
+    JsonNode pod = Json.at(statefulSet, "spec", "template", "spec");
+    return of(statefulSet, new PodTemplate(pod, ConfigMaps.NONE));
+  }
+
+  private static Optional<MongoSet> of(JsonNode statefulSet, PodTemplate template) {
+    return template.member().filter(Mongod::mayBeMember).map(member -> of(statefulSet, member));
+  }
+
+  private static MongoSet of(JsonNode statefulSet, Mongod member) {
+    SetScope scope = SetScopes.of(statefulSet.toString());
+    return new MongoSet(
+        scope.namespace(),
+        scope.statefulSet(),
+        member.setName().orElse(scope.statefulSet()),
+        Fields.number(statefulSet, 1, "spec", "replicas"),
+        Fields.number(statefulSet, 0, "spec", "ordinals", "start"),
+        scope.service(),
+        scope.domain(),
+        member.container().name(),
+        member.port(),
+        member.demandsTls(),
+        member.demandsLogin(),
+        Fields.objects(statefulSet, "spec", "volumeClaimTemplates").stream()
+            .map(Json::name)
+            .toList());
+  }
+
+  private static Optional<? extends JsonNode> configMap(Kube kube, String namespace, String name) {
+    try {
+      return kube.find(Ref.to(Kind.CONFIG_MAP, namespace, name));
+    } catch (ApiRefusal mayNotBeRead) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The port of a pod's mongod.
+   *
+   * @param configMaps those of the pod's namespace; mongod's config file may be in one
+   */
+  public static Optional<Integer> portOf(JsonNode pod, ConfigMaps configMaps) {
+    return new PodTemplate(pod.path("spec"), configMaps).member().map(Mongod::port);
+  }
+
+  /** The replica sets in a namespace. */
+  public static List<MongoSet> in(Kube kube, String namespace) {
+    return kube.list(Kind.STATEFUL_SET, namespace).stream()
+        .flatMap(object -> of(kube, object).stream())
+        .toList();
+  }
+
+  /**
+   * The replica set that a verb works on: the named one, or else the only one.
+   *
+   * @param remedy what the user can do if there is none
+   * @throws Refusal if there is none, or if several could be meant
+   */
+  public static MongoSet choose(
+      Kube kube, String namespace, Optional<String> named, String remedy) {
+    List<MongoSet> sets = in(kube, namespace);
+    if (sets.isEmpty() && isMissing(kube, namespace)) {
+      throw new Refusal("There is no namespace '%s'".formatted(namespace), remedy);
+    }
+    List<String> names = sets.stream().map(MongoSet::name).toList();
+    if (named.isPresent()) {
+      return sets.stream()
+          .filter(set -> set.name().equals(named.get()))
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  SavedStatefulSet.interrupted(kube, namespace, named)
+                      .orElseGet(
+                          () ->
+                              new Refusal(
+                                  "There is no StatefulSet '%s' with a mongod --replSet in namespace '%s'"
+                                      .formatted(named.get(), namespace),
+                                  names.isEmpty() ? remedy : "There are: " + names)));
+    }
+    return switch (sets.size()) {
+      case 1 -> sets.getFirst();
+      case 0 ->
+          throw SavedStatefulSet.interrupted(kube, namespace, named)
+              .orElseGet(
+                  () ->
+                      new Refusal(
+                          "There is no StatefulSet with a mongod --replSet in namespace '%s'"
+                              .formatted(namespace),
+                          remedy));
+      default ->
+          throw new Refusal(
+              "There are several replica sets in namespace '%s'".formatted(namespace),
+              "Name one of " + names);
+    };
+  }
+
+  /** The refusal for a StatefulSet that no longer exists. */
+  public Refusal gone() {
+    return new Refusal(
+        "The StatefulSet %s no longer exists".formatted(name), "It was deleted a moment ago");
+  }
+
+  private static boolean isMissing(Kube kube, String namespace) {
+    try {
+      return kube.find(Ref.to(Kind.NAMESPACE, "", namespace)).isEmpty();
+    } catch (ApiRefusal mayNotBeRead) {
+      return false;
+    }
+  }
+
+  /** Whether a pod belongs to this set, judged by its name. */
+  public boolean owns(String pod) {
+    return pod.startsWith(name + "-") && pod.substring(name.length() + 1).matches("[0-9]+");
+  }
+
+  /**
+   * Whether a PersistentVolumeClaim belongs to a pod of this set. Its name is made of the
+   * template's and the pod's.
+   */
+  public boolean ownsClaim(String claim) {
+    return claimTemplates.stream()
+        .anyMatch(t -> claim.startsWith(t + "-") && owns(claim.substring(t.length() + 1)));
+  }
+
+  /** The host of a pod's member in the replica set's config, as {@code host:port}. */
+  public String host(String pod) {
+    return hostName(pod) + ":" + port;
+  }
+
+  /**
+   * The names that a certificate must cover. A set that is scaled to 0 has that of its first pod.
+   */
+  public List<String> hostNames() {
+    return IntStream.range(0, Math.max(1, replicas))
+        .mapToObj(index -> hostName(name + "-" + (firstOrdinal + index)))
+        .toList();
+  }
+
+  private String hostName(String pod) {
+    return "%s.%s.%s.svc.%s".formatted(pod, service, namespace, domain);
+  }
+}

@@ -1,0 +1,70 @@
+package io.setkeeper.remote.cluster;
+
+import io.setkeeper.manifests.check.Scope;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.text.ParsedFile;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The objects around a replica set in a cluster, for the checks. */
+public final class NamespaceObjects {
+  private static final List<Kind> KINDS =
+      List.of(
+          Kind.SERVICE,
+          Kind.CONFIG_MAP,
+          Kind.STORAGE_CLASS,
+          Kind.POD_DISRUPTION_BUDGET,
+          Kind.NETWORK_POLICY);
+
+  private NamespaceObjects() {}
+
+  /**
+   * Reads the set's StatefulSet and the objects of its namespace that the checks look at. Of the
+   * ConfigMaps and StorageClasses, these are the ones that the StatefulSet names, and the default
+   * class. A kind that the caller may not list is left out, and then counts as not completely
+   * known.
+   */
+  public static Scope of(Kube kube, MongoSet set, String place) {
+    List<ObjectNode> objects = new ArrayList<>();
+    Optional<ObjectNode> statefulSet =
+        kube.find(Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name()));
+    statefulSet.ifPresent(objects::add);
+    String named = statefulSet.map(ObjectNode::toString).orElse("");
+    Set<String> complete = new HashSet<>();
+    for (Kind type : KINDS) {
+      try {
+        kube.list(type, set.namespace()).stream()
+            .filter(object -> matters(type, object, named))
+            .map(object -> described((ObjectNode) object.deepCopy(), type))
+            .forEach(objects::add);
+        complete.add(type.kind());
+      } catch (ApiRefusal mayNotBeListed) {
+        // The checks say what is missing in words that allow for this.
+      }
+    }
+    return new Scope(
+        new Bundle(List.of(ParsedFile.ofLive(place, objects)), set.namespace()),
+        complete,
+        Optional.empty());
+  }
+
+  private static boolean matters(Kind type, JsonNode object, String statefulSet) {
+    return !List.of(Kind.CONFIG_MAP, Kind.STORAGE_CLASS).contains(type)
+        || statefulSet.contains('"' + Json.name(object) + '"')
+        || Json.text(
+                object, "metadata", "annotations", "storageclass.kubernetes.io/is-default-class")
+            .equals("true");
+  }
+
+  /** An item of a list has neither kind nor version. */
+  private static ObjectNode described(ObjectNode object, Kind type) {
+    return object.put("kind", type.kind()).put("apiVersion", type.apiVersion());
+  }
+}

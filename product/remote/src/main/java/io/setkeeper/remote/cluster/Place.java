@@ -1,0 +1,45 @@
+package io.setkeeper.remote.cluster;
+
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.remote.Refusal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The place where a replica set runs: a {@link ClusterPlace}, or a sandbox. Its {@code toString}
+ * names it for a person.
+ */
+public interface Place {
+  /**
+   * The refusal for the user after an error of the API server.
+   *
+   * @param rights the permissions that the verb needs
+   */
+  Refusal refusal(ApiRefusal e, String rights);
+
+  /** The options that name this place and a namespace for setkeeper, with a space before each. */
+  String options(String namespace);
+
+  /** The options that name this place for kubectl, with a space before each. */
+  String kubectlOptions();
+
+  /**
+   * The login and TLS settings for the mongods of a set.
+   *
+   * @param given the user's settings; they are read only if they are needed
+   */
+  MongodAccess access(MongoSet set, Supplier<MongodAccess> given);
+
+  /** Whether the pods are processes of this machine, which it reaches at their own addresses. */
+  boolean isLocal();
+
+  /** The domain of the pods' names; empty if it can't be read from outside. */
+  Optional<String> domain();
+
+  /** The resident memory of a mongod's process in MiB; -1 if it is not known. */
+  long rssMiB(long pid);
+
+  /** The connection string for this machine; empty if these pods have no permanent proxies. */
+  Optional<String> connection(MongoSet set, List<String> pods);
+}

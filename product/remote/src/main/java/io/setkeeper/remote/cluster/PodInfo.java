@@ -1,0 +1,128 @@
+package io.setkeeper.remote.cluster;
+
+import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The facts about a pod that the verbs show.
+ *
+ * @param ready the number of its ready containers
+ * @param status as in kubectl's column STATUS
+ * @param address the pod's IP address; empty if it has none yet
+ * @param label the role that its sidecar set as a label: {@code primary}, {@code secondary}
+ */
+public record PodInfo(
+    String name,
+    int ready,
+    String status,
+    String address,
+    String label,
+    List<Container> containers) {
+
+  /**
+   * A container and its process.
+   *
+   * @param pid the process id; empty if the container does not run
+   * @param waiting the reason why the container waits, such as CrashLoopBackOff; empty if it does
+   *     not wait
+   * @param message the node's explanation of that reason
+   */
+  public record Container(
+      String name, OptionalLong pid, int restarts, String waiting, String message) {}
+
+  /** The order of the pods' ordinals: mongo-2 before mongo-10. */
+  public static final Comparator<PodInfo> BY_ORDINAL =
+      Comparator.<PodInfo>comparingInt(pod -> pod.name().length()).thenComparing(PodInfo::name);
+
+  /** Reads a pod. */
+  public static PodInfo of(JsonNode pod) {
+    List<String> names = names(pod);
+    List<ObjectNode> statuses =
+        Stream.of("containerStatuses", "initContainerStatuses")
+            .flatMap(field -> Fields.objects(pod, "status", field).stream())
+            .filter(status -> names.contains(Json.text(status, "name")))
+            .toList();
+    List<Container> containers =
+        names.stream().map(name -> container(name, find(statuses, name))).toList();
+    return new PodInfo(
+        Json.name(pod),
+        (int) statuses.stream().filter(s -> s.path("ready").asBoolean(false)).count(),
+        status(pod, containers),
+        Json.text(pod, "status", "podIP"),
+        Json.text(pod, "metadata", "labels", OwnPod.ROLE),
+        containers);
+  }
+
+  /**
+   * The names of the containers, with native sidecars. A native sidecar is an init container with
+   * the restart policy {@code Always}. kubectl counts it as a container too.
+   */
+  private static List<String> names(JsonNode pod) {
+    return Stream.concat(
+            Fields.objects(pod, "spec", "containers").stream(),
+            Fields.objects(pod, "spec", "initContainers").stream()
+                .filter(c -> Json.text(c, "restartPolicy").equals("Always")))
+        .map(c -> Json.text(c, "name"))
+        .toList();
+  }
+
+  private static Optional<ObjectNode> find(List<ObjectNode> statuses, String name) {
+    return statuses.stream().filter(s -> Json.text(s, "name").equals(name)).findFirst();
+  }
+
+  private static Container container(String name, Optional<ObjectNode> status) {
+    return status
+        .map(
+            s ->
+                new Container(
+                    name,
+                    pid(s),
+                    Fields.number(s, 0, "restartCount"),
+                    Json.text(s, "state", "waiting", "reason"),
+                    Json.text(s, "state", "waiting", "message")))
+        .orElseGet(() -> new Container(name, OptionalLong.empty(), 0, "", ""));
+  }
+
+  /** The process id in a container's id. The sandbox's node writes it as {@code process://PID}. */
+  private static OptionalLong pid(JsonNode status) {
+    String id = Json.text(status, "containerID");
+    String digits = id.substring(id.lastIndexOf('/') + 1);
+    return Json.has(status, "state", "running") && digits.matches("[0-9]{1,18}")
+        ? OptionalLong.of(Long.parseLong(digits))
+        : OptionalLong.empty();
+  }
+
+  private static String status(JsonNode pod, List<Container> containers) {
+    if (Json.has(pod, "metadata", "deletionTimestamp")) {
+      return "Terminating";
+    }
+    return containers.stream()
+        .map(Container::waiting)
+        .filter(waiting -> !waiting.isEmpty())
+        .findFirst()
+        .orElseGet(() -> Json.text(pod, "status", "phase"));
+  }
+
+  /** Whether the pod runs and every container is ready. */
+  public boolean isReady() {
+    return ready == containers.size() && !containers.isEmpty() && status.equals("Running");
+  }
+
+  /** The numbers of ready and of all containers, as in kubectl's column READY: {@code 2/2}. */
+  public String readiness() {
+    return ready + "/" + containers.size();
+  }
+
+  /** The restarts of all containers together. */
+  public int restarts() {
+    return containers.stream().mapToInt(Container::restarts).sum();
+  }
+}

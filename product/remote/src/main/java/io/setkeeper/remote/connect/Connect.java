@@ -1,0 +1,217 @@
+package io.setkeeper.remote.connect;
+
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.kubernetes.PodInformer;
+import io.setkeeper.mongodb.HelloStream.News;
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.mongodb.TlsSockets;
+import io.setkeeper.proxy.MemberAddress;
+import io.setkeeper.proxy.ReplicaSetProxy;
+import io.setkeeper.proxy.Upstream;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Forwards;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The open proxies of one replica set. They follow its members as these come and go. Used by one
+ * thread.
+ */
+public final class Connect implements AutoCloseable {
+  /**
+   * How long to wait for a mongod that has not answered yet, before the other mongods' answers are
+   * used.
+   */
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+
+  private final MongoSet set;
+  private final Optional<TlsSockets> tls;
+  private final Forwards forwards;
+  private final PodInformer watch;
+  private final HelloListeners listening;
+  private final MissingPods missingPods;
+  private final ReplicaSetProxy proxies;
+  private final Ports ports;
+  private final Semaphore wakeup;
+  private View view = View.BLANK;
+
+  private Connect(
+      MongoSet set,
+      Optional<TlsSockets> tls,
+      Forwards forwards,
+      PodInformer watch,
+      HelloListeners listening,
+      Ports ports,
+      Semaphore wakeup) {
+    this.set = set;
+    this.tls = tls;
+    this.forwards = forwards;
+    this.watch = watch;
+    this.listening = listening;
+    this.missingPods = new MissingPods(forwards::failure);
+    this.proxies = ports.proxies();
+    this.ports = ports;
+    this.wakeup = wakeup;
+  }
+
+  /**
+   * Opens the watches. The proxies are opened when the members are known.
+   *
+   * @param kube is not closed before this object
+   * @param access the TLS settings; its login is not used
+   * @param ports the ports for the proxies
+   * @throws Refusal if the StatefulSet no longer exists, or if the API server does not answer
+   * @throws IllegalArgumentException if a file that {@code access} names is not valid
+   */
+  public static Connect open(Kube kube, MongoSet set, MongodAccess access, Ports ports) {
+    Semaphore wakeup = new Semaphore(0);
+    Optional<TlsSockets> tls = access.tls().map(TlsSockets::new);
+    PodInformer watch = watch(kube, set, wakeup::release);
+    Forwards forwards = new Forwards(kube, set.namespace());
+    HelloListeners listening = new HelloListeners(set, forwards, access, wakeup::release);
+    return new Connect(set, tls, forwards, watch, listening, ports, wakeup);
+  }
+
+  private static PodInformer watch(Kube kube, MongoSet set, Runnable onChange) {
+    try {
+      return PodInformer.open(kube.client(), set.namespace(), set.name(), onChange)
+          .orElseThrow(set::gone);
+    } catch (IllegalStateException e) {
+      throw new Refusal("No proxy can be opened: " + e.getMessage(), "Try again");
+    }
+  }
+
+  /**
+   * Waits until the members are known and have their proxies, and returns the connection string.
+   *
+   * @param reporter receives every change
+   * @throws Refusal if it is not allowed, or if no mongod reports a replica set in time
+   */
+  public String untilReady(Duration timeout, ConnectReporter reporter) throws InterruptedException {
+    long start = System.nanoTime();
+    while (true) {
+      step(reporter);
+      checkFatalErrors();
+      Duration passed = Duration.ofNanos(System.nanoTime() - start);
+      if (view.uri().isPresent() && (haveAllAnswered() || passed.compareTo(ANSWER_TIMEOUT) > 0)) {
+        ports.check(view.membership().orElseThrow());
+        return view.uri().orElseThrow();
+      }
+      if (passed.compareTo(timeout) > 0) {
+        throw tooLate(timeout);
+      }
+      if (wakeup.tryAcquire(100, TimeUnit.MILLISECONDS)) {
+        wakeup.drainPermits();
+      }
+    }
+  }
+
+  /** Follows the set until the thread is interrupted. */
+  public void stay(ConnectReporter reporter) throws InterruptedException {
+    while (true) {
+      wakeup.acquire();
+      wakeup.drainPermits();
+      step(reporter);
+    }
+  }
+
+  private void step(ConnectReporter reporter) {
+    View before = view;
+    view = nextView(before);
+    if (!view.equals(before)) {
+      reporter.report(view);
+    }
+  }
+
+  private View nextView(View before) {
+    List<Pod> pods = watch.pods().orElseGet(List::of);
+    if (watch.pods().isPresent()) {
+      listening.follow(pods);
+    }
+    Map<String, News> heard = listening.heard();
+    Optional<Membership> membership =
+        Membership.of(set, pods, heard, before.membership()).or(before::membership);
+    membership.ifPresent(this::open);
+    return new View(
+        membership,
+        new TreeMap<>(proxies.ports()),
+        missingPods.of(pods, heard, membership, before.away()),
+        watch.trouble());
+  }
+
+  private void open(Membership membership) {
+    Map<MemberAddress, Upstream> members = new HashMap<>();
+    membership
+        .pods()
+        .forEach((member, pod) -> pod.ifPresent(p -> members.put(member, upstream(member, p))));
+    ports.prefer(membership);
+    try {
+      proxies.update(members);
+    } catch (IOException e) {
+      throw new Refusal(
+          "No proxy can be opened: " + e.getMessage(), "Stop the process that uses the port");
+    }
+  }
+
+  private Upstream upstream(MemberAddress member, String pod) {
+    HostPort local = forwards.to(pod, set.port());
+    return Upstream.tcp(
+        local.host(),
+        local.port(),
+        plain -> tls.isPresent() ? tls.get().over(plain, member.host()) : plain);
+  }
+
+  private boolean haveAllAnswered() {
+    Map<String, News> heard = listening.heard();
+    return view.membership().flatMap(Membership::primary).isPresent()
+        && watch.pods().orElseGet(List::of).stream()
+            .filter(Pod::running)
+            .allMatch(pod -> heard.containsKey(pod.name()));
+  }
+
+  private void checkFatalErrors() {
+    if (view.membership().isEmpty()) {
+      forwards.denial().ifPresent(Connect::denied);
+    }
+    if (watch.pods().isEmpty()) {
+      watch.trouble().ifPresent(Connect::notWatchable);
+    }
+  }
+
+  private static void denied(String why) {
+    throw new Refusal("No mongod can be reached: " + why, Forwards.REMEDY);
+  }
+
+  private static void notWatchable(String why) {
+    throw new Refusal("The pods can't be watched: " + why, "Solve this, then try again");
+  }
+
+  private Refusal tooLate(Duration timeout) {
+    String why =
+        view.away().isEmpty()
+            ? "there is no pod"
+            : String.join("; ", view.away().entrySet().stream().map(Object::toString).toList());
+    return Refusal.notHealthy(
+        "No mongod of statefulset/%s reported a replica set within %d s: %s"
+            .formatted(set.name(), timeout.toSeconds(), why),
+        "Check setkeeper explain, or wait longer: --timeout");
+  }
+
+  @Override
+  public void close() {
+    proxies.close();
+    listening.close();
+    watch.close();
+    forwards.close();
+  }
+}

@@ -1,0 +1,61 @@
+package io.setkeeper.remote.connect;
+
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.mongodb.HelloStream.News;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/**
+ * The search for pods that should be reachable but are not.
+ *
+ * @param failure the reason why a pod can't be reached, given the pod's name and the client's error
+ */
+record MissingPods(BinaryOperator<String> failure) {
+
+  /**
+   * The unreachable pods, with the reasons.
+   *
+   * @param pods the existing pods
+   * @param heard the last answer of each pod's mongod
+   * @param before the previous result; a pod that runs again stays in it until its mongod has
+   *     answered
+   */
+  NavigableMap<String, String> of(
+      List<Pod> pods,
+      Map<String, News> heard,
+      Optional<Membership> membership,
+      Map<String, String> before) {
+    NavigableMap<String, String> away = new TreeMap<>();
+    membership.stream()
+        .flatMap(known -> known.pods().values().stream())
+        .flatMap(Optional::stream)
+        .forEach(pod -> away.put(pod, "it is not there"));
+    for (Pod pod : pods) {
+      boolean matters = membership.map(m -> m.member(pod.name()).isPresent()).orElse(true);
+      Optional<String> why = matters ? why(pod, heard, before) : Optional.empty();
+      why.ifPresentOrElse(words -> away.put(pod.name(), words), () -> away.remove(pod.name()));
+    }
+    return away;
+  }
+
+  private Optional<String> why(Pod pod, Map<String, News> heard, Map<String, String> before) {
+    if (!pod.running()) {
+      return Optional.of("its mongod is not running");
+    }
+    News news = heard.get(pod.name());
+    if (news == null) {
+      return Optional.ofNullable(before.get(pod.name()));
+    }
+    return switch (news) {
+      case News.Hello hello ->
+          hello.set().isPresent()
+              ? Optional.empty()
+              : Optional.of("it is not in a replica set yet");
+      case News.Silence(String why) -> Optional.of(failure.apply(pod.name(), why));
+    };
+  }
+}

@@ -1,0 +1,118 @@
+package io.setkeeper.remote.cluster;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Pod;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ForwardsTest {
+  private static Pod pod(boolean running) {
+    return new Pod(
+        "db-0",
+        0,
+        "uid",
+        new HostPort("db-0.db.shop.svc.cluster.local", 27017),
+        Optional.of("10.0.0.7"),
+        running,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static Kube kube(ForwardingServer server) {
+    return Kube.open(new ConfigBuilder(Config.empty()).withMasterUrl(server.url()).build());
+  }
+
+  private static void send(HostPort address, String text) throws IOException {
+    try (Socket socket = new Socket(address.host(), address.port())) {
+      socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+      assertThat(socket.getInputStream().readNBytes(text.length()))
+          .asString(StandardCharsets.US_ASCII)
+          .isEqualTo(text);
+    }
+  }
+
+  @Test
+  void whatIsSentToTheLocalPortReachesThePodsPortAndBack() throws IOException {
+    try (ForwardingServer server = new ForwardingServer(Optional.empty());
+        Kube kube = kube(server);
+        Forwards forwards = new Forwards(kube, "shop")) {
+      HostPort address = forwards.to(pod(true)).orElseThrow();
+      send(address, "hello");
+      send(address, "again");
+
+      assertThat(forwards.to(pod(true))).contains(address);
+      assertThat(server.requests())
+          .allMatch(r -> r.contains("/namespaces/shop/pods/db-0/portforward?ports=27017"));
+    }
+  }
+
+  @Test
+  void thePodsAddressIsNotUsedWhileTheApiServerForwards() throws IOException {
+    try (ForwardingServer server = new ForwardingServer(Optional.empty());
+        Kube kube = kube(server);
+        Forwards forwards = new Forwards(kube, "shop")) {
+      send(forwards.to(pod(true)).orElseThrow(), "hello");
+
+      assertThat(forwards.isOpen("db-0")).isTrue();
+      assertThat(forwards.bypass().to(pod(true))).isEmpty();
+    }
+  }
+
+  @Test
+  void theLocalPortIsClosedAtTheEnd() throws IOException {
+    try (ForwardingServer server = new ForwardingServer(Optional.empty());
+        Kube kube = kube(server)) {
+      Forwards forwards = new Forwards(kube, "shop");
+      HostPort address = forwards.to(pod(true)).orElseThrow();
+      forwards.close();
+
+      // The socket itself is closed only when its selector has run once more.
+      await().atMost(1, MINUTES).until(() -> !accepts(address));
+    }
+  }
+
+  private static boolean accepts(HostPort address) {
+    try (Socket socket = new Socket(address.host(), address.port())) {
+      return socket.isConnected();
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
+  @Test
+  void aMissingRightIsNamedAndThePodsAddressIsTheOtherWay() throws IOException {
+    try (ForwardingServer server = new ForwardingServer(Optional.of("403 Forbidden"));
+        Kube kube = kube(server);
+        Forwards forwards = new Forwards(kube, "shop")) {
+      HostPort address = forwards.to(pod(true)).orElseThrow();
+      assertThat(accepts(address)).isTrue();
+
+      await()
+          .atMost(1, MINUTES)
+          .untilAsserted(
+              () ->
+                  assertThat(forwards.failure(pod(true), "no answer"))
+                      .contains("may not create pods/portforward in namespace shop"));
+      assertThat(forwards.isOpen("db-0")).isFalse();
+      assertThat(forwards.bypass().to(pod(true))).contains(new HostPort("10.0.0.7", 27017));
+    }
+  }
+
+  @Test
+  void noPortIsOpenedToAPodThatDoesNotRun() throws IOException {
+    try (ForwardingServer server = new ForwardingServer(Optional.empty());
+        Kube kube = kube(server);
+        Forwards forwards = new Forwards(kube, "shop")) {
+      assertThat(forwards.to(pod(false))).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package io.setkeeper.status;
+
+import io.setkeeper.core.reconcile.Decision;
+import io.setkeeper.core.reconcile.DryRun;
+import io.setkeeper.core.reconcile.Policy;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.PodInfo;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** The conversion of a snapshot into a status. Pure. */
+public final class Assessment {
+  private Assessment() {}
+
+  /**
+   * The status of a set.
+   *
+   * @param observed a snapshot that was taken from outside
+   * @param pods the pods as they are shown
+   * @param rss the resident memory of a process in MiB, by its id; negative if unknown
+   */
+  public static SetStatus of(
+      MongoSet set, Snapshot observed, List<PodInfo> pods, Instant now, ToLongFunction<Long> rss) {
+    Policy policy = Policy.of(set.setName());
+    DryRun dryRun = DryRun.ofSet(observed, policy, now);
+    Snapshot snapshot = dryRun.snapshot();
+    Decision decision = dryRun.decision();
+    Optional<Mongod.InSet> seen =
+        snapshot.ownMongod() instanceof Mongod.InSet in ? Optional.of(in) : Optional.empty();
+    Optional<String> primary = seen.filter(Mongod.InSet::writable).map(_ -> snapshot.self());
+    List<SetStatus.MemberStatus> members = seen.map(in -> members(snapshot, in)).orElse(List.of());
+    return new SetStatus(
+        set.setName(),
+        decision instanceof Decision.Converged,
+        seen.map(in -> Issues.of(in.config(), members, pods, policy)).orElse(List.of()),
+        primary,
+        seen.map(in -> in.config().version()),
+        members,
+        new SetStatus.Keeping(primary, decision.reason().what(), decision.reason().why()),
+        processes(pods, rss),
+        MongodVersion.UNKNOWN,
+        List.of());
+  }
+
+  private static List<SetStatus.MemberStatus> members(Snapshot snapshot, Mongod.InSet seen) {
+    Optional<OpTime> newest =
+        seen.peers().stream()
+            .filter(peer -> peer.state() == MemberState.PRIMARY)
+            .map(PeerView::applied)
+            .findFirst();
+    return seen.config().members().stream()
+        .map(member -> member(snapshot, member, seen.peer(member.id()), newest))
+        .toList();
+  }
+
+  private static SetStatus.MemberStatus member(
+      Snapshot snapshot, Member member, Optional<PeerView> peer, Optional<OpTime> newest) {
+    OptionalLong lag =
+        applied(snapshot, member, peer)
+            .flatMap(applied -> newest.map(applied::secondsBehind))
+            .map(OptionalLong::of)
+            .orElseGet(OptionalLong::empty);
+    return new SetStatus.MemberStatus(
+        member.id(),
+        member.host().toString(),
+        snapshot.pod(member.host()).map(Pod::name),
+        peer.map(p -> p.state().name()).orElse(MemberState.UNKNOWN.name()),
+        member.voting() ? member.votes() : 0,
+        member.priority(),
+        peer.filter(PeerView::healthy).isPresent() ? 1 : 0,
+        lag);
+  }
+
+  /**
+   * The last operation that a member has applied. The primary's knowledge of it may be one
+   * heartbeat old, which after a quiet time looks like a long lag. So the member's own answer
+   * counts too, and the later one is used.
+   */
+  private static Optional<OpTime> applied(
+      Snapshot snapshot, Member member, Optional<PeerView> peer) {
+    Optional<OpTime> itself =
+        snapshot
+            .pod(member.host())
+            .map(pod -> snapshot.mongod(pod.name()))
+            .flatMap(
+                mongod ->
+                    mongod instanceof Mongod.InSet in && in.selfId() == member.id()
+                        ? Optional.of(in.applied())
+                        : Optional.empty());
+    return Stream.of(peer.filter(PeerView::healthy).map(PeerView::applied), itself)
+        .flatMap(Optional::stream)
+        .filter(applied -> !applied.isNone())
+        .max(Comparator.naturalOrder());
+  }
+
+  private static List<SetStatus.PodProcess> processes(
+      List<PodInfo> pods, ToLongFunction<Long> rss) {
+    return pods.stream()
+        .flatMap(
+            pod ->
+                pod.containers().stream()
+                    .filter(container -> container.pid().isPresent())
+                    .map(container -> process(pod, container, rss)))
+        .toList();
+  }
+
+  private static SetStatus.PodProcess process(
+      PodInfo pod, PodInfo.Container container, ToLongFunction<Long> rss) {
+    long pid = container.pid().orElseThrow();
+    long memory = rss.applyAsLong(pid);
+    return new SetStatus.PodProcess(
+        pod.name(),
+        container.name(),
+        pid,
+        memory < 0 ? OptionalLong.empty() : OptionalLong.of(memory),
+        container.restarts());
+  }
+}

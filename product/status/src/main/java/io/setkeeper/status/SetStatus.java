@@ -1,0 +1,152 @@
+package io.setkeeper.status;
+
+import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.status.problem.Problem;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The status of a replica set.
+ *
+ * @param set the replica set's name
+ * @param whole whether the set has its wanted members, one writable primary and otherwise SECONDARY
+ *     members, the config is committed, and no step is due
+ * @param issues the members that are not ready, are syncing or lag behind, in a few words each
+ * @param primary the pod of the writable primary; empty if there is none
+ * @param config empty if no member reports one
+ * @param members in the config's order; empty before the set is initiated
+ * @param mongodb the version of MongoDB
+ * @param problems why the set is not healthy, as far as its objects show it
+ * @param backup empty if the set has no backups
+ */
+public record SetStatus(
+    String set,
+    boolean whole,
+    List<String> issues,
+    Optional<String> primary,
+    Optional<ConfigVersion> config,
+    List<MemberStatus> members,
+    Keeping keeper,
+    List<PodProcess> processes,
+    MongodVersion mongodb,
+    List<Problem> problems,
+    Optional<BackupStatus> backup) {
+
+  public SetStatus {
+    issues = List.copyOf(issues);
+    members = List.copyOf(members);
+    processes = List.copyOf(processes);
+    problems = List.copyOf(problems);
+  }
+
+  /** The status of a set without backups. */
+  public SetStatus(
+      String set,
+      boolean whole,
+      List<String> issues,
+      Optional<String> primary,
+      Optional<ConfigVersion> config,
+      List<MemberStatus> members,
+      Keeping keeper,
+      List<PodProcess> processes,
+      MongodVersion mongodb,
+      List<Problem> problems) {
+    this(
+        set,
+        whole,
+        issues,
+        primary,
+        config,
+        members,
+        keeper,
+        processes,
+        mongodb,
+        problems,
+        Optional.empty());
+  }
+
+  /** The status of a set of which only the name is known. */
+  public static SetStatus unknown(String set) {
+    return new SetStatus(
+        set,
+        false,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        new Keeping(Optional.empty(), "", ""),
+        List.of(),
+        MongodVersion.UNKNOWN,
+        List.of());
+  }
+
+  /** The same status, with the version of MongoDB. */
+  public SetStatus with(MongodVersion version) {
+    return new SetStatus(
+        set, whole, issues, primary, config, members, keeper, processes, version, problems, backup);
+  }
+
+  /** The same status, with the problems. */
+  public SetStatus with(List<Problem> found) {
+    return new SetStatus(
+        set, whole, issues, primary, config, members, keeper, processes, mongodb, found, backup);
+  }
+
+  /** The same status, with the state of the backups. */
+  public SetStatus with(Optional<BackupStatus> backups) {
+    return new SetStatus(
+        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems,
+        backups);
+  }
+
+  /** Whether the set is whole, each member's pod is ready, and its data is that of the primary. */
+  public boolean healthy() {
+    return whole && issues.isEmpty();
+  }
+
+  /** The reason why the set is not healthy; empty before anything is known. */
+  public String obstacle() {
+    if (whole) {
+      return String.join("; ", issues);
+    }
+    return keeper.decision() + (keeper.reason().isEmpty() ? "" : " (" + keeper.reason() + ")");
+  }
+
+  /**
+   * A member of the config.
+   *
+   * @param id its {@code _id}
+   * @param host {@code name:port}
+   * @param pod empty if no pod has that host
+   * @param state MongoDB's name of the state
+   * @param health 1 if the member that was asked reaches it, and else 0
+   * @param lagSeconds the lag behind the primary; empty if unknown
+   */
+  public record MemberStatus(
+      int id,
+      String host,
+      Optional<String> pod,
+      String state,
+      int votes,
+      double priority,
+      int health,
+      OptionalLong lagSeconds) {}
+
+  /**
+   * The sidecar that maintains the set.
+   *
+   * @param writer the pod whose sidecar may act now; empty if there is none
+   * @param decision the decision that it takes now
+   * @param reason the reason for that decision
+   */
+  public record Keeping(Optional<String> writer, String decision, String reason) {}
+
+  /**
+   * A process of the sandbox.
+   *
+   * @param rssMiB its resident memory; empty if the machine does not report it
+   */
+  public record PodProcess(
+      String pod, String container, long pid, OptionalLong rssMiB, int restarts) {}
+}

@@ -1,0 +1,125 @@
+package io.setkeeper.status;
+
+import static java.util.stream.Collectors.toUnmodifiableMap;
+
+import io.setkeeper.backup.report.ReportText;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.SetReader;
+import io.setkeeper.status.backup.BackupContainer;
+import io.setkeeper.status.problem.LoginProblem;
+import io.setkeeper.status.problem.ProblemReader;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The observer of one replica set. It reads the state whenever it is asked. */
+public final class StatusReader implements AutoCloseable {
+  private final Kube kube;
+  private final Place place;
+  private final MongoSet set;
+  private final SetReader reader;
+  private final ProblemReader problems;
+  private Optional<Snapshot> last = Optional.empty();
+
+  private StatusReader(Kube kube, Place place, MongoSet set, SetReader reader) {
+    this.problems = new ProblemReader(kube, place, set.namespace());
+    this.kube = kube;
+    this.place = place;
+    this.set = set;
+    this.reader = reader;
+  }
+
+  /**
+   * Opens an observer. It sends no request to the members yet.
+   *
+   * @param set an existing set
+   * @param access the login and TLS settings for the mongods
+   */
+  public static StatusReader of(Kube kube, Place place, MongoSet set, MongodAccess access) {
+    return new StatusReader(kube, place, set, SetReader.open(kube, place, set, access));
+  }
+
+  /** Reads the present state. This takes seconds if a member does not answer. */
+  public StatusSnapshot look() {
+    List<JsonNode> own =
+        kube.list(Kind.POD, set.namespace()).stream()
+            .filter(pod -> set.owns(Json.name(pod)))
+            .toList();
+    List<PodInfo> pods = own.stream().map(PodInfo::of).sorted(PodInfo.BY_ORDINAL).toList();
+    Map<String, String> claims =
+        kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()).stream()
+            .filter(claim -> set.ownsClaim(Json.name(claim)))
+            .collect(toUnmodifiableMap(Json::name, c -> Json.text(c, "status", "phase")));
+    Optional<? extends JsonNode> statefulSet =
+        kube.find(Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name()));
+    int wanted = statefulSet.map(it -> Fields.number(it, 1, "spec", "replicas")).orElse(0);
+    Snapshot snapshot = reader.tellingSnapshot();
+    last = Optional.of(snapshot);
+    SetStatus status =
+        Assessment.of(set, snapshot, pods, Instant.now(), place::rssMiB)
+            .with(MongodVersion.of(set, own))
+            .with(statefulSet.filter(it -> BackupContainer.isIn(it)).map(_ -> backup(own)));
+    return new StatusSnapshot(
+        wanted,
+        pods,
+        claims,
+        withProblems(status),
+        place.connection(set, pods.stream().map(PodInfo::name).toList()));
+  }
+
+  /** What the members reported when the state was read last. */
+  public Snapshot snapshot() {
+    return last.orElseGet(reader::tellingSnapshot);
+  }
+
+  /**
+   * Sends something to the mongod of one pod.
+   *
+   * @param request returns empty if there was no answer
+   */
+  public <T> Optional<T> send(Pod pod, BiFunction<Mongods, HostPort, Optional<T>> request) {
+    return reader.send(pod, request);
+  }
+
+  private BackupStatus backup(List<JsonNode> own) {
+    return BackupStatus.of(
+        set.setName(),
+        BackupContainer.report(own.stream()),
+        new ReportText(Instant.now(), ZoneId.systemDefault()));
+  }
+
+  /** A healthy set has no problems, so nothing more is read about it. */
+  private SetStatus withProblems(SetStatus status) {
+    if (status.healthy()) {
+      return status;
+    }
+    boolean formed = !status.members().isEmpty();
+    return status.with(
+        Stream.concat(
+                reader.lacksLogin() ? Stream.of(LoginProblem.of(set)) : Stream.empty(),
+                problems.of(set, status.keeper().decision(), formed).stream())
+            .toList());
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+}

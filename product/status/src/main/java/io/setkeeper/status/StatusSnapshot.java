@@ -1,0 +1,57 @@
+package io.setkeeper.status;
+
+import io.setkeeper.remote.cluster.PodInfo;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The state of a set at one moment, as it is shown.
+ *
+ * @param wanted the desired number of pods
+ * @param pods by ordinal
+ * @param claims the phase of each claim, by name
+ * @param connection the connection string for clients on this machine, once there is a proxy
+ */
+public record StatusSnapshot(
+    int wanted,
+    List<PodInfo> pods,
+    Map<String, String> claims,
+    SetStatus status,
+    Optional<String> connection) {
+
+  public StatusSnapshot {
+    pods = List.copyOf(pods);
+    claims = Map.copyOf(claims);
+  }
+
+  /** The picture before anything exists. */
+  public static StatusSnapshot blank(String set) {
+    return new StatusSnapshot(0, List.of(), Map.of(), SetStatus.unknown(set), Optional.empty());
+  }
+
+  /** The same picture with another status. */
+  public StatusSnapshot with(SetStatus other) {
+    return new StatusSnapshot(wanted, pods, claims, other, connection);
+  }
+
+  /** The member that runs in a pod. */
+  public Optional<SetStatus.MemberStatus> member(String pod) {
+    return status.members().stream()
+        .filter(member -> member.pod().filter(pod::equals).isPresent())
+        .findFirst();
+  }
+
+  /** The phase of a pod's claims: {@code Bound} if all are bound; empty if the pod has none. */
+  public String volume(String pod) {
+    List<String> phases =
+        claims.entrySet().stream()
+            .filter(claim -> claim.getKey().endsWith("-" + pod))
+            .map(Map.Entry::getValue)
+            .toList();
+    return phases.stream()
+        .filter(phase -> !phase.equals("Bound"))
+        .findFirst()
+        .orElse(phases.isEmpty() ? "" : "Bound");
+  }
+}

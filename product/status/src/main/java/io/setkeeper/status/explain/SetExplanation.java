@@ -1,0 +1,123 @@
+package io.setkeeper.status.explain;
+
+import io.setkeeper.core.reconcile.DryRun;
+import io.setkeeper.core.reconcile.Policy;
+import io.setkeeper.core.reconcile.Quorum;
+import io.setkeeper.core.reconcile.Reason;
+import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * The explanation of a replica set's state and of its next step.
+ *
+ * @param place where the set runs: a sandbox's folder, or a context and its API server
+ * @param at the time of the explanation
+ * @param namespace the StatefulSet's namespace
+ * @param statefulSet the StatefulSet's name
+ * @param setName the replica set's name
+ * @param paused whether an annotation pauses the set; the explanation shows what would happen
+ *     without it
+ * @param explanation the next step as the sidecar whose decision counts would take it
+ */
+public record SetExplanation(
+    String place,
+    Instant at,
+    String namespace,
+    String statefulSet,
+    String setName,
+    boolean paused,
+    DryRun explanation) {
+
+  /** Explains a snapshot that was taken from outside. The StatefulSet in it is known or absent. */
+  public static SetExplanation of(
+      String place,
+      Instant at,
+      String namespace,
+      String statefulSet,
+      String setName,
+      Snapshot observed) {
+    Policy policy = Policy.of(setName);
+    boolean paused = observed.statefulSet().paused();
+    Snapshot unpaused =
+        observed.statefulSet() instanceof StatefulSetView.Known s
+            ? observed.with(unpaused(s))
+            : observed;
+    DryRun explanation = DryRun.ofSet(unpaused, policy, at);
+    return new SetExplanation(place, at, namespace, statefulSet, setName, paused, explanation);
+  }
+
+  /** The same StatefulSet without the annotation that pauses the set. */
+  private static StatefulSetView unpaused(StatefulSetView.Known set) {
+    return set.withAnnotations(set.annotations().pausing(false));
+  }
+
+  /** The snapshot that is explained. */
+  public Snapshot snapshot() {
+    return explanation.snapshot();
+  }
+
+  /** The next step, and the reason for it. */
+  public Reason reason() {
+    return explanation.decision().reason();
+  }
+
+  /** The present quorum; empty if no member reports it. */
+  public Optional<Quorum> before() {
+    return reason().before().or(() -> seen().map(in -> Quorum.of(in.config(), in)));
+  }
+
+  /** The quorum after the step; empty if the step does not change it. */
+  public Optional<Quorum> after() {
+    return reason().after();
+  }
+
+  /**
+   * The config to show: that of the deciding sidecar's mongod, or else the newest one that is
+   * known.
+   */
+  public Optional<ReplicaSetConfig> config() {
+    return StateText.config(snapshot().ownMongod())
+        .or(
+            () ->
+                snapshot().mongods().values().stream()
+                    .flatMap(mongod -> StateText.config(mongod).stream())
+                    .max(
+                        Comparator.comparing(
+                            ReplicaSetConfig::version, ConfigVersion.OLDEST_FIRST)));
+  }
+
+  /** The pod of a member, found by its name or by its address. */
+  public Optional<Pod> pod(Member member) {
+    HostPort host = member.host();
+    return snapshot()
+        .pod(host)
+        .or(
+            () ->
+                snapshot().pods().stream()
+                    .filter(pod -> pod.host().port() == host.port())
+                    .filter(pod -> pod.address().filter(host.host()::equals).isPresent())
+                    .findFirst());
+  }
+
+  /** Whether a member is named by its pod's address, which ends with the pod. */
+  public boolean isNamedByAddress(Member member) {
+    return snapshot().pod(member.host()).isEmpty() && pod(member).isPresent();
+  }
+
+  /**
+   * The members as the deciding sidecar's mongod sees them; empty if that mongod is not in a
+   * replica set.
+   */
+  public Optional<Mongod.InSet> seen() {
+    return snapshot().ownMongod() instanceof Mongod.InSet in ? Optional.of(in) : Optional.empty();
+  }
+}

@@ -1,0 +1,56 @@
+package io.setkeeper.status.problem;
+
+import io.setkeeper.remote.cluster.Place;
+
+/**
+ * The commands that a person can type to look further, or to help.
+ *
+ * @param place where the set runs
+ * @param namespace the set's namespace
+ */
+public record Commands(Place place, String namespace) {
+
+  /** Prints the log of a container. */
+  public String logs(String pod, String container) {
+    return "setkeeper logs %s -c %s%s".formatted(pod, container, place.options(namespace));
+  }
+
+  /** Continues, finishes or reverts an upgrade. */
+  public String upgrade(String statefulSet, String option) {
+    return "setkeeper upgrade statefulset/%s %s%s"
+        .formatted(statefulSet, option, place.options(namespace));
+  }
+
+  /**
+   * Switches TLS on or off.
+   *
+   * @param how the verb's next words, such as {@code on --require}
+   */
+  public String tls(String how, String statefulSet) {
+    return "setkeeper tls %s statefulset/%s%s"
+        .formatted(how, statefulSet, place.options(namespace));
+  }
+
+  /** Prints an entry of a Secret. */
+  public String secret(String name, String key) {
+    return "kubectl get secret %s -o jsonpath='{.data.%s}' -n %s%s | base64 -d"
+        .formatted(name, key.replace(".", "\\."), namespace, place.kubectlOptions());
+  }
+
+  /** Gives the members other volumes. */
+  public String resize(String statefulSet, String options) {
+    return "setkeeper resize statefulset/%s %s%s"
+        .formatted(statefulSet, options, place.options(namespace));
+  }
+
+  /** Gives a StatefulSet three pods. */
+  String scale(String statefulSet) {
+    return "setkeeper scale statefulset/%s --replicas=3%s"
+        .formatted(statefulSet, place.options(namespace));
+  }
+
+  /** Lets a cordoned node take pods again. */
+  String uncordon() {
+    return "kubectl uncordon NODE" + place.kubectlOptions();
+  }
+}

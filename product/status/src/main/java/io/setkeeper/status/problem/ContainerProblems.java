@@ -1,0 +1,122 @@
+package io.setkeeper.status.problem;
+
+import io.setkeeper.kubernetes.exit.ExitReason;
+import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The problems of containers that can't start, or that end again and again.
+ *
+ * @param set the StatefulSet with its pods
+ * @param logs returns the log of a run
+ * @param commands the commands that the remedies name
+ */
+record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands commands) {
+  /** The number of restarts after which waiting is of no use. */
+  private static final int TRIES = 3;
+
+  /**
+   * A run of a container that has ended.
+   *
+   * @param restarts the number of runs before it
+   */
+  record Run(String pod, String container, int restarts) {}
+
+  Stream<Problem> of(JsonNode pod) {
+    return Stream.of("initContainerStatuses", "containerStatuses")
+        .flatMap(field -> Fields.objects(pod, "status", field).stream())
+        .flatMap(status -> of(pod, status).stream());
+  }
+
+  private Optional<Problem> of(JsonNode pod, JsonNode status) {
+    String container = Json.text(status, "name");
+    String message = Json.text(status, "state", "waiting", "message");
+    return switch (Json.text(status, "state", "waiting", "reason")) {
+      case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull" ->
+          Optional.of(
+              cannotRun(pod, container, message, "Name another image in %s".formatted(set.name())));
+      case "CreateContainerConfigError" ->
+          Optional.of(
+              cannotRun(
+                  pod, container, message, "Create what is missing, or correct " + set.name()));
+      case "CreateContainerError", "RunContainerError" ->
+          Optional.of(cannotRun(pod, container, message, "Correct it in " + set.name()));
+      case "CrashLoopBackOff" -> Optional.of(crash(pod, status, container));
+      default ->
+          hasFailedAgain(pod, status)
+              ? Optional.of(crash(pod, status, container))
+              : Optional.empty();
+    };
+  }
+
+  /** A kubelet may report a container as terminated for most of the pause before its restart. */
+  private static boolean hasFailedAgain(JsonNode pod, JsonNode status) {
+    return !Json.terminating(pod)
+        && Stream.of("state", "lastState")
+            .allMatch(state -> Fields.number(status, 0, state, "terminated", "exitCode") != 0);
+  }
+
+  private static Problem cannotRun(JsonNode pod, String container, String why, String remedy) {
+    return Problem.of(
+            SetObjects.name(pod),
+            "the container %s can't run: %s".formatted(container, why),
+            remedy)
+        .untilSolved();
+  }
+
+  private Problem crash(JsonNode pod, JsonNode status, String container) {
+    Run run = new Run(Json.name(pod), container, Fields.number(status, 0, "restartCount"));
+    JsonNode ended =
+        Json.at(
+            status, Json.has(status, "state", "terminated") ? "state" : "lastState", "terminated");
+    String log = logs.apply(run);
+    ExitReason why =
+        killingProbe(pod, container, ended)
+            .or(() -> mongod(pod, container, log))
+            .orElseGet(() -> other(ended));
+    Problem problem =
+        Problem.of(
+                SetObjects.name(pod),
+                "the container %s ends again and again, %s".formatted(container, why.how()),
+                "%s. The whole log: %s"
+                    .formatted(why.remedy(), commands.logs(run.pod(), container)))
+            .in(container)
+            .with(LastLines.of(log.isBlank() ? Json.text(ended, "message") : log));
+    return run.restarts() >= TRIES ? problem.untilSolved() : problem;
+  }
+
+  /**
+   * The failure of the probe for which the node has ended the container, if that was the reason.
+   */
+  private Optional<ExitReason> killingProbe(JsonNode pod, String container, JsonNode ended) {
+    return ProbeProblems.failure(set, pod, container, Json.text(ended, "startedAt"))
+        .filter(failure -> !failure.kind().equals("readiness"))
+        .map(
+            failure ->
+                new ExitReason(
+                    ExitReason.Kind.KILLED,
+                    "because its " + failure,
+                    "Correct the probe, or what it asks, in " + set.name()));
+  }
+
+  /** The reason for the end of a mongod. The log says more than the pod's status. */
+  private static Optional<ExitReason> mongod(JsonNode pod, String container, String log) {
+    return MongodEnd.of(pod)
+        .filter(end -> end.container().name().equals(container))
+        .map(end -> end.withLog(log).why());
+  }
+
+  private ExitReason other(JsonNode ended) {
+    return new ExitReason(
+        ExitReason.Kind.OTHER,
+        Json.text(ended, "reason").equals("OOMKilled")
+            ? "because it needs more memory than its limit allows"
+            : "with exit code " + Fields.number(ended, 0, "exitCode"),
+        "Correct the cause in " + set.name());
+  }
+}

@@ -1,0 +1,61 @@
+package io.setkeeper.status.problem;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/** The problems of pods that are missing, or that get no node. Pure. */
+final class PodProblems {
+  private static final Pattern ALL_CORDONED =
+      Pattern.compile("0/(\\d+) nodes are available: \\1 node\\(s\\) were unschedulable");
+
+  private PodProblems() {}
+
+  /** The problem of a StatefulSet without pods, or with too few. */
+  static Optional<Problem> missing(SetObjects set, Commands commands) {
+    if (set.replicas() == 0) {
+      return Optional.of(
+          Problem.of(
+              set.name(),
+              "it has 0 replicas, so no member runs",
+              "Scale it up: " + commands.scale(Json.name(set.statefulSet()))));
+    }
+    // A later success means that the failure is over.
+    return ObjectEvent.latest(
+            set.events(),
+            set.statefulSet(),
+            event -> event.reason().matches("FailedCreate|SuccessfulCreate"))
+        .filter(event -> event.warning() && set.pods().size() < set.replicas())
+        .map(
+            event ->
+                Problem.of(
+                    set.name(),
+                    "a pod can't be created: " + event.message(),
+                    "Solve that, and the pod is created"));
+  }
+
+  /**
+   * The problem of a pod that no node takes. It also waits for the volumes of its claims, and these
+   * have problems of their own.
+   */
+  static Optional<Problem> unscheduled(SetObjects set, JsonNode pod, Commands commands) {
+    return Fields.objects(pod, "status", "conditions").stream()
+        .filter(condition -> Json.text(condition, "reason").equals("Unschedulable"))
+        .map(condition -> Json.text(condition, "message"))
+        .filter(why -> !why.contains("unbound immediate PersistentVolumeClaims"))
+        .findFirst()
+        .map(
+            why ->
+                Problem.of(
+                    SetObjects.name(pod), "no node takes it: " + why, remedy(set, why, commands)));
+  }
+
+  private static String remedy(SetObjects set, String why, Commands commands) {
+    return ALL_CORDONED.matcher(why).lookingAt()
+        ? "Let a cordoned node take pods again: " + commands.uncordon()
+        : "Change what the pods of %s ask for, or give the cluster what they need"
+            .formatted(set.name());
+  }
+}

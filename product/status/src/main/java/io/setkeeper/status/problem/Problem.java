@@ -1,0 +1,54 @@
+package io.setkeeper.status.problem;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A reason why a set does not become healthy.
+ *
+ * @param object the object that has the problem, as kubectl names it: {@code pod/mongo-0}
+ * @param container the container whose log says more; empty if none does
+ * @param cause one sentence, without the object's name
+ * @param remedy one sentence
+ * @param log the lines of the container's log that matter most
+ * @param lasting whether it stays until a person changes something
+ */
+public record Problem(
+    String object,
+    Optional<String> container,
+    String cause,
+    String remedy,
+    List<String> log,
+    boolean lasting) {
+
+  public Problem {
+    log = List.copyOf(log);
+  }
+
+  /** A problem that waiting may solve. */
+  static Problem of(String object, String cause, String remedy) {
+    return new Problem(object, Optional.empty(), cause, remedy, List.of(), false);
+  }
+
+  /** The same problem, with the container whose log says more. */
+  Problem in(String which) {
+    return new Problem(object, Optional.of(which), cause, remedy, log, lasting);
+  }
+
+  /** The same problem, which stays until a person changes something. */
+  Problem untilSolved() {
+    return new Problem(object, container, cause, remedy, log, true);
+  }
+
+  /** The same problem, with lines of the container's log. */
+  Problem with(List<String> lines) {
+    return new Problem(object, container, cause, remedy, lines, lasting);
+  }
+
+  /** The pod that has the problem; empty if another object has it. */
+  public Optional<String> pod() {
+    return object.startsWith("pod/")
+        ? Optional.of(object.substring("pod/".length()))
+        : Optional.empty();
+  }
+}

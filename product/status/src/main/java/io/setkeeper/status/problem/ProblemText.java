@@ -1,0 +1,47 @@
+package io.setkeeper.status.problem;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The text for a problem that one or several objects have.
+ *
+ * @param cause the objects and what is wrong with them
+ * @param log lines of a container's log
+ * @param remedy what a person can do
+ */
+public record ProblemText(String cause, List<String> log, String remedy) {
+  public ProblemText {
+    log = List.copyOf(log);
+  }
+
+  /** The texts for a set's problems. Objects with the same problem share one. */
+  public static List<ProblemText> of(List<Problem> problems) {
+    Map<String, List<Problem>> byCause =
+        problems.stream()
+            .collect(
+                Collectors.groupingBy(Problem::cause, LinkedHashMap::new, Collectors.toList()));
+    return byCause.values().stream().map(ProblemText::ofOne).toList();
+  }
+
+  private static ProblemText ofOne(List<Problem> alike) {
+    String objects = alike.stream().map(Problem::object).collect(Collectors.joining(", "));
+    Problem first = alike.getFirst();
+    return new ProblemText(objects + ": " + first.cause(), first.log(), first.remedy());
+  }
+
+  /** The cause with the lines of the log below it. */
+  public String causeAndLog() {
+    List<String> lines = new ArrayList<>(List.of(cause));
+    log.forEach(line -> lines.add("    " + line));
+    return String.join("\n", lines);
+  }
+
+  /** The whole text: cause, log and remedy. */
+  public List<String> lines() {
+    return (causeAndLog() + "\n  " + remedy).lines().toList();
+  }
+}

@@ -1,0 +1,83 @@
+package io.setkeeper.status.problem;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.cluster.MongoSet;
+import java.util.Optional;
+
+/**
+ * The problem of a change that the sidecar has decided on, and that MongoDB refuses. Pure.
+ *
+ * @param set the StatefulSet with its Events
+ * @param mongo the replica set
+ * @param domain the domain of the cluster's names; empty if it is not known
+ */
+record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) {
+  /** The component that writes the sidecars' Events. */
+  private static final String SIDECAR = "setkeeper";
+
+  private static final String REFUSED = " -> refused: ";
+
+  /**
+   * The problem.
+   *
+   * @param decision what the sidecar does now; an Event about another change is out of date
+   * @param formed whether the replica set is initiated
+   */
+  Optional<Problem> of(String decision, boolean formed) {
+    return ObjectEvent.latest(
+            set.events(),
+            set.statefulSet(),
+            event ->
+                event.component().equals(SIDECAR)
+                    && event.message().startsWith(decision + ": ")
+                    && event.message().contains(REFUSED))
+        .filter(_ -> !decision.isEmpty())
+        .map(event -> problem(decision, formed, event.message()));
+  }
+
+  private Problem problem(String decision, boolean formed, String message) {
+    String answer = message.substring(message.lastIndexOf(REFUSED) + REFUSED.length());
+    return Optional.<Problem>empty()
+        .or(() -> formed ? Optional.empty() : otherService())
+        .or(() -> formed ? Optional.empty() : otherDomain())
+        .orElseGet(
+            () ->
+                Problem.of(
+                    set.name(),
+                    "MongoDB refuses a change: %s (%s)".formatted(answer, decision),
+                    "Solve that, and the sidecar tries again"));
+  }
+
+  /** A pod has a name only in the Service that its StatefulSet names. */
+  private Optional<Problem> otherService() {
+    String governing = Json.text(set.statefulSet(), "spec", "serviceName");
+    return governing.isEmpty() || governing.equals(mongo.service())
+        ? Optional.empty()
+        : Optional.of(
+            unresolved(
+                "the pods have their names in the Service %s, and the sidecars look in %s"
+                    .formatted(governing, mongo.service()),
+                "Set KUBERNETES_MONGO_SERVICE_NAME to %s in %s, or leave it out"
+                    .formatted(governing, set.name())));
+  }
+
+  private Optional<Problem> otherDomain() {
+    return domain
+        .filter(known -> !known.equals(mongo.domain()))
+        .map(
+            known ->
+                unresolved(
+                    "names end in %s here, and the sidecars use %s"
+                        .formatted(known, mongo.domain()),
+                    "Set KUBERNETES_CLUSTER_DOMAIN to %s in %s, or leave it out"
+                        .formatted(known, set.name())));
+  }
+
+  private Problem unresolved(String why, String remedy) {
+    return Problem.of(
+            set.name(),
+            "the replica set can't be initiated, because the members' names do not resolve: " + why,
+            remedy)
+        .untilSolved();
+  }
+}

@@ -1,0 +1,123 @@
+package io.setkeeper.status.explain;
+
+import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Snapshots of a set {@code db} with the pods db-0, db-1 and so on, whose primary is db-0. */
+final class Snapshots {
+  static final Instant AT = Instant.parse("2026-01-01T12:00:00Z");
+
+  private Snapshots() {}
+
+  /** The explanation of a snapshot. */
+  static SetExplanation account(Snapshot look) {
+    return SetExplanation.of("a test", AT, "shop", "db", "rs0", look);
+  }
+
+  /**
+   * A snapshot of members with these hosts, each with a pod, and of further pods that are not
+   * members yet.
+   */
+  static Snapshot look(boolean paused, int pods, List<HostPort> hosts) {
+    List<Member> members =
+        IntStream.range(0, hosts.size()).mapToObj(i -> Member.voter(i, hosts.get(i))).toList();
+    Map<String, Mongod> mongods = new HashMap<>();
+    for (int i = 0; i < pods; i++) {
+      mongods.put(
+          "db-" + i,
+          i < hosts.size() ? inSet(i, members) : new Mongod.Uninitiated(true, Optional.of("rs0")));
+    }
+    return new Snapshot(
+        "db-0",
+        new StatefulSetView.Known("default", "db", pods, 0, false, true, annotations(paused)),
+        IntStream.range(0, pods).mapToObj(Snapshots::pod).toList(),
+        List.of(),
+        new SetRecord.Initiated("1", "65aa", hosts.size() - 1).havingCommitted(config(members)),
+        new LeaseView.Held("db-0", AT.minusSeconds(60)),
+        mongods);
+  }
+
+  static Snapshot with(Snapshot look, SetRecord record, Map<String, Mongod> mongods) {
+    return new Snapshot(
+        look.self(), look.statefulSet(), look.pods(), look.claims(), record, look.lease(), mongods);
+  }
+
+  static HostPort host(int ordinal) {
+    return HostPort.parse("db-%d.db.shop.svc.cluster.local:27017".formatted(ordinal));
+  }
+
+  static List<HostPort> hosts(int count) {
+    return IntStream.range(0, count).mapToObj(Snapshots::host).toList();
+  }
+
+  /** The hosts that the old sidecar uses if it does not know the name of a Service. */
+  static List<HostPort> addresses(int count) {
+    return IntStream.range(0, count).mapToObj(i -> new HostPort("10.0.0." + i, 27017)).toList();
+  }
+
+  private static AnnotationSpec annotations(boolean paused) {
+    return new AnnotationSpec(
+        paused,
+        OptionalInt.empty(),
+        Map.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Set.of(),
+        List.of());
+  }
+
+  private static Pod pod(int ordinal) {
+    return new Pod(
+        "db-" + ordinal,
+        ordinal,
+        "uid-" + ordinal,
+        host(ordinal),
+        Optional.of("10.0.0." + ordinal),
+        true,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static ReplicaSetConfig config(List<Member> members) {
+    return new ReplicaSetConfig("rs0", new ConfigVersion(2, 7), members, Optional.of("65aa"));
+  }
+
+  private static Mongod inSet(int self, List<Member> members) {
+    return new Mongod.InSet(
+        self,
+        state(self),
+        self == 0,
+        2,
+        config(members),
+        self == 0,
+        members.stream()
+            .map(m -> PeerView.of(m.id(), state(m.id()), true, new OpTime(2, 1000 - m.id(), 1)))
+            .toList(),
+        Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
+        true);
+  }
+
+  private static MemberState state(int id) {
+    return id == 0 ? MemberState.PRIMARY : MemberState.SECONDARY;
+  }
+}

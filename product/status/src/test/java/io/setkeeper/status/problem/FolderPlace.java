@@ -1,0 +1,53 @@
+package io.setkeeper.status.problem;
+
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A place that commands name by a folder, as they name a sandbox. */
+record FolderPlace() implements Place {
+  @Override
+  public Refusal refusal(ApiRefusal e, String rights) {
+    return new Refusal("Refused: " + e.code(), rights);
+  }
+
+  @Override
+  public String options(String namespace) {
+    return " --state /srv/box";
+  }
+
+  @Override
+  public String kubectlOptions() {
+    return " --kubeconfig /srv/box/kubeconfig";
+  }
+
+  @Override
+  public MongodAccess access(MongoSet set, Supplier<MongodAccess> given) {
+    return MongodAccess.OPEN;
+  }
+
+  @Override
+  public boolean isLocal() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> domain() {
+    return Optional.of("cluster.local");
+  }
+
+  @Override
+  public long rssMiB(long pid) {
+    return -1;
+  }
+
+  @Override
+  public Optional<String> connection(MongoSet set, List<String> pods) {
+    return Optional.empty();
+  }
+}

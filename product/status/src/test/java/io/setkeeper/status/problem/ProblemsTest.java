@@ -1,0 +1,215 @@
+package io.setkeeper.status.problem;
+
+import static io.setkeeper.status.problem.Objects.COMMANDS;
+import static io.setkeeper.status.problem.Objects.causes;
+import static io.setkeeper.status.problem.Objects.event;
+import static io.setkeeper.status.problem.Objects.pod;
+import static io.setkeeper.status.problem.Objects.read;
+import static io.setkeeper.status.problem.Objects.set;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** What a StatefulSet's objects say about why it does not become healthy. */
+class ProblemsTest {
+  private static final String CRASHED =
+      "containerStatuses: [{name: mongod, restartCount: %d, state: {waiting: {reason:"
+          + " CrashLoopBackOff}}, lastState: {terminated: {exitCode: 2, startedAt:"
+          + " '2026-12-01T11:00:00Z'}}}]";
+
+  private static SetObjects withClaim(String fields, ObjectEvent... events) {
+    JsonNode claim = read("{metadata: {name: data, uid: data}, " + fields + "}");
+    return new SetObjects(
+        Objects.statefulSet(1, "tea"),
+        List.of(),
+        List.of(claim),
+        List.of("standard"),
+        List.of(events));
+  }
+
+  private static Stream<Problem> containers(JsonNode pod, String log, ObjectEvent... events) {
+    return new ContainerProblems(set(List.of(pod), events), _ -> log, COMMANDS).of(pod);
+  }
+
+  @Test
+  void aClaimWhoseStorageClassIsMissingNamesIt() {
+    SetObjects set =
+        withClaim(
+            "spec: {storageClassName: fast}, status: {phase: Pending}",
+            event("data", "ProvisioningFailed", "storageclass \"fast\" not found"));
+
+    assertThat(ClaimProblems.of(set))
+        .containsExactly(
+            Problem.of(
+                "persistentvolumeclaim/data",
+                "it has no volume: storageclass \"fast\" not found",
+                "Create the StorageClass fast, or name another one in statefulset/tea; there are:"
+                    + " standard"));
+  }
+
+  @Test
+  void aNewClaimAndABoundOneHaveNoProblem() {
+    ObjectEvent old = event("data", "ProvisioningFailed", "not yet");
+
+    assertThat(ClaimProblems.of(withClaim("status: {phase: Pending}"))).isEmpty();
+    assertThat(ClaimProblems.of(withClaim("status: {phase: Bound}", old))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ImagePullBackOff", "CreateContainerConfigError", "RunContainerError"})
+  void aContainerThatCannotStartSaysWhyAndWaitingIsOfNoUse(String reason) {
+    JsonNode pod =
+        pod(
+            "containerStatuses: [{name: mongod, state: {waiting: {reason: %s, message: no x}}}]"
+                .formatted(reason));
+
+    assertThat(containers(pod, ""))
+        .singleElement()
+        .matches(Problem::lasting)
+        .extracting(Problem::cause)
+        .isEqualTo("the container mongod can't run: no x");
+  }
+
+  @Test
+  void aCrashLoopIsNamedBeforeTheKubeletCallsItOne() {
+    String ended =
+        "containerStatuses: [{name: mongod, restartCount: 1, state: {terminated: {exitCode: 3}},"
+            + " lastState: {terminated: {exitCode: %d}}}]";
+
+    assertThat(containers(pod(ended.formatted(2)), ""))
+        .extracting(Problem::cause)
+        .containsExactly("the container mongod ends again and again, with exit code 3");
+    assertThat(containers(pod(ended.formatted(0)), "")).isEmpty();
+  }
+
+  @Test
+  void aContainerThatEndsAgainAndAgainShowsItsLastWords() {
+    Problem problem =
+        containers(pod(CRASHED.formatted(1)), "begun\nno such flag\n").findAny().get();
+
+    assertThat(problem.cause())
+        .isEqualTo("the container mongod ends again and again, with exit code 2");
+    assertThat(problem.log()).containsExactly("begun", "no such flag");
+    assertThat(problem.remedy()).endsWith("setkeeper logs tea-0 -c mongod --state /srv/box");
+    assertThat(problem.lasting()).isFalse();
+    assertThat(containers(pod(CRASHED.formatted(3)), "")).allMatch(Problem::lasting);
+  }
+
+  @Test
+  void aMongodThatEndsAgainAndAgainSaysWhyAndWhatToDo() {
+    JsonNode pod =
+        read(
+            "{metadata: {name: tea-0}, spec: {containers: [{name: mongod, command: [mongod,"
+                + " --replSet, rs0]}]}, status: {"
+                + CRASHED.formatted(1)
+                + "}}");
+
+    assertThat(containers(pod, "Error parsing command line: unrecognised option '--x'\n"))
+        .singleElement()
+        .satisfies(
+            problem -> {
+              assertThat(problem.cause())
+                  .isEqualTo(
+                      "the container mongod ends again and again, because it does not accept its"
+                          + " options: unrecognised option '--x'");
+              assertThat(problem.remedy())
+                  .startsWith("Correct them in the StatefulSet")
+                  .endsWith("setkeeper logs tea-0 -c mongod --state /srv/box");
+            });
+  }
+
+  @Test
+  void aContainerThatIsEndedForItsProbeNamesTheProbe() {
+    assertThat(
+            causes(
+                containers(
+                    pod(CRASHED.formatted(1)),
+                    "",
+                    event("tea-0", "Unhealthy", "Liveness probe failed: HTTP 500"))))
+        .containsExactly(
+            "pod/tea-0: the container mongod ends again and again, because its liveness probe"
+                + " fails: HTTP 500");
+  }
+
+  @Test
+  void aContainerThatIsNotReadyNamesTheProbeThatFailsInThisRun() {
+    String running =
+        "containerStatuses: [{name: mongod, ready: false, state: {running: {startedAt:"
+            + " '2026-12-01T%s:00:00Z'}}}]";
+    ObjectEvent failed = event("tea-0", "Unhealthy", "Readiness probe failed: refused");
+    JsonNode now = pod(running.formatted("11"));
+    JsonNode later = pod(running.formatted("13"));
+
+    assertThat(causes(new ProbeProblems(set(List.of(now), failed), COMMANDS).of(now)))
+        .containsExactly(
+            "pod/tea-0: the container mongod is not ready, because its readiness probe fails:"
+                + " refused");
+    assertThat(new ProbeProblems(set(List.of(later), failed), COMMANDS).of(later)).isEmpty();
+  }
+
+  @Test
+  void aPodThatNoNodeTakesSaysWhy() {
+    String condition = "conditions: [{type: PodScheduled, reason: Unschedulable, message: '%s'}]";
+    JsonNode tooBig = pod(condition.formatted("0/3 nodes are available: 3 Insufficient cpu."));
+    JsonNode early =
+        pod(condition.formatted("pod has unbound immediate PersistentVolumeClaims: data"));
+
+    assertThat(PodProblems.unscheduled(set(List.of(tooBig)), tooBig, COMMANDS).map(Problem::cause))
+        .contains("no node takes it: 0/3 nodes are available: 3 Insufficient cpu.");
+    assertThat(PodProblems.unscheduled(set(List.of(early)), early, COMMANDS)).isEmpty();
+  }
+
+  @Test
+  void theRemedyIsToUncordonOnlyIfAllNodesAreCordoned() {
+    assertThat(remedy("0/1 nodes are available: 1 node(s) were unschedulable"))
+        .contains("kubectl uncordon NODE --kubeconfig /srv/box/");
+    assertThat(remedy("0/5 nodes are available: 1 node(s) were unschedulable, 4 Insufficient cpu."))
+        .startsWith("Change what the pods");
+  }
+
+  private static String remedy(String unschedulable) {
+    JsonNode pod = pod("conditions: [{reason: Unschedulable, message: '" + unschedulable + "'}]");
+    return PodProblems.unscheduled(set(List.of(pod)), pod, COMMANDS).orElseThrow().remedy();
+  }
+
+  @Test
+  void aSetThatIsScaledToZeroSaysSo() {
+    SetObjects none =
+        new SetObjects(Objects.statefulSet(0, "tea"), List.of(), List.of(), List.of(), List.of());
+
+    assertThat(PodProblems.missing(none, COMMANDS))
+        .contains(
+            Problem.of(
+                "statefulset/tea",
+                "it has 0 replicas, so no member runs",
+                "Scale it up: setkeeper scale statefulset/tea --replicas=3 --state /srv/box"));
+  }
+
+  @Test
+  void aPodThatCannotBeCreatedSaysWhy() {
+    ObjectEvent quota = event("tea", "FailedCreate", "exceeded quota");
+
+    assertThat(PodProblems.missing(set(List.of(), quota), COMMANDS).map(Problem::cause))
+        .isEqualTo(Optional.of("a pod can't be created: exceeded quota"));
+    assertThat(PodProblems.missing(set(List.of(pod("")), quota), COMMANDS)).isEmpty();
+  }
+
+  @Test
+  void theErrorsOfAMongodAreFoundAboveItsLastLines() {
+    String log =
+        """
+        {"s":"I",  "msg":"Starting"}
+        {"s":"E","msg":"Failed to start","attr":{"error":"DBPathInUse"}}
+        {"s":"I","msg":"Shutting down"}
+        """;
+
+    assertThat(LastLines.of(log)).containsExactly("Failed to start: DBPathInUse");
+    assertThat(LastLines.of("1\n2\n\n3\n4\n")).containsExactly("2", "3", "4");
+  }
+}

@@ -1,0 +1,41 @@
+package io.setkeeper.sandbox.node;
+
+import io.setkeeper.manifests.template.Container;
+import java.util.List;
+
+/**
+ * The image of the sidecar that manages a replica set. For every supported image name, the node
+ * runs Setkeeper's sidecar. Its variables name files, such as the key file.
+ *
+ * @param command the sidecar's command: {@code java}, options, and main class or jar
+ */
+public record SidecarImage(List<String> command) implements ImageLauncher {
+  /** Copies the command. */
+  public SidecarImage {
+    command = List.copyOf(command);
+  }
+
+  @Override
+  public String name() {
+    return "mongo-k8s-sidecar";
+  }
+
+  @Override
+  public boolean matches(Container container) {
+    return container.isSidecar();
+  }
+
+  @Override
+  public Launch launch(ContainerRequest request) {
+    boolean own = request.command().isEmpty() && request.args().isEmpty();
+    List<String> warnings =
+        own
+            ? List.of()
+            : List.of(
+                "the command of image "
+                    + request.image()
+                    + " is ignored: the sandbox runs Setkeeper's sidecar instead");
+    return new Launch(
+        Launch.Kind.JVM, command, request.environmentHere(), List.of(request.folder()), warnings);
+  }
+}

@@ -1,0 +1,105 @@
+package io.setkeeper.server;
+
+import io.setkeeper.backup.agent.Settings;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.sandbox.node.ContainerRequest;
+import io.setkeeper.sandbox.node.ImageLauncher;
+import io.setkeeper.sandbox.node.Launch;
+import io.setkeeper.status.backup.BackupContainer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The backup process. On a cluster, it runs in mongod's image, with a program that an init
+ * container of its own image has copied into a volume. Here it is a program of this build.
+ *
+ * @param command {@code java} with the options and the jar of the process
+ * @param mongod the program that reads copies of the members' files
+ * @param others the programs for images of other releases
+ */
+record BackupImage(List<String> command, Path mongod, Releases others) implements ImageLauncher {
+  private static final String NAME = "setkeeper/backup";
+
+  BackupImage {
+    command = List.copyOf(command);
+  }
+
+  /** A process that does nothing. The stand-in has no oplog, and no files that can be copied. */
+  record Idle() implements ImageLauncher {
+    @Override
+    public String name() {
+      return NAME;
+    }
+
+    @Override
+    public boolean matches(Container container) {
+      return isBackup(container);
+    }
+
+    @Override
+    public Launch launch(ContainerRequest request) {
+      return isInstallation(request)
+          ? nothing(request)
+          : new Launch(
+              Launch.Kind.NATIVE,
+              List.of("tail", "-f", "/dev/null"),
+              request.environment(),
+              List.of(request.folder()),
+              List.of("there are no backups: the stand-in has no oplog"));
+    }
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public boolean matches(Container container) {
+    return isBackup(container);
+  }
+
+  private static boolean isBackup(Container container) {
+    return container.isBackup() || BackupContainer.isImage(container.image());
+  }
+
+  /** Only the mongod that has written the files can open them. */
+  @Override
+  public ImageLauncher of(Container container) {
+    return others
+        .program(container.image())
+        .<ImageLauncher>map(program -> new BackupImage(command, program.binary(), others))
+        .orElse(this);
+  }
+
+  @Override
+  public Launch launch(ContainerRequest request) {
+    if (isInstallation(request)) {
+      return nothing(request);
+    }
+    List<String> all = new ArrayList<>(command);
+    all.addAll(request.args());
+    Map<String, String> environment = request.environmentHere();
+    environment.put(Settings.PROGRAM, mongod.toString());
+    request
+        .mounted(Settings.USUAL_DATA)
+        .ifPresent(folder -> environment.putIfAbsent(Settings.DATA, folder.toString()));
+    return new Launch(Launch.Kind.JVM, all, environment, List.of(request.folder()), List.of());
+  }
+
+  /** Whether the container only copies the program, which is on this machine already. */
+  private static boolean isInstallation(ContainerRequest request) {
+    return !request.args().isEmpty() && request.args().getFirst().equals("install");
+  }
+
+  private static Launch nothing(ContainerRequest request) {
+    return new Launch(
+        Launch.Kind.NATIVE,
+        List.of("true"),
+        request.environment(),
+        List.of(request.folder()),
+        List.of());
+  }
+}

@@ -1,0 +1,35 @@
+package io.setkeeper.server;
+
+import io.setkeeper.remote.Environment;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/**
+ * The file with the stack trace of the last unexpected error. It is in the cache folder. In a state
+ * folder it would be taken for the file of somebody else.
+ */
+public final class ErrorLog {
+  private ErrorLog() {}
+
+  /** The file's name. Earlier versions wrote it into the state folder of the default sandbox. */
+  public static final String NAME = "error.log";
+
+  /**
+   * Writes the stack trace.
+   *
+   * @return the file
+   * @throws IOException if it can't be written
+   */
+  public static Path write(Exception error, Environment environment) throws IOException {
+    Path folder = Files.createDirectories(environment.cacheHome());
+    Path file = folder.resolve(NAME);
+    try (PrintWriter log = new PrintWriter(Files.newBufferedWriter(file))) {
+      log.println(Instant.now());
+      error.printStackTrace(log);
+    }
+    return file;
+  }
+}

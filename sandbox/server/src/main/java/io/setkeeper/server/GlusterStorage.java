@@ -1,0 +1,123 @@
+package io.setkeeper.server;
+
+import io.setkeeper.glusterfs.gluster.GlusterFailure;
+import io.setkeeper.glusterfs.gluster.MountedVolume;
+import io.setkeeper.glusterfs.local.PrivateGluster;
+import io.setkeeper.sandbox.VolumeStorage;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * GlusterFS behind the sandbox's StorageClasses. Each claim gets a volume of a glusterd that only
+ * this sandbox has. The volume is mounted where the claim's folder would be.
+ *
+ * <p>A sandbox that has begun with it goes on with it: its data is in there.
+ */
+final class GlusterStorage implements VolumeStorage {
+  private final PrivateGluster gluster;
+  private final Path volumes;
+
+  private GlusterStorage(PrivateGluster gluster, Path volumes) {
+    this.gluster = gluster;
+    this.volumes = volumes;
+  }
+
+  /**
+   * The storage of a sandbox, if it has one.
+   *
+   * @param wanted whether it gets one if it has none yet
+   */
+  static Optional<VolumeStorage.Starter> of(StateFolder state, boolean wanted) {
+    return wanted || Files.isDirectory(state.gluster())
+        ? Optional.of((volumes, address) -> start(state.gluster(), volumes, address))
+        : Optional.empty();
+  }
+
+  private static GlusterStorage start(Path folder, Path volumes, InetAddress address)
+      throws IOException {
+    return call(
+        () -> {
+          MountedVolume.unmountBelow(volumes); // what a killed sandbox has left
+          PrivateGluster gluster = PrivateGluster.start(folder, address);
+          GlusterStorage storage = new GlusterStorage(gluster, volumes);
+          boolean whole = false;
+          try {
+            gluster.mountAll(volume -> volumes.resolve(VolumeNames.folder(volume)));
+            whole = true;
+            return storage;
+          } finally {
+            if (!whole) {
+              storage.close();
+            }
+          }
+        });
+  }
+
+  /** Ends the processes and mounts that a killed sandbox has left. */
+  static void endLeftovers(StateFolder state) throws IOException {
+    if (Files.isDirectory(state.gluster())) {
+      unmount(state.volumes());
+      PrivateGluster.endLeftovers(state.gluster());
+    }
+  }
+
+  @Override
+  public String provisioner() {
+    return "kubernetes.io/glusterfs";
+  }
+
+  @Override
+  public void make(Path folder) throws IOException {
+    call(
+        () -> {
+          gluster.mount(name(folder), folder);
+          return folder;
+        });
+  }
+
+  @Override
+  public void delete(Path folder) throws IOException {
+    call(
+        () -> {
+          gluster.delete(name(folder), folder);
+          return folder;
+        });
+  }
+
+  private String name(Path folder) {
+    return VolumeNames.volume(volumes.relativize(folder));
+  }
+
+  @Override
+  public void close() throws IOException {
+    unmount(volumes);
+    gluster.close();
+  }
+
+  private static void unmount(Path volumes) throws IOException {
+    call(
+        () -> {
+          MountedVolume.unmountBelow(volumes);
+          return volumes;
+        });
+  }
+
+  private interface Step<T> {
+    T run() throws GlusterFailure, IOException, InterruptedException;
+  }
+
+  private static <T> T call(Step<T> step) throws IOException {
+    try {
+      return step.run();
+    } catch (GlusterFailure e) {
+      throw new IOException(e.reason(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.setkeeper.server;
+
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.sandbox.node.ContainerRequest;
+import io.setkeeper.sandbox.node.ImageLauncher;
+import io.setkeeper.sandbox.node.Launch;
+import io.setkeeper.sandbox.node.MongodImage;
+import io.setkeeper.sandbox.node.SidecarImage;
+import io.setkeeper.server.mongod.MongodProgram;
+import io.setkeeper.standin.replset.ServerReplies;
+import io.setkeeper.status.MongodVersion;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The container images that a sandbox can run. Each is a program of this build or of this machine.
+ */
+public final class Images {
+  private Images() {}
+
+  /** An image whose program is known with its version. */
+  private record Identified(ImageLauncher image, String id) implements ImageLauncher {
+    @Override
+    public String name() {
+      return image.name();
+    }
+
+    @Override
+    public boolean matches(Container container) {
+      return image.matches(container);
+    }
+
+    @Override
+    public ImageLauncher of(Container container) {
+      return image.of(container);
+    }
+
+    @Override
+    public Launch launch(ContainerRequest request) {
+      return image.launch(request);
+    }
+  }
+
+  /** The image of the sandbox's own mongod, and of those that an upgrade has added. */
+  private record SeveralReleases(ImageLauncher own, Releases others) implements ImageLauncher {
+    @Override
+    public String name() {
+      return own.name();
+    }
+
+    @Override
+    public boolean matches(Container container) {
+      return own.matches(container);
+    }
+
+    @Override
+    public ImageLauncher of(Container container) {
+      return others.program(container.image()).<ImageLauncher>map(Images::of).orElse(own);
+    }
+
+    @Override
+    public Launch launch(ContainerRequest request) {
+      return own.launch(request);
+    }
+  }
+
+  private static ImageLauncher of(MongodProgram.Native program) {
+    return new Identified(
+        new MongodImage(List.of(program.binary().toString()), false),
+        MongodVersion.MONGOD_ID + program.version());
+  }
+
+  /**
+   * The images, with the given program as mongod.
+   *
+   * @param others the programs for images of other releases
+   */
+  public static List<ImageLauncher> of(Dist dist, MongodProgram mongod, Releases others) {
+    ImageLauncher mongo =
+        switch (mongod) {
+          case MongodProgram.StandIn() ->
+              new Identified(
+                  new MongodImage(dist.command(Dist.Program.STANDIN), true),
+                  MongodVersion.STANDIN_ID + ServerReplies.VERSION);
+          case MongodProgram.Native program -> new SeveralReleases(of(program), others);
+        };
+    ImageLauncher sidecar = new SidecarImage(dist.command(Dist.Program.KEEPER));
+    return switch (mongod) {
+      case MongodProgram.StandIn() -> List.of(mongo, sidecar, new BackupImage.Idle());
+      case MongodProgram.Native(var binary, var _) ->
+          List.of(
+              mongo, sidecar, new BackupImage(dist.command(Dist.Program.BACKUP), binary, others));
+    };
+  }
+
+  /** Whether a sandbox can run a container, whichever mongod it has. */
+  public static boolean canRun(Dist dist, Container container) {
+    return of(dist, new MongodProgram.StandIn(), new Releases(Path.of(""))).stream()
+        .anyMatch(image -> image.matches(container));
+  }
+}

@@ -1,0 +1,82 @@
+package io.setkeeper.server;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.TlsSettings;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The files with which the mongods of a sandbox use TLS. They are on this machine, so its other
+ * programs can connect as a member does.
+ *
+ * @param template what the pods run
+ */
+public record PodTls(StateFolder state, String namespace, PodTemplate template) {
+  /** The settings for all mongods of a set, from the first pod that has the files. */
+  public static Optional<TlsSettings> of(StateFolder state, MongoSet set) {
+    try (Kube kube = Kube.open(state.kubeconfig())) {
+      return kube.find(Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name()))
+          .map(found -> new PodTls(state, set.namespace(), MongoSet.template(kube, found)))
+          .flatMap(
+              tls ->
+                  kube.list(Kind.POD, set.namespace()).stream()
+                      .map(Json::name)
+                      .filter(set::owns)
+                      .flatMap(pod -> tls.settings(pod).stream())
+                      .filter(files -> files.ca().filter(Files::exists).isPresent())
+                      .findFirst());
+    }
+  }
+
+  /**
+   * The settings for the mongod of a pod. Empty if other members connect to it without TLS, or
+   * without checking its certificate.
+   */
+  public Optional<TlsSettings> settings(String pod) {
+    return template
+        .member()
+        .filter(mongod -> mongod.tlsMode().connectsWithTls())
+        .flatMap(
+            mongod ->
+                file(pod, mongod, "--tlsCAFile", "--sslCAFile")
+                    .map(ca -> settings(pod, mongod, ca)));
+  }
+
+  private TlsSettings settings(String pod, Mongod mongod, Path ca) {
+    return new TlsSettings(
+        Optional.of(ca),
+        file(pod, mongod, "--tlsCertificateKeyFile", "--sslPEMKeyFile"),
+        Optional.empty(),
+        mongod.value("--tlsCertificateKeyFilePassword", "--sslPEMKeyPassword"),
+        Optional.empty(),
+        mongod.has("--tlsAllowInvalidCertificates", "--sslAllowInvalidCertificates"),
+        mongod.has("--tlsAllowInvalidHostnames", "--sslAllowInvalidHostnames"));
+  }
+
+  private Optional<Path> file(String pod, Mongod mongod, String... flags) {
+    return mongod
+        .value(flags)
+        .flatMap(
+            path ->
+                mongod
+                    .mount(template.spec(), path)
+                    .filter(PodTls::isCopy)
+                    .map(
+                        mount ->
+                            state
+                                .volumeOfPod(namespace, pod, Json.text(mount.mount(), "name"))
+                                .resolve(mount.inVolume(path))));
+  }
+
+  /** Whether the sandbox writes the files of a volume itself, when a container starts. */
+  private static boolean isCopy(Mongod.Mount mount) {
+    return Json.has(mount.volume(), "secret") || Json.has(mount.volume(), "configMap");
+  }
+}

@@ -1,0 +1,151 @@
+package io.setkeeper.server;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.TlsSettings;
+import io.setkeeper.mongodb.TlsSockets;
+import io.setkeeper.proxy.MemberAddress;
+import io.setkeeper.proxy.ReplicaSetProxy;
+import io.setkeeper.proxy.Upstream;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.sandbox.store.ObjectStore;
+import io.setkeeper.sandbox.store.Selector;
+import io.setkeeper.sandbox.store.StatusException;
+import io.setkeeper.sandbox.store.Watch;
+import io.setkeeper.sandbox.store.WatchEvent;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The updater that opens and closes proxies as the pods that run a mongod come and go. */
+final class ProxyUpdater implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ProxyUpdater.class);
+
+  private final ObjectStore store;
+  private final Watch watch;
+  private final ReplicaSetProxy proxies;
+  private final StateFolder state;
+  private final Map<MemberAddress, Upstream> members = new HashMap<>();
+
+  /**
+   * The address of each pod, by uid. A pod keeps it, even if the ConfigMap with its port changes.
+   */
+  private final Map<String, MemberAddress> addresses = new HashMap<>();
+
+  private final Thread thread;
+
+  private ProxyUpdater(ObjectStore store, Watch watch, ReplicaSetProxy proxies, StateFolder state) {
+    this.store = store;
+    this.watch = watch;
+    this.proxies = proxies;
+    this.state = state;
+    this.thread = Thread.ofVirtual().name("proxies").unstarted(this::follow);
+  }
+
+  /**
+   * Starts an updater, which runs until it is closed.
+   *
+   * @param state the sandbox's folder, with the file for the proxies' ports
+   */
+  static ProxyUpdater start(ObjectStore store, ReplicaSetProxy proxies, StateFolder state) {
+    Watch watch = store.watch(Kinds.POD, "", Selector.ALL, OptionalLong.empty());
+    ProxyUpdater updater = new ProxyUpdater(store, watch, proxies, state);
+    updater.thread.start();
+    return updater;
+  }
+
+  private void follow() {
+    try {
+      while (!watch.closed()) {
+        handle(watch.next());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // closed
+    }
+  }
+
+  private void handle(WatchEvent event) {
+    String pod = Json.uid(event.object());
+    if (event.type() == WatchEvent.Type.DELETED) {
+      Optional.ofNullable(addresses.remove(pod)).ifPresent(members::remove);
+    } else {
+      String ip = Json.text(event.object(), "status", "podIP");
+      if (!ip.isEmpty() && !addresses.containsKey(pod)) {
+        address(event.object()).ifPresent(address -> addresses.put(pod, address));
+      }
+      MemberAddress address = addresses.get(pod);
+      if (ip.isEmpty() || address == null) {
+        return;
+      }
+      members.put(address, upstream(event.object(), ip, address));
+    }
+    try {
+      proxies.update(members);
+      ProxyFile.write(state.proxies(), proxies.rememberedPorts());
+    } catch (IOException e) {
+      LOG.error("no proxy for {}", Json.name(event.object()), e);
+    }
+  }
+
+  /**
+   * The way to a pod's mongod. Clients connect to a proxy without TLS, because it rewrites what
+   * mongod says. So the proxy itself uses TLS where the other members do.
+   */
+  private Upstream upstream(JsonNode pod, String ip, MemberAddress address) {
+    PodTemplate template =
+        new PodTemplate(pod.path("spec"), name -> configMap(Json.namespace(pod), name));
+    return new PodTls(state, Json.namespace(pod), template)
+        .settings(Json.name(pod))
+        .map(tls -> Upstream.tcp(ip, address.port(), plain -> over(tls, plain, address)))
+        .orElseGet(() -> Upstream.tcp(ip, address.port()));
+  }
+
+  /** Reads the files with each connection, because they are there only when mongod starts. */
+  private static Socket over(TlsSettings tls, Socket plain, MemberAddress address)
+      throws IOException {
+    try {
+      return new TlsSockets(tls).over(plain, address.host());
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** The address of a pod that runs a mongod and has a Service. */
+  private Optional<MemberAddress> address(JsonNode pod) {
+    String service = Json.text(pod, "spec", "subdomain");
+    if (service.isEmpty()) {
+      return Optional.empty();
+    }
+    String host =
+        "%s.%s.%s.svc.cluster.local".formatted(Json.name(pod), service, Json.namespace(pod));
+    try {
+      return MongoSet.portOf(pod, name -> configMap(Json.namespace(pod), name))
+          .map(port -> new MemberAddress(host, port));
+    } catch (IllegalArgumentException e) {
+      LOG.warn("no proxy for pod {}: {}", Json.name(pod), e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private Optional<ObjectNode> configMap(String namespace, String name) {
+    try {
+      return Optional.of(store.get(Kinds.CONFIG_MAP, namespace, name));
+    } catch (StatusException missing) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void close() {
+    watch.close();
+    thread.interrupt();
+  }
+}

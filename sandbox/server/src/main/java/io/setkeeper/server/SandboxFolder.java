@@ -1,0 +1,78 @@
+package io.setkeeper.server;
+
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.sandbox.Sandbox;
+import io.setkeeper.sandbox.SandboxException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** What can be done with the folder of a sandbox whose server does not run. */
+public final class SandboxFolder {
+  private SandboxFolder() {}
+
+  /**
+   * Whether a folder is a sandbox's. A folder named {@code volumes} alone does not show that: many
+   * other folders have one.
+   */
+  public static boolean isSandbox(StateFolder folder) {
+    return Files.isRegularFile(folder.lock()) && Files.isDirectory(folder.objects());
+  }
+
+  /**
+   * Stops the pods' processes that a killed server has left running. They still have the volumes
+   * open.
+   */
+  public static void stopLeftovers(StateFolder folder) {
+    try {
+      Sandbox.endLeftovers(folder.path());
+    } catch (SandboxException e) {
+      throw new Refusal(
+          "The sandbox can't be stopped: " + e.getMessage(), "See its log: " + folder.serverLog());
+    }
+    endGluster(folder);
+  }
+
+  /**
+   * Deletes the folder with everything in it.
+   *
+   * @throws Refusal if it is not a sandbox's
+   */
+  public static void delete(StateFolder state) {
+    if (!isSandbox(state)) {
+      throw new Refusal(
+          state.path() + " does not look like a sandbox's folder, so it is not deleted",
+          "Delete it by hand");
+    }
+    deleteOwn(state);
+  }
+
+  /** Kills what a killed server has left running, and deletes the folder. */
+  static void discard(StateFolder folder) {
+    Sandbox.killLeftovers(folder.path());
+    endGluster(folder);
+    deleteOwn(folder);
+  }
+
+  /** Its volumes are mounted in the folder, and can't be deleted before they are unmounted. */
+  private static void endGluster(StateFolder folder) {
+    try {
+      GlusterStorage.endLeftovers(folder);
+    } catch (IOException e) {
+      throw new Refusal(
+          "The sandbox's GlusterFS can't be stopped: " + e.getMessage(),
+          "See its log: " + folder.gluster().resolve("log"));
+    }
+  }
+
+  /** Deletes a folder that this program has created for one run. It may be gone already. */
+  static void deleteOwn(StateFolder state) {
+    Path folder = state.path();
+    try {
+      Tree.delete(folder);
+    } catch (IOException e) {
+      throw new Refusal(
+          "%s can't be deleted: %s".formatted(folder, e), "Delete it by hand: rm -r " + folder);
+    }
+  }
+}

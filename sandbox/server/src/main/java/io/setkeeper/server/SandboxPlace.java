@@ -1,0 +1,90 @@
+package io.setkeeper.server;
+
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.proxy.ConnectionString;
+import io.setkeeper.proxy.MemberAddress;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.server.manifest.Manifests;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The sandbox in a folder.
+ *
+ * @param environment the variables that name the default folder
+ */
+public record SandboxPlace(StateFolder folder, Environment environment) implements Place {
+  @Override
+  public Refusal refusal(ApiRefusal e, String rights) {
+    return new Refusal("The sandbox refused: " + e.getMessage(), "Check it: setkeeper status");
+  }
+
+  @Override
+  public String options(String namespace) {
+    return (namespace.equals(Manifests.DEFAULT_NAMESPACE) ? "" : " -n " + namespace)
+        + folder.option(environment);
+  }
+
+  @Override
+  public String kubectlOptions() {
+    return " --kubeconfig " + ShellWord.of(folder.kubeconfig().toString());
+  }
+
+  /**
+   * The user's settings count only as far as the mongods require them, because they may be meant
+   * for a cluster. The certificates are on this machine, so they need no setting.
+   */
+  @Override
+  public MongodAccess access(MongoSet set, Supplier<MongodAccess> given) {
+    if (!set.demandsLogin() && !set.demandsTls()) {
+      return MongodAccess.OPEN;
+    }
+    MongodAccess own = given.get();
+    return new MongodAccess(
+        own.credentials().filter(_ -> set.demandsLogin()),
+        set.demandsTls() ? own.tls().or(() -> PodTls.of(folder, set)) : Optional.empty());
+  }
+
+  @Override
+  public boolean isLocal() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> domain() {
+    return Optional.of("cluster.local");
+  }
+
+  @Override
+  public long rssMiB(long pid) {
+    return Memory.rssMiB(pid);
+  }
+
+  @Override
+  public Optional<String> connection(MongoSet set, List<String> pods) {
+    return Optional.of(proxies(set, pods))
+        .filter(proxies -> !proxies.isEmpty())
+        .map(proxies -> ConnectionString.outside(set.setName(), proxies));
+  }
+
+  /** The ports of these pods' proxies. */
+  public Map<MemberAddress, Integer> proxies(MongoSet set, List<String> pods) {
+    Map<MemberAddress, Integer> proxies = new HashMap<>(ProxyFile.read(folder.proxies()));
+    List<String> hosts = pods.stream().map(set::host).toList();
+    proxies.keySet().removeIf(member -> !hosts.contains(member.toString()));
+    return proxies;
+  }
+
+  @Override
+  public String toString() {
+    return "the sandbox in " + folder.path();
+  }
+}

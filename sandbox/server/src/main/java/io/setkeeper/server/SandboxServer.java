@@ -1,0 +1,83 @@
+package io.setkeeper.server;
+
+import io.setkeeper.proxy.ReplicaSetProxy;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.sandbox.Sandbox;
+import io.setkeeper.sandbox.SandboxException;
+import io.setkeeper.sandbox.SandboxSettings;
+import io.setkeeper.server.mongod.MongodMemory;
+import io.setkeeper.server.mongod.MongodProgram;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+
+/** The server process: it runs the sandbox and its members' proxies until SIGTERM. */
+public final class SandboxServer {
+  /** The first port in the search for free ones: MongoDB's own port plus 100. */
+  private static final int FIRST_PORT = 27_117;
+
+  private SandboxServer() {}
+
+  /**
+   * Runs until the process is told to end. The process then waits until everything is closed.
+   *
+   * @param gluster whether a new sandbox gets its own GlusterFS
+   * @param owner the process that the server ends with, if there is one
+   */
+  public static void run(
+      StateFolder state,
+      Dist dist,
+      MongodProgram mongod,
+      boolean gluster,
+      Optional<ProcessHandle> owner)
+      throws InterruptedException {
+    CountDownLatch stopRequested = new CountDownLatch(1);
+    owner.ifPresent(
+        process -> {
+          var _ = process.onExit().thenRun(stopRequested::countDown);
+        });
+    CountDownLatch ended = new CountDownLatch(1);
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> endAndWait(stopRequested, ended), "end"));
+    SandboxSettings settings =
+        new SandboxSettings(
+            state.path(),
+            Images.of(dist, mongod, Releases.of(state)),
+            GlusterStorage.of(state, gluster),
+            Clock.systemUTC());
+    try (Sandbox sandbox = Sandbox.start(settings);
+        ReplicaSetProxy proxies = new ReplicaSetProxy(FIRST_PORT, ProxyFile.read(state.proxies()));
+        ProxyUpdater _ = ProxyUpdater.start(sandbox.store(), proxies, state)) {
+      MongodMemory.write(state, mongod);
+      writeReady(state.ready());
+      stopRequested.await();
+      Files.deleteIfExists(state.ready());
+    } catch (SandboxException e) {
+      throw new Refusal(
+          "The sandbox can't start: " + e.getMessage(), "See its log: " + state.serverLog());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      ended.countDown();
+    }
+  }
+
+  private static void endAndWait(CountDownLatch stopRequested, CountDownLatch ended) {
+    stopRequested.countDown();
+    try {
+      ended.await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void writeReady(Path file) throws IOException {
+    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    Files.writeString(fresh, ProcessHandle.current().pid() + "\n");
+    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+  }
+}

@@ -1,0 +1,264 @@
+package io.setkeeper.server;
+
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.mongod.MongodProgram;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/**
+ * The running server of a sandbox, as other processes see it.
+ *
+ * @param process its JVM
+ */
+public record ServerProcess(StateFolder state, ProcessHandle process) {
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(100);
+  private static final Duration STEP = Duration.ofMillis(20);
+
+  /** The text before a failing server's message, by which the message is found in the log. */
+  static final String FAILURE = "setkeeper: ";
+
+  /** How long a server runs. */
+  public enum Lifetime {
+    /** Until somebody stops it. */
+    UNTIL_STOPPED,
+    /** As long as the process that started it, however that ends. */
+    WITH_ITS_STARTER,
+    /** The same, and then it deletes its folder. */
+    TEMPORARY
+  }
+
+  /**
+   * The server of a state folder, if one runs. The files of a crashed server do not count as one.
+   */
+  public static Optional<ServerProcess> find(StateFolder state) {
+    return pid(state)
+        .flatMap(ProcessHandle::of)
+        .filter(ProcessHandle::isAlive)
+        .filter(process -> isLocked(state.lock()))
+        .map(process -> new ServerProcess(state, process));
+  }
+
+  /**
+   * The server of a state folder.
+   *
+   * @throws Refusal if none runs
+   */
+  public static ServerProcess require(StateFolder state) {
+    return find(state).orElseThrow(() -> notRunning(state));
+  }
+
+  /** The refusal for a folder without a server. */
+  public static Refusal notRunning(StateFolder state) {
+    return new Refusal(
+        "No sandbox is running in " + state.path(),
+        "Start one: setkeeper up; or name the folder of another: --state DIR");
+  }
+
+  private static Optional<Long> pid(StateFolder state) {
+    try {
+      String digits = Files.readString(state.ready()).strip();
+      return digits.matches("[0-9]{1,18}") ? Optional.of(Long.parseLong(digits)) : Optional.empty();
+    } catch (NoSuchFileException none) {
+      return Optional.empty();
+    } catch (AccessDeniedException e) {
+      throw new Refusal(
+          "No permission to read " + state.ready(), "Run it as the owner of that folder");
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isLocked(Path lock) {
+    try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE);
+        FileLock taken = channel.tryLock()) {
+      return taken == null;
+    } catch (OverlappingFileLockException ours) {
+      return true;
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
+  /**
+   * Starts a server and waits until it is ready.
+   *
+   * @param lifetime how long it runs
+   * @param gluster whether a new sandbox gets its own GlusterFS
+   * @throws Refusal if it ends before that, with its own message
+   */
+  public static ServerProcess start(
+      StateFolder state, Dist dist, MongodProgram mongod, Lifetime lifetime, boolean gluster) {
+    prepare(state);
+    Process shell = spawn(state, dist, mongod, lifetime, gluster);
+    // The server ignores Ctrl-C, and would go on without anybody who knows of it.
+    try (ShutdownSignal.Action _ = ShutdownSignal.then("stop", shell::destroy)) {
+      return awaitStart(state, shell);
+    }
+  }
+
+  private static ServerProcess awaitStart(StateFolder state, Process shell) {
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+    while (shell.isAlive() && System.nanoTime() < deadline) {
+      // The shell becomes the server, and keeps its pid.
+      if (pid(state).filter(pid -> pid == shell.pid()).isPresent()) {
+        return new ServerProcess(state, shell.toHandle());
+      }
+      await(shell);
+    }
+    boolean ended = !shell.isAlive();
+    shell.destroyForcibly();
+    throw new Refusal(
+        ended
+            ? failure(state)
+            : "The sandbox's server did not start in %d s".formatted(START_TIMEOUT.toSeconds()),
+        "See its log: " + state.serverLog());
+  }
+
+  private static void prepare(StateFolder state) {
+    try {
+      Files.createDirectories(state.path());
+      if (!Files.exists(state.lock()) && !isUnused(state)) {
+        throw new Refusal(
+            "The folder %s holds files, but is not a sandbox's".formatted(state.path()),
+            "Name an empty or new one: --state DIR");
+      }
+      Files.deleteIfExists(state.ready());
+      Files.writeString(state.serverLog(), "");
+    } catch (FileSystemException e) {
+      String why =
+          switch (e) {
+            case AccessDeniedException _ -> "no permission";
+            case FileAlreadyExistsException _ -> "there is a file of that name";
+            default -> reason(e);
+          };
+      throw new Refusal(
+          "Can't write to the sandbox's folder %s: %s".formatted(state.path(), why),
+          "Make room there, or name another folder: --state DIR");
+    } catch (IOException e) {
+      throw new Refusal(
+          "Can't write to the sandbox's folder %s: %s".formatted(state.path(), e.getMessage()),
+          "Make room there, or name another folder: --state DIR");
+    }
+  }
+
+  /** Whether a folder is empty, but for what a start that was broken off has left there. */
+  private static boolean isUnused(StateFolder state) throws IOException {
+    try (Stream<Path> entries = Files.list(state.path())) {
+      return entries.allMatch(
+          entry -> entry.equals(state.serverLog()) || entry.endsWith(ErrorLog.NAME));
+    }
+  }
+
+  private static String reason(FileSystemException e) {
+    return e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
+  }
+
+  private static Process spawn(
+      StateFolder state, Dist dist, MongodProgram mongod, Lifetime lifetime, boolean gluster) {
+    // A terminal sends Ctrl-C and hang-up to the whole process group. The server must outlive them.
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", "trap '' HUP INT; exec \"$@\"", "setkeeper"));
+    command.addAll(dist.command(Dist.Program.SERVER));
+    command.addAll(
+        List.of("serve", "--state", state.path().toString(), "--mongod", mongod.toString()));
+    if (lifetime != Lifetime.UNTIL_STOPPED) {
+      command.addAll(List.of("--owner", Long.toString(ProcessHandle.current().pid())));
+    }
+    if (lifetime == Lifetime.TEMPORARY) {
+      command.add("--temporary");
+    }
+    if (gluster) {
+      command.add("--glusterfs");
+    }
+    dist.training().ifPresent(folder -> command.addAll(List.of("--train", folder.toString())));
+    try {
+      return new ProcessBuilder(command)
+          .directory(state.path().toFile())
+          .redirectErrorStream(true)
+          .redirectInput(Path.of("/dev/null").toFile())
+          .redirectOutput(ProcessBuilder.Redirect.appendTo(state.serverLog().toFile()))
+          .start();
+    } catch (IOException e) {
+      throw new Refusal(
+          "The sandbox's server can't be started: " + e.getMessage(),
+          "Check the JDK: " + Dist.java());
+    }
+  }
+
+  private static void await(Process process) {
+    try {
+      boolean ended = process.waitFor(STEP.toMillis(), TimeUnit.MILLISECONDS);
+      if (ended) {
+        return;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The server's own message: the log from its last line that begins with {@link #FAILURE}. */
+  private static String failure(StateFolder state) {
+    try {
+      List<String> lines = Files.readAllLines(state.serverLog());
+      for (int i = lines.size() - 1; i >= 0; i--) {
+        if (lines.get(i).startsWith(FAILURE)) {
+          return String.join("\n", lines.subList(i, lines.size())).substring(FAILURE.length());
+        }
+      }
+    } catch (IOException unreadable) {
+      return "The sandbox's server exited at once";
+    }
+    return "The sandbox's server exited at once";
+  }
+
+  /** Kills the server and every pod, and deletes the data. */
+  public void discard() {
+    // The user's command may have deleted the folder, and with it the list of these processes.
+    List<ProcessHandle> containers = process.descendants().toList();
+    process.destroyForcibly();
+    process.onExit().join();
+    try {
+      if (Files.exists(state.path())) {
+        SandboxFolder.discard(state);
+      }
+    } finally {
+      containers.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  /** Stops the server and, with it, every pod. The data on disk stays. */
+  public void stop() {
+    process.destroy();
+    try {
+      process.onExit().get(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      throw new Refusal(
+          "The sandbox's server (process %d) does not stop".formatted(process.pid()),
+          "Check %s, then kill the process: kill -9 %d"
+              .formatted(state.serverLog(), process.pid()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.setkeeper.server;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** Operations on a folder with everything in it. */
+public final class Tree {
+  private Tree() {}
+
+  /**
+   * Copies a folder. The copy belongs to this user, and its folders are writable, whatever the
+   * original is. Files keep their time, because a JVM refuses a class cache whose jars have another
+   * age.
+   */
+  public static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> paths = Files.walk(from)) {
+      for (Path path : paths.toList()) {
+        Path copy = to.resolve(from.relativize(path).toString());
+        if (Files.isDirectory(path)) {
+          Files.createDirectories(copy);
+        } else {
+          Files.copy(path, copy); // of a link, what it leads to
+          Files.setLastModifiedTime(copy, Files.getLastModifiedTime(path));
+        }
+      }
+    }
+  }
+
+  /** Deletes a folder if it exists. Another process may delete files in it meanwhile. */
+  public static void delete(Path folder) throws IOException {
+    if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    try (Stream<Path> paths = Files.walk(folder)) {
+      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(path);
+      }
+    } catch (UncheckedIOException e) {
+      throw new IOException(e.getMessage(), e); // a folder has vanished meanwhile
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package io.setkeeper.server.control;
+
+import static java.util.stream.Collectors.joining;
+
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.Databases;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.StatusReader;
+import io.setkeeper.status.StatusSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Carries out the requests of a test about its replica set in a sandbox. Each request is a word,
+ * and for some the name of a pod. Used by one thread.
+ */
+public final class Control {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private final Kube kube;
+  private final MongoSet set;
+  private final StatusReader observer;
+  private final String uri;
+  private final Set<String> frozen = new TreeSet<>();
+
+  /**
+   * Opens the control of a set.
+   *
+   * @param uri its connection string
+   */
+  public Control(Kube kube, MongoSet set, StatusReader observer, String uri) {
+    this.kube = kube;
+    this.set = set;
+    this.observer = observer;
+    this.uri = uri;
+  }
+
+  /**
+   * Carries out one request.
+   *
+   * @return the answer; empty if there is nothing to say
+   * @throws Refusal if it can't be done
+   */
+  public String answer(String request) throws InterruptedException {
+    String[] words = request.split(" ", 2);
+    String pod = words.length > 1 ? words[1] : "";
+    switch (words[0]) {
+      case "uri" -> {
+        return uri;
+      }
+      case "members" -> {
+        return members(" ");
+      }
+      case "primary" -> {
+        return await("no member is primary", now -> now.status().primary().isPresent())
+            .status()
+            .primary()
+            .orElseThrow();
+      }
+      case "kill" -> {
+        kube.deleteNow(ref(pod));
+        frozen.remove(pod);
+      }
+      case "restart" -> {
+        thaw(pod);
+        kube.delete(ref(pod));
+      }
+      case "freeze" -> {
+        signal("STOP", pod);
+        frozen.add(pod);
+      }
+      case "thaw" -> thaw(pod);
+      case "healthy" -> awaitHealthy();
+      case "clean" -> {
+        awaitHealthy();
+        Databases.dropAll(uri);
+      }
+      default -> throw new Refusal("There is no request '%s'".formatted(request), "Correct it");
+    }
+    return "";
+  }
+
+  private Ref ref(String pod) {
+    Ref ref = Ref.to(Kind.POD, set.namespace(), pod);
+    if (!set.owns(pod) || kube.find(ref).isEmpty()) {
+      throw new Refusal(
+          "The replica set has no member '%s'".formatted(pod), "It has: " + members(", "));
+    }
+    return ref;
+  }
+
+  private String members(String separator) {
+    return observer.look().pods().stream().map(PodInfo::name).collect(joining(separator));
+  }
+
+  /** Sends a signal to every process of a pod. */
+  private void signal(String name, String pod) throws InterruptedException {
+    var _ = ref(pod);
+    observer.look().pods().stream()
+        .filter(info -> info.name().equals(pod))
+        .flatMap(info -> info.containers().stream())
+        .flatMapToLong(container -> container.pid().stream())
+        .forEach(pid -> Signals.send(name, pid));
+  }
+
+  private void thaw(String pod) throws InterruptedException {
+    if (frozen.remove(pod)) {
+      signal("CONT", pod);
+    }
+  }
+
+  private void awaitHealthy() throws InterruptedException {
+    for (String pod : Set.copyOf(frozen)) {
+      thaw(pod);
+    }
+    var _ = await("it is not healthy", now -> now.status().healthy());
+  }
+
+  private StatusSnapshot await(String otherwise, Predicate<StatusSnapshot> wanted)
+      throws InterruptedException {
+    Instant deadline = Instant.now().plus(TIMEOUT);
+    while (true) {
+      StatusSnapshot now = observer.look();
+      if (wanted.test(now)) {
+        return now;
+      }
+      if (Instant.now().isAfter(deadline)) {
+        throw new Refusal(
+            "%s: after %d s, %s. %s"
+                .formatted(set.setName(), TIMEOUT.toSeconds(), otherwise, now.status().obstacle()),
+            "See the logs of the pods in the sandbox's folder");
+      }
+      Thread.sleep(PAUSE);
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package io.setkeeper.server.control;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Signals to processes. Java itself can send only those that end one. */
+final class Signals {
+  private Signals() {}
+
+  /** Sends a signal. A process that has ended meanwhile needs none. */
+  static void send(String name, long pid) {
+    try {
+      new ProcessBuilder("kill", "-" + name, Long.toString(pid))
+          .redirectErrorStream(true)
+          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+          .start()
+          .waitFor();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the program kill is missing on this machine", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

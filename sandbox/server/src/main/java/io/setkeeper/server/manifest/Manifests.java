@@ -1,0 +1,186 @@
+package io.setkeeper.server.manifest;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.live.LiveObjects;
+import io.setkeeper.manifests.live.ServerFields;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.Ref;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The objects from the user's files, checked and in the order of their creation. What the sandbox
+ * can't have is left out, as long as a StatefulSet is left.
+ */
+public final class Manifests {
+  /** The namespace for objects that name none. */
+  public static final String DEFAULT_NAMESPACE = "default";
+
+  private static final String REMEDY =
+      "It runs mongo images and mongo sidecars (cvallance/mongo-k8s-sidecar, setkeeper): use one of"
+          + " those, or a Kubernetes cluster";
+
+  private final Predicate<Container> runs;
+  private final Consumer<String> out;
+  private final List<Manifest> taken = new ArrayList<>();
+  private final List<String> leftOut = new ArrayList<>();
+
+  private Manifests(Predicate<Container> runs, Consumer<String> out) {
+    this.runs = runs;
+    this.out = out;
+  }
+
+  /**
+   * Takes the objects from files.
+   *
+   * @param runs whether the sandbox can run a container
+   * @param out receives a line for everything that is not taken as it is
+   * @return the objects, with those first that others need, and StatefulSets last
+   * @throws Refusal for the first fault
+   */
+  public static List<Manifest> of(
+      List<SourceFile> files, Predicate<Container> runs, Consumer<String> out) {
+    Manifests manifests = new Manifests(runs, out);
+    Bundle bundle = new Bundle(files.stream().map(manifests::parsed).toList(), DEFAULT_NAMESPACE);
+    SandboxChecks.run(bundle, out);
+    bundle.items().forEach(item -> manifests.add(item, bundle));
+    manifests.reportLeftOut();
+    return manifests.taken.stream().sorted(Comparator.comparingInt(Manifests::rank)).toList();
+  }
+
+  private ParsedFile parsed(SourceFile file) {
+    String name = file.source().name();
+    ParsedFile parsed = ParsedFile.of(name, file.source().text());
+    if (parsed.objects().isEmpty()) {
+      throw new Refusal(name + " has no object in it", "Name files with Kubernetes objects");
+    }
+    parsed.remarks().forEach(remark -> out.accept("%s: %s".formatted(name, remark)));
+    return parsed;
+  }
+
+  private void add(Item item, Bundle bundle) {
+    if (item.name().isEmpty()) {
+      throw new Refusal(
+          "A %s in %s has no metadata.name".formatted(item.kind(), item.file()), "Give it a name");
+    }
+    Optional<String> creator = LiveObjects.creator(item, bundle);
+    if (creator.isPresent()) {
+      out.accept("%s is left out, because %s creates it".formatted(item, creator.get()));
+      return;
+    }
+    if (item.is("PersistentVolume") && !ServerFields.removals(item.tree()).isEmpty()) {
+      leftOut.add(item.toString()); // a volume of another cluster
+      return;
+    }
+    Ref.of(item.tree(), DEFAULT_NAMESPACE)
+        .ifPresentOrElse(
+            ref -> add(new Manifest(item.file(), ref, object(item))),
+            () -> {
+              checkVersion(item);
+              leftOut.add(item.toString());
+            });
+  }
+
+  /** Checks that the sandbox does not have the object's kind in another version. */
+  private static void checkVersion(Item item) {
+    Kind.named(item.kind())
+        .filter(_ -> !item.isCustom())
+        .ifPresent(
+            type -> {
+              throw new Refusal(
+                  "The %s in %s has apiVersion %s, which the sandbox does not support"
+                      .formatted(item, item.file(), item.apiVersion()),
+                  "Write apiVersion: " + String.join(" or ", type.apiVersions()));
+            });
+  }
+
+  private ObjectNode object(Item item) {
+    ObjectNode object = (ObjectNode) ServerFields.without(item.tree()).deepCopy();
+    if (item.is("PersistentVolumeClaim") && !object.equals(item.tree())) {
+      // Its volume is in the cluster from which it was read.
+      Json.with(object, "spec").remove("volumeName");
+    }
+    PublicService.makeOrdinary(object).ifPresent(out);
+    return object;
+  }
+
+  /**
+   * Takes an object. Containers that the sandbox can't run are left out, such as an exporter. A
+   * StatefulSet without any other container is left out as a whole.
+   */
+  private void add(Manifest manifest) {
+    List<ObjectNode> containers =
+        manifest.ref().type().equals(Kind.STATEFUL_SET)
+            ? Fields.objects(manifest.object(), "spec", "template", "spec", "containers")
+            : List.of();
+    List<ObjectNode> strange =
+        containers.stream().filter(c -> !runs.test(new Container("containers", 0, c))).toList();
+    if (!strange.isEmpty() && strange.size() == containers.size()) {
+      String image = Json.text(strange.getFirst(), "image");
+      leftOut.add("StatefulSet %s (image %s)".formatted(manifest.ref().name(), image));
+      return;
+    }
+    if (!strange.isEmpty()
+        && containers.stream()
+            .filter(container -> !strange.contains(container))
+            .allMatch(container -> new Container("containers", 0, container).isSidecar())) {
+      throw new Refusal(
+          "The sandbox can't run the image '%s' of container '%s' (%s in %s)"
+              .formatted(
+                  Json.text(strange.getFirst(), "image"),
+                  Json.text(strange.getFirst(), "name"),
+                  manifest.ref(),
+                  manifest.file()),
+          REMEDY);
+    }
+    for (ObjectNode container : strange) {
+      Json.list(Json.with(manifest.object(), "spec", "template", "spec"), "containers")
+          .removeIf(container::equals);
+      leftOut.add(
+          "container %s of %s (image %s)"
+              .formatted(
+                  Json.text(container, "name"),
+                  manifest.ref().name(),
+                  Json.text(container, "image")));
+    }
+    taken.add(manifest);
+  }
+
+  private void reportLeftOut() {
+    if (leftOut.isEmpty()) {
+      return;
+    }
+    String names = String.join(", ", leftOut);
+    if (taken.stream().noneMatch(m -> m.ref().type().equals(Kind.STATEFUL_SET))) {
+      throw new Refusal(
+          "The files have no StatefulSet that the sandbox can run, only " + names, REMEDY);
+    }
+    out.accept("Left out, because the sandbox can't have them: " + names);
+  }
+
+  /**
+   * An object's rank in the order of creation: namespaces and classes, then what pods read, then
+   * Services, then what creates pods.
+   */
+  private static int rank(Manifest manifest) {
+    return switch (manifest.ref().type().kind()) {
+      case "Namespace" -> 0;
+      case "StorageClass", "PersistentVolume" -> 1;
+      case "Service" -> 3;
+      case "StatefulSet", "Pod" -> 4;
+      default -> 2;
+    };
+  }
+}

@@ -1,0 +1,78 @@
+package io.setkeeper.server.mongod;
+
+import io.setkeeper.remote.Environment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The folder with the downloaded releases.
+ *
+ * <pre>
+ * 8.0.17/mongod               from MongoDB's archive
+ * 8.0.23-conda-forge/mongod   the folder is a link into conda-forge/: see {@link CondaFolder}
+ * fileSets/HASH/mongod        from earlier versions of Setkeeper
+ * </pre>
+ *
+ * <p>A mongos is beside each mongod, unless an earlier version of Setkeeper has downloaded it.
+ */
+record MongodCache(Path folder) {
+  /** The name of the program. */
+  static final String PROGRAM = "mongod";
+
+  static MongodCache of(Environment environment) {
+    return new MongodCache(environment.cacheHome().resolve("mongodb").toAbsolutePath().normalize());
+  }
+
+  /** The folder of a release from MongoDB's archive. It need not exist. */
+  Path home(String version) {
+    return folder.resolve(version);
+  }
+
+  /** The program of a release from MongoDB's archive. It need not exist. */
+  Path program(String version) {
+    return home(version).resolve(PROGRAM);
+  }
+
+  /** Whether MongoDB's archive of a release was downloaded. */
+  boolean has(String version) {
+    return Files.isExecutable(program(version));
+  }
+
+  /** The newest program that will do and that starts on this machine. */
+  Optional<MongodProgram.Native> find(WantedVersion wanted) {
+    return working(reason -> {}).stream()
+        .filter(mongod -> wanted.accepts(mongod.version()))
+        .findFirst();
+  }
+
+  /**
+   * The downloaded programs that start on this machine, newest first.
+   *
+   * @param reasons receives why the others don't
+   */
+  List<MongodProgram.Native> working(Consumer<String> reasons) {
+    return Stream.of(folder, folder.resolve("fileSets"))
+        .flatMap(parent -> entries(parent).stream())
+        .map(home -> home.resolve(PROGRAM))
+        .filter(path -> Files.isRegularFile(path) && Files.isExecutable(path))
+        .filter(path -> !UnfinishedFolder.holds(path))
+        .flatMap(program -> MongodBinary.tryOut(program, reasons).stream())
+        .sorted(Comparator.comparing(MongodProgram.Native::version, WantedVersion.NEWEST_FIRST))
+        .toList();
+  }
+
+  private static List<Path> entries(Path parent) {
+    try (Stream<Path> entries = Files.list(parent)) {
+      return entries.sorted().toList();
+    } catch (IOException | UncheckedIOException unreadable) {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package io.setkeeper.server.mongod;
+
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.StateFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The record of the mongod that wrote a sandbox's volumes. The stand-in and a real mongod can't
+ * read each other's files, so a later {@code up} uses the same kind.
+ */
+public final class MongodMemory {
+  /** The variable with the value of {@code --mongod} for new sandboxes. */
+  static final String DEFAULT_VARIABLE = "SETKEEPER_MONGOD";
+
+  private MongodMemory() {}
+
+  /**
+   * The value for {@code --mongod}: the user's own, or else the mongod that was used before. For a
+   * new sandbox it is the one in the environment, or else {@code auto}. An explicit {@code auto}
+   * keeps the mongod that was used before, too.
+   */
+  public static String word(StateFolder state, Optional<String> given) {
+    return word(state, given, Environment.ofProcess());
+  }
+
+  static String word(StateFolder state, Optional<String> given, Environment environment) {
+    return given
+        .filter(word -> !word.equals(MongodChoice.AUTO))
+        .or(() -> read(state).map(p -> isGone(p) ? version(state).orElse(p) : p))
+        .orElseGet(() -> wordForNew(given, environment));
+  }
+
+  /** The value for a sandbox that is certainly new. */
+  public static String wordForNew(Optional<String> given, Environment environment) {
+    return given.or(() -> environment.get(DEFAULT_VARIABLE)).orElse(MongodChoice.AUTO);
+  }
+
+  /** Whether a program was deleted since. Its version can be downloaded again. */
+  private static boolean isGone(String program) {
+    return !program.equals(MongodProgram.STANDIN) && !Files.exists(Path.of(program));
+  }
+
+  /**
+   * Checks that a program can read the volumes.
+   *
+   * @throws Refusal if the other kind wrote them
+   */
+  public static void check(StateFolder state, MongodProgram program) {
+    boolean standIn = program instanceof MongodProgram.StandIn;
+    read(state)
+        .filter(before -> before.equals(MongodProgram.STANDIN) != standIn)
+        .ifPresent(
+            before -> {
+              throw new Refusal(
+                  "The volumes in %s were written by %s, which %s can't read"
+                      .formatted(
+                          state.path(), named(before), standIn ? "the stand-in" : "a real mongod"),
+                  ("Use --mongod %s, delete the data with setkeeper down --volumes, or name another"
+                          + " folder: --state DIR")
+                      .formatted(before));
+            });
+    checkRelease(state, program);
+  }
+
+  /**
+   * Checks that the volumes are not too old for a program. Whether they are too new depends on
+   * their feature compatibility version, which only a mongod can read.
+   *
+   * @throws Refusal if they are; the message has the way to that release
+   */
+  private static void checkRelease(StateFolder state, MongodProgram program) {
+    Optional<MongoVersion> before = version(state).flatMap(MongoVersion::parse);
+    Optional<MongoVersion> now =
+        program instanceof MongodProgram.Native(var _, String version)
+            ? MongoVersion.parse(version)
+            : Optional.empty();
+    boolean isUpgraded = Files.exists(state.releases());
+    if (isUpgraded
+        || before.isEmpty()
+        || now.isEmpty()
+        || before.get().roadTo(now.get()).size() <= 1) {
+      return;
+    }
+    throw new Refusal(
+        "The volumes in %s were written by MongoDB %s, which MongoDB %s can't open"
+            .formatted(state.path(), before.get(), now.get()),
+        "Start the set with --mongod %s, and upgrade it: setkeeper upgrade --to %s"
+            .formatted(before.get(), now.get()));
+  }
+
+  /**
+   * Checks that the user's choice is the mongod that runs.
+   *
+   * @throws Refusal if it is not
+   */
+  public static void checkRunning(StateFolder state, String word) {
+    read(state)
+        .filter(before -> !word.equals(MongodChoice.AUTO) && !word.equals(before))
+        .filter(_ -> version(state).filter(new WantedVersion(word)::accepts).isEmpty())
+        .ifPresent(
+            before -> {
+              throw new Refusal(
+                  "The sandbox in %s runs with %s, not with --mongod %s"
+                      .formatted(state.path(), named(before), word),
+                  "Omit --mongod, or stop the sandbox first: setkeeper down");
+            });
+  }
+
+  /** The mongod that a running sandbox has recorded. */
+  public static MongodProgram running(StateFolder state) {
+    return MongodProgram.parse(read(state).orElse(MongodProgram.STANDIN));
+  }
+
+  /** Records the mongod that runs from now on. */
+  public static void write(StateFolder state, MongodProgram program) {
+    try {
+      String version =
+          switch (program) {
+            case MongodProgram.StandIn() -> "";
+            case MongodProgram.Native(Path binary, String number) -> number + "\n";
+          };
+      Files.writeString(state.mongod(), program + "\n" + version);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String named(String word) {
+    return word.equals(MongodProgram.STANDIN) ? "the stand-in" : word;
+  }
+
+  private static Optional<String> read(StateFolder state) {
+    return lines(state).findFirst();
+  }
+
+  /** The version of a real mongod. Earlier versions of Setkeeper did not record it. */
+  private static Optional<String> version(StateFolder state) {
+    return lines(state).skip(1).findFirst();
+  }
+
+  private static Stream<String> lines(StateFolder state) {
+    try {
+      return Files.readString(state.mongod()).strip().lines();
+    } catch (IOException none) {
+      return Stream.empty(); // if the folder can't be read, the start reports why
+    }
+  }
+}

@@ -1,0 +1,371 @@
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A benchmark for the example's replica set on the real Kubernetes of {@code e2e/cluster}: how fast
+ * it forms, how fast it follows {@code spec.replicas}, how it recovers when its primary stops, and
+ * what idle sidecars cost.
+ *
+ * <p>Run it from a built checkout, on a running cluster that has both images, with nothing else
+ * running: {@code e2e/cluster enter java -cp 'cli/target/dist/lib/*'
+ * tests/benchmarks/OnCluster.java [--runs N] [--departures N] [--idle SECONDS] [--version IMAGES'
+ * TAG] [--mongod-image IMAGE] [--old-sidecar IMAGE]}, with the java of JDK 25.
+ *
+ * <p>There are {@code N} rounds (5 by default), each in its own namespaces. Mongods are polled
+ * every 100 ms, so that the figures can be compared with those of another sidecar and of changes by
+ * hand. With {@code --old-sidecar}, each round runs a second time, with this image of
+ * cvallance/mongo-k8s-sidecar instead of Setkeeper, and as the recipe has it: without probes and
+ * hook, and with a grace period of 10 s. Only the first round measures the idle set. At the end,
+ * {@link Departures} runs with Setkeeper alone (3 rounds by default). A stall is the longest time
+ * between two acknowledged majority writes of one client with retryable writes. Prints the median,
+ * the lowest and the highest value.
+ */
+public final class OnCluster implements AutoCloseable {
+  private static final long ASK_MILLIS = 100;
+  private static final long WRITE_PAUSE_MILLIS = 40;
+
+  /** How often a round deletes the primary's pod. The stall varies with the timers of mongod. */
+  private static final int DELETIONS = 3;
+
+  private static final Pattern AUDIT_ID = Pattern.compile("\"auditID\":\"([^\"]+)\"");
+
+  private final KubernetesClient kubernetes = kubernetes();
+  private final Harness harness = new Harness(ASK_MILLIS);
+  private final Mongods mongods = new Mongods(harness, this::pods);
+  private final String[] args;
+  private final String oldSidecar;
+  private String namespace = "";
+  private Map<String, String> addresses = Map.of();
+  private long listed;
+
+  /**
+   * @param oldSidecar the image of the old sidecar; empty for Setkeeper's
+   */
+  private OnCluster(String[] args, String oldSidecar) {
+    this.args = args;
+    this.oldSidecar = oldSidecar;
+  }
+
+  public static void main(String[] args) throws Exception {
+    System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
+    // A pod that was recreated has another address.
+    java.security.Security.setProperty("networkaddress.cache.ttl", "1");
+    java.security.Security.setProperty("networkaddress.cache.negative.ttl", "0");
+    int runs = Integer.parseInt(Harness.option(args, "--runs", "5"));
+    String old = Harness.option(args, "--old-sidecar", "");
+    try (OnCluster ours = new OnCluster(args, "");
+        OnCluster others = new OnCluster(args, old)) {
+      for (int run = 1; run <= runs; run++) {
+        ours.measure("figures", run);
+        if (!old.isEmpty()) {
+          others.measure("figures-old", run);
+        }
+      }
+      if (!old.isEmpty()) {
+        ours.harness.printBeside("the old sidecar", others.harness);
+      }
+    }
+    int departures = Integer.parseInt(Harness.option(args, "--departures", "3"));
+    if (departures > 0) {
+      try (OnCluster ours = new OnCluster(args, "")) {
+        ours.inNamespace("figures-departures", () -> ours.measureDepartures(departures));
+      }
+    }
+  }
+
+  private void measureDepartures(int runs) throws Exception {
+    measureForming("OrderedReady");
+    try (Writer writer = new Writer(uri(), WRITE_PAUSE_MILLIS)) {
+      Departures departures = new Departures(harness, mongods, writer, kubernetes, namespace);
+      for (int run = 1; run <= runs; run++) {
+        departures.measure();
+      }
+      harness.note("acknowledged writes that are not there", writer.end().size());
+    }
+    harness.print();
+  }
+
+  private void measure(String name, int run) throws Exception {
+    inNamespace(
+        name + "-parallel-" + run,
+        () -> {
+          measureForming("Parallel");
+          try (Writer writer = new Writer(uri(), WRITE_PAUSE_MILLIS)) {
+            measureScalingUp("Parallel", writer);
+          }
+        });
+    inNamespace(
+        name + "-" + run,
+        () -> {
+          measureForming("OrderedReady");
+          if (run == 1) {
+            measureIdle();
+          }
+          measureChanges();
+        });
+    System.out.printf("%n%s, %d rounds:%n", name, run);
+    harness.print();
+  }
+
+  @Override
+  public void close() {
+    mongods.close();
+    kubernetes.close();
+  }
+
+  private static KubernetesClient kubernetes() {
+    Config config = Config.autoConfigure(null);
+    try {
+      return new KubernetesClientBuilder().withConfig(config).build();
+    } catch (KubernetesClientException notRsa) {
+      config.setClientKeyAlgo("EC"); // fabric8 takes every PKCS #8 key for an RSA key
+      return new KubernetesClientBuilder().withConfig(config).build();
+    }
+  }
+
+  private void inNamespace(String name, Harness.Deed deed) throws Exception {
+    namespace = name;
+    listed = 0;
+    System.err.println(name);
+    kubernetes
+        .resource(new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build())
+        .create();
+    try {
+      deed.run();
+    } finally {
+      mongods.close();
+      statefulSet().delete();
+      kubernetes.namespaces().withName(name).delete();
+      harness.await(name + " is gone", () -> kubernetes.namespaces().withName(name).get() == null);
+    }
+  }
+
+  /** Measures the time from creating the manifests to a set of three. */
+  private void measureForming(String policy) throws Exception {
+    List<HasMetadata> objects = recipe(policy);
+    long start = System.nanoTime();
+    objects.forEach(object -> kubernetes.resource(object).inNamespace(namespace).create());
+    measureGrowth("create, " + policy, start, 3);
+  }
+
+  private void measureScalingUp(String policy, Writer writer) throws Exception {
+    harness.await("writes", () -> writer.done() > 0);
+    long start = System.nanoTime();
+    statefulSet().scale(5);
+    measureGrowth("3 → 5, " + policy, start, 5);
+  }
+
+  /** Measures the time from the start until all members are healthy, and until all vote. */
+  private void measureGrowth(String what, long start, int members) throws Exception {
+    mongods.awaitHealthy(members);
+    harness.note(what + " → all members healthy (s)", (System.nanoTime() - start) / 1e9);
+    mongods.awaitVoters(members);
+    harness.note(what + " → all vote, committed (s)", (System.nanoTime() - start) / 1e9);
+  }
+
+  private List<HasMetadata> recipe(String policy) throws Exception {
+    String tag = Harness.option(args, "--version", "0.1.0-SNAPSHOT");
+    Path folder = Files.createTempDirectory("setkeeper-figures-");
+    Path said = folder.resolve("said");
+    Path output = folder.resolve("modern");
+    Process modernize =
+        new ProcessBuilder(
+                "./setkeeper",
+                "modernize",
+                "--kubernetes",
+                kubernetes.getKubernetesVersion().getMajor()
+                    + "."
+                    + kubernetes.getKubernetesVersion().getMinor().replaceAll("[^0-9].*", ""),
+                "--image",
+                "setkeeper/keeper:" + tag,
+                "--storage-class",
+                "standard",
+                "--namespace",
+                namespace,
+                "-o",
+                output.toString(),
+                "examples/mongo")
+            .redirectErrorStream(true)
+            .redirectOutput(said.toFile())
+            .start();
+    if (modernize.waitFor() != 0) {
+      throw new IllegalStateException(Files.readString(said));
+    }
+    String mongod = Harness.option(args, "--mongod-image", "setkeeper/mongod:8.0");
+    List<HasMetadata> objects = new ArrayList<>();
+    try (Stream<Path> files = Files.list(output)) {
+      for (Path file : files.sorted().toList()) {
+        String text =
+            Files.readString(file)
+                .replaceAll("(?m)^(\\s*-?\\s*image:\\s*)mongo\\s*$", "$1" + mongod);
+        try (InputStream in =
+            new java.io.ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))) {
+          objects.addAll(kubernetes.load(in).items());
+        }
+      }
+    }
+    Harness.delete(folder);
+    return objects.stream()
+        .map(object -> object instanceof StatefulSet set ? withSidecar(set, policy) : object)
+        .toList();
+  }
+
+  private HasMetadata withSidecar(StatefulSet set, String policy) {
+    set.getSpec().setPodManagementPolicy(policy);
+    return oldSidecar.isEmpty()
+        ? set
+        : set.edit()
+            .editSpec()
+            .editTemplate()
+            .editSpec()
+            .withTerminationGracePeriodSeconds(10L)
+            .removeMatchingFromInitContainers(c -> c.getName().equals("mongo-sidecar"))
+            .removeMatchingFromContainers(c -> c.getName().equals("mongo-sidecar"))
+            .editMatchingContainer(c -> c.getName().equals("mongo"))
+            .withLifecycle(null)
+            .withReadinessProbe(null)
+            .endContainer()
+            .addNewContainer()
+            .withName("mongo-sidecar")
+            .withImage(oldSidecar)
+            .withEnv(
+                new EnvVar("MONGO_SIDECAR_POD_LABELS", "role=mongo,environment=test", null),
+                new EnvVar("KUBERNETES_MONGO_SERVICE_NAME", "mongo", null),
+                new EnvVar("KUBE_NAMESPACE", namespace, null))
+            .endContainer()
+            .endSpec()
+            .endTemplate()
+            .endSpec()
+            .build();
+  }
+
+  /** Scales the set, stops its primary and restarts it while a client writes. */
+  private void measureChanges() throws Exception {
+    try (Writer writer = new Writer(uri(), WRITE_PAUSE_MILLIS)) {
+      measureScalingUp("OrderedReady", writer);
+      harness.await("five pods", () -> pods().size() == 5);
+      harness.note(
+          "5 → 3: scale → a config of three (s)",
+          Harness.seconds(
+              () -> {
+                statefulSet().scale(3);
+                mongods.awaitMembers(3);
+              }));
+      harness.await("three pods", () -> pods().size() == 3);
+      mongods.awaitWhole(3);
+      Departures departures = new Departures(harness, mongods, writer, kubernetes, namespace);
+      departures.underWrites(
+          "kill -9 of the primary's mongod",
+          () -> {
+            String before = mongods.primary();
+            long term = mongods.term();
+            processes(before, "mongo").forEach(NodeProcesses::kill);
+            harness.await("an election", () -> mongods.term() > term);
+            mongods.awaitWhole(3);
+          });
+      for (int i = 0; i < DELETIONS; i++) {
+        departures.measurePrimary();
+      }
+      departures.measureNextPrimary();
+      List<Long> missing = writer.end();
+      harness.note("acknowledged writes that are not there", missing.size());
+    }
+  }
+
+  private String uri() {
+    return Stream.of(0, 1, 2)
+        .map(i -> "mongo-%d.mongo.%s.svc.cluster.local:27017".formatted(i, namespace))
+        .collect(Collectors.joining(",", "mongodb://", "/?replicaSet=rs0"));
+  }
+
+  /** Measures what an idle set costs. */
+  private void measureIdle() throws Exception {
+    int seconds = Integer.parseInt(Harness.option(args, "--idle", "120"));
+    TimeUnit.SECONDS.sleep(20); // the effects of the previous steps are over by then
+    Path audit = Path.of(System.getenv("KUBECONFIG")).resolve("../../../log/audit.log").normalize();
+    long from = Files.size(audit);
+    TimeUnit.SECONDS.sleep(seconds);
+    Set<String> requests = new HashSet<>();
+    try (var in = Files.newInputStream(audit)) {
+      in.skipNBytes(from);
+      for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
+        if (line.contains("\"username\":\"system:serviceaccount:" + namespace + ":")) {
+          var id = AUDIT_ID.matcher(line);
+          requests.add(id.find() ? id.group(1) : line);
+        }
+      }
+    }
+    harness.note("requests a minute of three idle sidecars", requests.size() * 60.0 / seconds);
+    for (String pod : pods().keySet()) {
+      for (String container : List.of("mongo-sidecar", "mongo")) {
+        harness.note(
+            "RSS of the container %s (MiB)".formatted(container),
+            processes(pod, container).stream().mapToDouble(NodeProcesses::rss).sum());
+      }
+    }
+  }
+
+  private List<Long> processes(String pod, String container) throws Exception {
+    var status = kubernetes.pods().inNamespace(namespace).withName(pod).get().getStatus();
+    return NodeProcesses.of(
+        Stream.concat(
+                status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+            .filter(it -> it.getName().equals(container))
+            .findFirst()
+            .orElseThrow()
+            .getContainerID());
+  }
+
+  private RollableScalableResource<StatefulSet> statefulSet() {
+    return kubernetes.apps().statefulSets().inNamespace(namespace).withName("mongo");
+  }
+
+  private List<Pod> list() {
+    return kubernetes.pods().inNamespace(namespace).withLabel("role", "mongo").list().getItems();
+  }
+
+  /**
+   * The addresses of the pods that have one. They are read once a second, so that polling costs
+   * little.
+   */
+  private Map<String, String> pods() {
+    if (System.nanoTime() - listed > 1_000_000_000L) {
+      addresses = addresses();
+      listed = System.nanoTime();
+    }
+    return addresses;
+  }
+
+  private Map<String, String> addresses() {
+    return list().stream()
+        .filter(pod -> pod.getStatus().getPodIP() != null)
+        .collect(
+            Collectors.toMap(
+                pod -> pod.getMetadata().getName(),
+                pod -> pod.getStatus().getPodIP(),
+                (one, other) -> one,
+                TreeMap::new));
+  }
+}

@@ -1,0 +1,216 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.model.IndexOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.bson.BsonDateTime;
+import org.bson.BsonTimestamp;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The test of backups: a shop writes through a failover, and then somebody drops its orders. {@code
+ * -De2e.backupSeconds=} says for how long it writes before that.
+ */
+@Order(0)
+@ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.BACKUPS})
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("releases")
+class BackupIT {
+  private static final long WRITING_SECONDS = Long.getLong("e2e.backupSeconds", 30);
+
+  private final Set<JsonNode> proofs = ConcurrentHashMap.newKeySet();
+  private TestSet set;
+  private Setkeeper setkeeper;
+  private Shop shop;
+  private Instant failover;
+  private Instant beforeTheAccident;
+
+  @BeforeAll
+  void aShopHasAnAccident(@TempDir Path folder) throws IOException {
+    set = BackedUp.applied("backup", folder);
+    setkeeper = Setkeeper.of(set);
+    set.awaitWhole(3, 3);
+    TestSet.patiently("a copy").until(this::report, it -> !it.path("windows").isEmpty());
+    try (ProxiedClient live = ProxiedClient.of(setkeeper, "connect");
+        Shop open = Shop.open(live.client())) {
+      shop = open;
+      writeFor(WRITING_SECONDS / 2);
+      set.deleteAndAwaitAnew(set.primary());
+      failover = Instant.now();
+      writeFor(WRITING_SECONDS / 2);
+      addAnOfferThatExpires(live.client());
+      shop.awaitWritesAfter(Instant.now());
+      Document ping = live.client().getDatabase("admin").runCommand(new Document("ping", 1));
+      beforeTheAccident =
+          Instant.ofEpochSecond(ping.get("operationTime", BsonTimestamp.class).getTime() - 1L);
+      live.client().getDatabase("orders").drop();
+      shop.awaitWritesAfter(Instant.now());
+    }
+    System.out.println("Figures: steps before the accident: " + shop.stepsUntil(beforeTheAccident));
+  }
+
+  private void writeFor(long seconds) {
+    Instant end = Instant.now().plusSeconds(seconds);
+    TestSet.patiently("the writers")
+        .forever()
+        .pollInterval(Duration.ofSeconds(3))
+        .until(this::report, _ -> Instant.now().isAfter(end));
+    shop.awaitWritesAfter(end);
+  }
+
+  private static void addAnOfferThatExpires(MongoClient client) {
+    offers(client)
+        .createIndex(new Document("made", 1), new IndexOptions().expireAfter(1L, TimeUnit.MINUTES));
+    offers(client).insertOne(new Document("made", new BsonDateTime(System.currentTimeMillis())));
+  }
+
+  private static MongoCollection<Document> offers(MongoClient client) {
+    return client.getDatabase("offers").getCollection("offers");
+  }
+
+  private JsonNode report() {
+    JsonNode report = BackedUp.report(set);
+    report.optional("proof").ifPresent(proofs::add);
+    return report;
+  }
+
+  @AfterAll
+  void end() {
+    if (set != null) {
+      set.close();
+    }
+  }
+
+  @Test
+  @Order(3)
+  void theSecondBeforeTheAccidentIsRestoredIntoANewSet() throws IOException {
+    String said = setkeeper.ok("restore", "--to", beforeTheAccident.toString());
+
+    try (TestSet restored = TestSet.existing(set.target(), namespace(said), set.name());
+        ProxiedClient copy = ProxiedClient.of(Setkeeper.of(restored), "connect")) {
+      assertThat(restored.awaitWhole(3, 3).setId()).isNotEqualTo(set.seen().setId());
+      assertThat(shop.differences(copy.client(), beforeTheAccident)).isEmpty();
+      assertThat(said.strip().lines().toList().getLast()).startsWith("mongodb://");
+    }
+  }
+
+  /** This comes first, while the offer has not expired. */
+  @Test
+  @Tag("long")
+  @Order(1)
+  void noTtlIndexChangesThatSecond() throws IOException {
+    String namespace;
+    try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString());
+        ProxiedClient live = ProxiedClient.of(setkeeper, "connect")) {
+      namespace = namespace(past.said());
+      TestSet.patiently("the end of the offer")
+          .until(() -> offers(live.client()).countDocuments() == 0);
+
+      assertThat(offers(past.client()).countDocuments()).isOne();
+      assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
+    }
+    awaitTheEndOf(namespace);
+  }
+
+  @Test
+  @Order(2)
+  void thatSecondCanBeReadButNoClientChangesIt() throws IOException {
+    String namespace;
+    try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString());
+        ProxiedClient live = ProxiedClient.of(setkeeper, "connect")) {
+      namespace = namespace(past.said());
+
+      assertThatThrownBy(() -> offers(past.client()).deleteMany(new Document()))
+          .hasMessageContaining("NotWritablePrimary");
+
+      assertThat(offers(past.client()).countDocuments()).isOne();
+      assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
+      assertThat(shop.differences(live.client(), beforeTheAccident)).isNotEmpty();
+    }
+    awaitTheEndOf(namespace);
+  }
+
+  @Test
+  @Order(4)
+  void aSecondThatCantBeHadIsRefusedWithThoseThatCan() {
+    Run.Result refused =
+        Setkeeper.direct(set).run(List.of("restore", "--to", "2001-02-03 04:05:06"));
+
+    assertThat(refused.exitCode()).as(refused.errors()).isEqualTo(2);
+    assertThat(refused.errors())
+        .contains("rs0 can't be restored to 3 February 2001 04:05:06")
+        .contains("It can be restored to any second from");
+  }
+
+  /** This comes late, so that the proof runs beside the other tests. */
+  @Test
+  @Order(5)
+  void everyProofFindsIdenticalData() {
+    TestSet.patiently("a proof that began after the failover")
+        .until(
+            () -> report().path("proof"),
+            it ->
+                it.path("ended").asLong(0) - it.path("seconds").asLong(0)
+                    > failover.getEpochSecond());
+
+    System.out.println("Figures: proofs: " + proofs);
+    assertThat(proofs).allSatisfy(proof -> assertThat(proof.path("fault").asString()).isEmpty());
+  }
+
+  /** No pod is left that could say which seconds the repository has. */
+  @Test
+  @Tag("long")
+  @Order(6)
+  void aSetWithoutAnyPodIsRestoredToo() throws IOException {
+    TestSet.patiently("the archive")
+        .until(
+            () ->
+                report()
+                    .path("windows")
+                    .valueStream()
+                    .anyMatch(it -> it.path("to").asLong() > beforeTheAccident.getEpochSecond()));
+    set.scale(0);
+    TestSet.patiently("the end of the pods").until(() -> set.pods().isEmpty());
+
+    try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString())) {
+      assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
+    }
+    assertThat(setkeeper.run(List.of("restore", "--to", "2001-02-03 04:05:06")).errors())
+        .contains("It can be restored to any second from");
+  }
+
+  private void awaitTheEndOf(String namespace) {
+    TestSet.patiently("the end of the copy")
+        .until(() -> set.client().namespaces().withName(namespace).get() == null);
+  }
+
+  private static String namespace(String said) {
+    return said.lines()
+        .filter(line -> line.startsWith("namespace/"))
+        .map(line -> line.replaceFirst("namespace/(\\S+) .*", "$1"))
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,139 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Endpoints;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tests of the files in deploy/, applied as a user does. */
+@Tag("long")
+class DeployIT {
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  @Tag("cluster")
+  @ClusterNeeds(ClusterNeeds.Thing.KUBECTL)
+  void kubectlAppliesTheOverlayForThisVersionOfKubernetes() throws IOException {
+    Target target = Target.fromProperties();
+    try (TestSet set = TestSet.in(target, "deployed", "mongo")) {
+      Path own = kustomization(target, folder);
+
+      String ignored = Kubectl.ok(target, Map.of(), "apply", "-k", own.toString());
+
+      formsAndItsServiceFollowsThePrimary(set);
+    }
+  }
+
+  @Test
+  @Tag("sandbox")
+  @ClusterNeeds(ClusterNeeds.Thing.SANDBOX)
+  void upAppliesTheManifests() throws IOException {
+    Target target = Target.fromProperties();
+    try (TestSet set = TestSet.in(target, "deployed", "mongo")) {
+      copyManifests(set);
+
+      Run.ok(
+          List.of(
+              target.checkout().resolve("setkeeper").toString(),
+              "up",
+              "--detach",
+              "--timeout=10m",
+              "--filename=" + folder,
+              "--state=" + target.sandbox().orElseThrow()));
+
+      assertThat(Setkeeper.direct(set).status().path("members")).hasSize(3);
+      formsAndItsServiceFollowsThePrimary(set);
+    }
+  }
+
+  private static void formsAndItsServiceFollowsThePrimary(TestSet set) {
+    set.awaitWhole(3, 3);
+    TestSet.patiently("the Service mongo-primary leads to the primary's pod alone")
+        .untilAsserted(
+            () -> assertThat(behind(set, "mongo-primary")).containsExactly(set.primary()));
+
+    String uid = set.pod("mongo-0").getMetadata().getUid();
+    set.statefulSet().rolling().restart();
+    TestSet.patiently("mongo-0, the last one, anew")
+        .until(
+            () ->
+                set.findPod("mongo-0")
+                    .filter(pod -> !pod.getMetadata().getUid().equals(uid))
+                    .isPresent());
+    set.awaitWhole(3, 3);
+    TestSet.patiently("the Service follows the primary")
+        .untilAsserted(
+            () -> assertThat(behind(set, "mongo-primary")).containsExactly(set.primary()));
+  }
+
+  /** Copies deploy/manifests, with the set's namespace in each object. */
+  private void copyManifests(TestSet set) throws IOException {
+    try (Stream<Path> files = Files.list(set.target().checkout().resolve("deploy/manifests"))) {
+      for (Path file : files.filter(it -> !it.endsWith("kustomization.yaml")).toList()) {
+        Files.writeString(
+            folder.resolve(file.getFileName()),
+            Files.readString(file)
+                .replaceAll("(?m)^metadata:$", "$0\n  namespace: " + set.namespace()));
+      }
+    }
+  }
+
+  /** Writes the kustomization from docs/deploy.md, in the syntax of kubectl 1.20. */
+  private static Path kustomization(Target target, Path folder) throws IOException {
+    Path own = Files.createDirectory(folder.toRealPath().resolve("own"));
+    Path overlay = target.checkout().toRealPath().resolve("deploy").resolve(overlay(target));
+    Files.writeString(
+        own.resolve("kustomization.yaml"),
+        """
+        apiVersion: kustomize.config.k8s.io/v1beta1
+        kind: Kustomization
+        namespace: deployed
+        bases:
+        - %s
+        images:
+        - {name: mongo, %s}
+        - {name: setkeeper/keeper, %s}
+        """
+            .formatted(
+                own.relativize(overlay), image(target.mongodImage()), image(target.keeperImage())));
+    return own;
+  }
+
+  private static String image(String image) {
+    int tag = image.lastIndexOf(':');
+    return tag > image.lastIndexOf('/')
+        ? "newName: %s, newTag: \"%s\"".formatted(image.substring(0, tag), image.substring(tag + 1))
+        : "newName: " + image;
+  }
+
+  /**
+   * Returns the overlay for the version. PodDisruptionBudgets are in policy/v1 since 1.21, and
+   * every node knows native sidecars since 1.32.
+   */
+  private static String overlay(Target target) {
+    int minor = target.minorVersion();
+    return minor < 21
+        ? "overlays/legacy-1.20"
+        : minor < 32 ? "manifests" : "overlays/native-sidecar";
+  }
+
+  /** Returns the pods behind a Service. */
+  private static List<String> behind(TestSet set, String service) {
+    Endpoints endpoints =
+        set.client().endpoints().inNamespace(set.namespace()).withName(service).get();
+    return endpoints == null || endpoints.getSubsets() == null
+        ? List.of()
+        : endpoints.getSubsets().stream()
+            .flatMap(subset -> subset.getAddresses().stream())
+            .map(address -> address.getTargetRef().getName())
+            .toList();
+  }
+}

@@ -1,0 +1,156 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tests of what {@code status} and an Event say about a mongod that fails. */
+@Tag("cluster")
+@ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.KUBELET})
+class FailureIT {
+  private static final String FOLDER = "/trial";
+
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void anUnknownOptionIsNamed() throws IOException {
+    try (TestSet set = setOfOne("bad-option", pod -> add(pod, "--no-such-option"))) {
+      isDown(set, "does not accept its options", "--no-such-option");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void anExpiredCertificateIsNamedWithItsDates() throws IOException {
+    Authority authority = Authority.in(folder);
+    Secret secret =
+        new SecretBuilder()
+            .withNewMetadata()
+            .withName("tls")
+            .endMetadata()
+            .addToStringData("ca", authority.pem())
+            .addToStringData("own", authority.issueExpired("mongo-0"))
+            .build();
+    Consumer<PodSpec> withTls =
+        pod -> {
+          mount(pod, new VolumeBuilder().withNewSecret().withSecretName("tls").endSecret());
+          add(
+              pod,
+              "--tlsMode=allowTLS",
+              "--tlsCAFile=" + FOLDER + "/ca",
+              "--tlsCertificateKeyFile=" + FOLDER + "/own");
+        };
+    try (TestSet set = setOfOne("expired", withTls)) {
+      set.apply(secret);
+      isDown(set, "its certificate is expired", "valid from", "Renew the certificate");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @ClusterNeeds(ClusterNeeds.Thing.SMALL_VOLUMES)
+  void aFullVolumeIsNamed() throws IOException {
+    Consumer<PodSpec> onATinyVolume =
+        pod -> {
+          mount(
+              pod,
+              new VolumeBuilder()
+                  .withNewEmptyDir()
+                  .withMedium("Memory")
+                  .withSizeLimit(new Quantity("32Ki"))
+                  .endEmptyDir());
+          add(pod, "--dbpath=" + FOLDER);
+        };
+    try (TestSet set = setOfOne("full", onATinyVolume)) {
+      isDown(set, "its volume is full", "more storage");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aLackOfMemoryIsNamedWithTheLimit() throws IOException {
+    var little =
+        new ResourceRequirementsBuilder().addToLimits("memory", new Quantity("24Mi")).build();
+    try (TestSet set = setOfOne("no-memory", pod -> mongod(pod).setResources(little))) {
+      isDown(set, "needs more memory", "24Mi");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @ClusterNeeds(ClusterNeeds.Thing.RELEASES)
+  void dataOfAnotherReleaseIsNamed() throws IOException {
+    List<String> newestFirst = Target.fromProperties().releaseImages().reversed();
+    try (TestSet set =
+        setOfOne("other-release", pod -> mongod(pod).setImage(newestFirst.getFirst()))) {
+      set.awaitWhole(1, 1);
+      set.edit(
+          it -> {
+            mongod(it.getSpec().getTemplate().getSpec()).setImage(newestFirst.get(1));
+            return it;
+          });
+      isDown(set, "its data", "MongoDB");
+    }
+  }
+
+  private TestSet setOfOne(String namespace, Consumer<PodSpec> change) throws IOException {
+    return Recipe.applied(
+        namespace,
+        folder,
+        it -> {
+          it.getSpec().setReplicas(1);
+          change.accept(it.getSpec().getTemplate().getSpec());
+        });
+  }
+
+  private static Container mongod(PodSpec pod) {
+    return Containers.named(pod, "mongo");
+  }
+
+  private static void add(PodSpec pod, String... options) {
+    mongod(pod).getCommand().addAll(List.of(options));
+  }
+
+  private static void mount(PodSpec pod, VolumeBuilder volume) {
+    pod.getVolumes().add(volume.withName("trial").build());
+    mongod(pod)
+        .getVolumeMounts()
+        .add(new VolumeMountBuilder().withName("trial").withMountPath(FOLDER).build());
+  }
+
+  /** The Event may say less than {@code status}, because it has only the end of the log. */
+  private static void isDown(TestSet set, String... why) {
+    TestSet.patiently("an Event about the end of mongod")
+        .untilAsserted(
+            () ->
+                assertThat(
+                        set.client().v1().events().inNamespace(set.namespace()).list().getItems())
+                    .extracting(Event::getReason)
+                    .contains("MongodEnded"));
+    String status =
+        TestSet.patiently("a status with the reason")
+            .pollInterval(Duration.ofSeconds(5))
+            .until(
+                () -> Setkeeper.of(set).run(List.of("status")).output(),
+                said -> said.contains("ends again and again"));
+    String problem = status.substring(status.lastIndexOf("pod/mongo-0: "));
+    System.out.println("Status: " + problem.strip());
+    assertThat(problem).contains(why);
+  }
+}

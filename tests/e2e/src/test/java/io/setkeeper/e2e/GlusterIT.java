@@ -1,0 +1,263 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The tests of the recipe's three files with a GlusterFS pool behind the StorageClass. Up to 1.25,
+ * Kubernetes' own plugin serves the class, and later Setkeeper's provisioner. One test uses a class
+ * that the plugin never serves.
+ */
+@Tag("cluster")
+@ClusterNeeds(ClusterNeeds.Thing.STORAGE)
+@Order(1)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class GlusterIT {
+  private static final String OURS = "setkeeper-glusterfs";
+  private static final String PLUGIN = "kubernetes.io/glusterfs";
+  private static final String NO_PLUGIN = "kubernetes.io/glusterfs-without-plugin";
+
+  private StoragePool pool;
+  private TestSet set;
+
+  @BeforeAll
+  void apply(@TempDir Path folder) throws IOException {
+    Target target = Target.fromProperties();
+    try (KubernetesClient client = target.client()) {
+      // Their parameters can't be changed.
+      client.storage().v1().storageClasses().withName("glusterfs").delete();
+      client.storage().v1().storageClasses().withName("glusterfs-without-plugin").delete();
+      install(client, target.checkout());
+    }
+    pool = StoragePool.start(target, folder);
+    set = Recipe.onGlusterfs("gluster", folder, pool.url().orElseThrow(), PLUGIN);
+  }
+
+  @BeforeEach
+  void isWhole() {
+    set.awaitWhole(3, 3);
+    set.awaitReady(3);
+  }
+
+  /** Deletes the claims with their namespace. Their volumes and files go, too. */
+  @AfterAll
+  void end() {
+    set.close();
+    TestSet.patiently("no volume is left").until(() -> pool.volumes().isEmpty());
+    for (int machine = 1; machine <= 3; machine++) {
+      awaitNoFiles(machine, "-type", "f");
+    }
+    pool.close();
+    try (KubernetesClient client = set.target().client()) {
+      client.namespaces().withName(OURS).delete();
+    }
+  }
+
+  @Test
+  void eachMemberHasAVolumeOnAMachineOfItsOwn() {
+    haveMachinesOfTheirOwn(set);
+  }
+
+  @Test
+  void aDeletedPodComesBackWithItsData() throws Exception {
+    Map<String, Integer> ids = set.ids();
+    try (Writer writer = Writer.start(set, "deleted")) {
+      set.deleteAndAwaitAnew(set.primary());
+      writer.awaitMore(20);
+      assertThat(writer.finish().missing()).isEmpty();
+    }
+    assertThat(set.ids()).isEqualTo(ids);
+  }
+
+  @Test
+  @Tag("long")
+  void aStorageMachineThatIsCutOffCostsItsMemberAndNoAcknowledgedWrite() throws Exception {
+    String primary = set.primary();
+    int machine = pool.machineOf(volumeOf(set, primary));
+    try (Writer writer = Writer.start(set, "cut")) {
+      pool.cut(machine);
+      try {
+        TestSet.patiently("another primary")
+            .until(() -> set.now().filter(now -> !now.self().equals(primary)).isPresent());
+        writer.awaitMore(20);
+      } finally {
+        pool.join(machine);
+      }
+      set.awaitWhole(3, 3);
+      Writer.Result result = writer.finish();
+      Figures.print("the storage machine of the primary cut off", result);
+      assertThat(result.missing()).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aServiceThatIsKilledDuringACreationLeavesNoHalfMadeVolume() {
+    int before = pool.volumes().size();
+    PersistentVolumeClaim claim = claim("spare");
+    set.apply(claim);
+    TestSet.patiently("a volume in the making").until(() -> pool.volumes().size() > before);
+    pool.kill();
+    pool.serve();
+
+    TestSet.patiently("the claim gets a volume").until(() -> volume(set, "spare").isPresent());
+    assertThat(pool.volumes()).hasSize(before + 1);
+    set.client().persistentVolumeClaims().inNamespace("gluster").withName("spare").delete();
+    TestSet.patiently("the volume is deleted").until(() -> pool.volumes().size() == before);
+  }
+
+  @Test
+  @Tag("long")
+  void withoutThePluginTheProvisionerAndTheNodeDriverServeTheClass(@TempDir Path folder)
+      throws Exception {
+    try (TestSet other =
+        Recipe.onGlusterfs("gluster-csi", folder, pool.url().orElseThrow(), NO_PLUGIN)) {
+      other.awaitWhole(3, 3);
+      other.awaitReady(3);
+      haveMachinesOfTheirOwn(other);
+      try (Writer writer = Writer.start(other, "driver")) {
+        replaceDriver();
+        writer.awaitMore(20);
+        other.deleteAndAwaitAnew(other.primary());
+        writer.awaitMore(20);
+        assertThat(writer.finish().missing()).isEmpty();
+      }
+      aDeletedClaimTakesItsFilesWithItAndTheNewOneIsOnAMachineOfItsOwn(other);
+    }
+    TestSet.patiently("the volumes are deleted").until(() -> pool.volumes().size() == 3);
+  }
+
+  private void aDeletedClaimTakesItsFilesWithItAndTheNewOneIsOnAMachineOfItsOwn(TestSet other) {
+    String pod = other.primary().equals("mongo-2") ? "mongo-1" : "mongo-2";
+    String volume = volumeOf(other, pod);
+    int machine = pool.machineOf(volume);
+    String folder = pool.folderOf(volume);
+    assertThat(pool.on(machine, "find", folder, "-type", "f")).isNotEmpty();
+
+    other.deleteClaimsOf(pod);
+    other.deleteAndAwaitAnew(pod);
+
+    TestSet.patiently("the volume is deleted").until(() -> !pool.volumes().contains(volume));
+    awaitNoFiles(machine, "-path", folder + "*");
+    haveMachinesOfTheirOwn(other);
+  }
+
+  /** A volume leaves the pool's list before its folder, with Gluster's own files, is removed. */
+  private void awaitNoFiles(int machine, String test, String value) {
+    TestSet.patiently("no files on machine " + machine)
+        .untilAsserted(() -> assertThat(pool.on(machine, "find", "/srv", test, value)).isEmpty());
+  }
+
+  private void haveMachinesOfTheirOwn(TestSet members) {
+    assertThat(List.of("mongo-0", "mongo-1", "mongo-2"))
+        .extracting(pod -> pool.machineOf(volumeOf(members, pod)))
+        .doesNotHaveDuplicates();
+  }
+
+  /** Does what {@code kubectl apply -k deploy/glusterfs} does, with a second provisioner name. */
+  private static void install(KubernetesClient client, Path checkout) {
+    for (String file : List.of("namespace", "csi-driver", "access", "provisioner", "node")) {
+      Path path = checkout.resolve("deploy/glusterfs/" + file + ".yaml");
+      for (HasMetadata object : Manifests.read(client, path)) {
+        if (object instanceof Deployment provisioner) {
+          provisioner
+              .getSpec()
+              .getTemplate()
+              .getSpec()
+              .getContainers()
+              .getFirst()
+              .setEnv(
+                  List.of(
+                      new io.fabric8.kubernetes.api.model.EnvVar(
+                          "SETKEEPER_PROVISIONERS", PLUGIN + "," + NO_PLUGIN, null)));
+        }
+        HasMetadata ignored = client.resource(object).createOr(NonDeletingOperation::update);
+      }
+    }
+  }
+
+  /** Replaces the driver's pod. The volumes stay mounted, so no mongod restarts. */
+  private void replaceDriver() {
+    Pod before = driver().orElseThrow();
+    set.client().resource(before).delete();
+    TestSet.patiently("another driver")
+        .until(
+            () ->
+                driver()
+                    .filter(
+                        now -> !now.getMetadata().getUid().equals(before.getMetadata().getUid()))
+                    .filter(now -> now.getStatus().getPhase().equals("Running"))
+                    .isPresent());
+  }
+
+  private Optional<Pod> driver() {
+    return set
+        .client()
+        .pods()
+        .inNamespace(OURS)
+        .withLabel("app", OURS + "-node")
+        .list()
+        .getItems()
+        .stream()
+        .findFirst()
+        .map(Images::there);
+  }
+
+  private static PersistentVolumeClaim claim(String name) {
+    return new PersistentVolumeClaimBuilder()
+        .withNewMetadata()
+        .withName(name)
+        .endMetadata()
+        .withNewSpec()
+        .withStorageClassName("glusterfs")
+        .withAccessModes("ReadWriteOnce")
+        .withNewResources()
+        .withRequests(Map.of("storage", new Quantity("1Gi")))
+        .endResources()
+        .endSpec()
+        .build();
+  }
+
+  /** The name of the GlusterFS volume that a pod's claim is bound to. */
+  private static String volumeOf(TestSet owner, String pod) {
+    return volume(owner, "mongo-persistent-storage-" + pod).orElseThrow();
+  }
+
+  private static Optional<String> volume(TestSet owner, String claim) {
+    KubernetesClient client = owner.client();
+    return Optional.ofNullable(
+            client.persistentVolumeClaims().inNamespace(owner.namespace()).withName(claim).get())
+        .map(it -> it.getSpec().getVolumeName())
+        .map(volume -> client.persistentVolumes().withName(volume).get())
+        .flatMap(GlusterIT::path);
+  }
+
+  private static Optional<String> path(PersistentVolume volume) {
+    return Optional.ofNullable(
+        volume.getSpec().getGlusterfs() == null
+            ? volume.getSpec().getCsi().getVolumeAttributes().get("volume")
+            : volume.getSpec().getGlusterfs().getPath());
+  }
+}

@@ -1,0 +1,54 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A client of the connection string that a running {@code ./setkeeper} has printed.
+ *
+ * @param said the command's output up to there
+ */
+record ProxiedClient(Process process, String said, MongoClient client) implements AutoCloseable {
+  private static final Pattern URI = Pattern.compile("(?m)^(mongodb://.*)\\n");
+
+  /** Starts a command, such as {@code connect} or {@code at}, and connects. */
+  static ProxiedClient of(Setkeeper setkeeper, String... words) throws IOException {
+    Path log = Files.createTempFile("setkeeper-e2e", ".log");
+    Process process =
+        setkeeper
+            .process(List.of(words))
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      TestSet.patiently("a connection string")
+          .until(() -> !process.isAlive() || URI.matcher(Files.readString(log)).find());
+      String said = Files.readString(log);
+      Matcher uri = URI.matcher(said);
+      assertThat(uri.find()).as(said).isTrue();
+      return new ProxiedClient(process, said, MongoClients.create(uri.group(1) + "&w=majority"));
+    } catch (RuntimeException e) {
+      process.destroy();
+      throw e;
+    } finally {
+      Files.delete(log);
+    }
+  }
+
+  /** Ends the command as Ctrl-C does. */
+  @Override
+  public void close() {
+    client.close();
+    process.destroy();
+    process.onExit().join();
+  }
+}

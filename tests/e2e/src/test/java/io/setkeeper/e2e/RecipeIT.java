@@ -1,0 +1,240 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The tests of the recipe's set of three members. The set is formed once. Then its pods are
+ * deleted, restarted and wiped while a client writes.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(2)
+class RecipeIT {
+  private TestSet set;
+
+  @BeforeAll
+  void apply(@TempDir Path folder) throws IOException {
+    // The preStop hook may wait for this time less 20 s. That must be longer than an old kubelet
+    // needs for a pod.
+    set =
+        Recipe.applied(
+            "recipe",
+            folder,
+            it -> it.getSpec().getTemplate().getSpec().setTerminationGracePeriodSeconds(180L));
+  }
+
+  @BeforeEach
+  void isWhole() {
+    set.awaitWhole(3, 3);
+    set.awaitReady(3);
+  }
+
+  @AfterAll
+  void end() {
+    set.close();
+  }
+
+  @Test
+  @Tag("releases")
+  void threePodsAreThreeVotersUnderTheirStableNames() {
+    Seen now = set.awaitWhole(3, 3);
+    assertThat(now.members())
+        .extracting(Seen.Member::host)
+        .allMatch(
+            host -> host.matches("mongo-[0-2]\\.mongo\\.recipe\\.svc\\.cluster\\.local:27017"));
+    assertThat(set.ids()).isEqualTo(Map.of("mongo-0", 0, "mongo-1", 1, "mongo-2", 2));
+  }
+
+  @Test
+  void thePrimarysPodBearsTheLabelThatServicesSelect() {
+    String primary = set.primary();
+    TestSet.patiently("the label on " + primary)
+        .untilAsserted(
+            () ->
+                assertThat(set.pods().stream().filter(RecipeIT::isLabelledPrimary))
+                    .extracting(pod -> pod.getMetadata().getName())
+                    .containsExactly(set.primary()));
+  }
+
+  @Test
+  void theCommandReportsTheMembersTheirNamesAndTheSidecarsLog() {
+    Setkeeper setkeeper = Setkeeper.direct(set);
+
+    JsonNode status = setkeeper.awaitHealthy();
+
+    assertThat(status.path("set").asString()).isEqualTo("rs0");
+    assertThat(status.path("members").valueStream().map(m -> m.path("state").asString()))
+        .containsExactlyInAnyOrder("PRIMARY", "SECONDARY", "SECONDARY");
+    assertThat(status.path("keeper").path("writer")).isEqualTo(status.path("primary"));
+    assertThat(setkeeper.ok("uri", "--internal").strip())
+        .startsWith("mongodb://mongo-0.mongo.recipe.svc.cluster.local:27017,mongo-1.")
+        .endsWith("/?replicaSet=rs0");
+    assertThat(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")).contains("mongo-0");
+  }
+
+  @Test
+  @Tag("releases")
+  void aDeletedPrimaryComesBackAndNoWriteIsLost() throws Exception {
+    String primary = set.primary();
+    Map<String, Integer> ids = set.ids();
+    String uid = set.pod(primary).getMetadata().getUid();
+
+    Writer.Result result =
+        underWrites(
+            "deleted",
+            () -> {
+              Setkeeper.direct(set).ok("delete", "pod/" + primary);
+              awaitAllAnew(List.of(uid));
+            });
+    Figures.print("the primary's pod deleted", result);
+    assertThat(result.missing()).isEmpty();
+    assertThat(set.ids()).isEqualTo(ids);
+  }
+
+  @Test
+  @Tag("long")
+  void podsThatAreAllDeletedAtOnceComeBackAsTheSetThatTheyWere() throws Exception {
+    Seen before = set.awaitWhole(3, 3);
+    List<String> uids = set.uids();
+    Writer.Result result =
+        underWrites(
+            "all-deleted",
+            () -> {
+              set.pods().forEach(pod -> set.delete(pod.getMetadata().getName()));
+              awaitAllAnew(uids);
+            });
+    Figures.print("all pods deleted at once", result);
+    assertThat(result.missing()).isEmpty();
+    assertThat(result.failed()).isEmpty();
+    assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(before.setId());
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("releases")
+  void aRollingRestartFailsNoRetryableWrite() throws Exception {
+    List<String> uids = set.uids();
+    Writer.Result result =
+        underWrites(
+            "restarted",
+            () -> {
+              set.statefulSet().rolling().restart();
+              awaitAllAnew(uids);
+            });
+    Figures.print("a rolling restart", result);
+    assertThat(result.missing()).isEmpty();
+    assertThat(result.failed()).isEmpty();
+  }
+
+  /**
+   * Checks the preStop hook: a deleted member keeps running while the others need it for a
+   * majority. That member must have the higher ordinal, because a StatefulSet with ordered pods
+   * does not create a pod above one that is terminating.
+   */
+  @Test
+  @Tag("long")
+  void aSecondaryThatIsDeletedWhileAnotherIsAwayGoesOnUntilItIsNotNeeded() throws Exception {
+    Seen before = set.awaitWhole(3, 3);
+    List<Pod> secondaries =
+        set.pods().stream()
+            .filter(pod -> !pod.getMetadata().getName().equals(before.self()))
+            .toList();
+    Pod away = secondaries.getFirst();
+    Pod needed = secondaries.getLast();
+    List<String> uids = secondaries.stream().map(pod -> pod.getMetadata().getUid()).toList();
+    Writer.Result result =
+        underWrites(
+            "needed",
+            () -> {
+              set.delete(away.getMetadata().getName());
+              TestSet.patiently("its mongod ends: it answers nobody any more")
+                  .until(() -> set.mongods().ask(away).isEmpty());
+              set.delete(needed.getMetadata().getName());
+              goesOnUntilBack(needed, away);
+              awaitAllAnew(uids);
+            });
+    Figures.print("two secondaries deleted", result);
+    assertThat(result.missing()).isEmpty();
+    assertThat(result.failed()).isEmpty();
+    assertThat(set.primary()).isEqualTo(before.self());
+  }
+
+  /**
+   * Waits until the first pod is back. A single missing answer proves nothing, because the API
+   * server may be busy.
+   */
+  private void goesOnUntilBack(Pod needed, Pod away) {
+    AtomicInteger silences = new AtomicInteger();
+    AtomicBoolean back = new AtomicBoolean();
+    TestSet.patiently("one is back, or the other has ended too")
+        .until(
+            () -> {
+              back.set(isBack(away));
+              boolean answers = set.mongods().ask(needed).isPresent();
+              silences.set(answers ? 0 : silences.get() + 1);
+              return back.get() || silences.get() > 2;
+            });
+    assertThat(back).as("the one that was deleted first is back before the other ends").isTrue();
+  }
+
+  private boolean isBack(Pod pod) {
+    return set.findPod(pod.getMetadata().getName())
+        .filter(now -> !now.getMetadata().getUid().equals(pod.getMetadata().getUid()))
+        .flatMap(set.mongods()::ask)
+        .isPresent();
+  }
+
+  @Test
+  @Tag("long")
+  void aMemberWhoseVolumeIsGoneSyncsAnewUnderItsId() throws Exception {
+    String wiped = set.primary().equals("mongo-2") ? "mongo-1" : "mongo-2";
+    Map<String, Integer> ids = set.ids();
+    Writer.Result result =
+        underWrites(
+            "wiped",
+            () -> {
+              set.deleteClaimsOf(wiped);
+              set.deleteAndAwaitAnew(wiped);
+            });
+    assertThat(result.missing()).isEmpty();
+    assertThat(set.ids()).isEqualTo(ids);
+  }
+
+  private void awaitAllAnew(List<String> before) {
+    TestSet.patiently("every pod anew")
+        .until(
+            () -> {
+              List<String> now = set.uids();
+              return now.size() == 3 && now.stream().noneMatch(before::contains);
+            });
+    set.awaitWhole(3, 3);
+  }
+
+  private Writer.Result underWrites(String collection, Runnable what) throws Exception {
+    try (Writer writer = Writer.start(set, collection)) {
+      what.run();
+      writer.awaitMore(20);
+      return writer.finish();
+    }
+  }
+
+  private static boolean isLabelledPrimary(Pod pod) {
+    return "primary".equals(pod.getMetadata().getLabels().get("setkeeper.io/role"));
+  }
+}

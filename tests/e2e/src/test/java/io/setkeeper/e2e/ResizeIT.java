@@ -1,0 +1,226 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The tests of {@code ./setkeeper resize}, while a client writes. The set has a StorageClass of its
+ * own, whose volumes can grow until the last test.
+ */
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ResizeIT {
+  private static final String STORAGE_CLASS = "e2e-resize";
+
+  private TestSet set;
+  private Setkeeper setkeeper;
+
+  @BeforeAll
+  void apply(@TempDir Path folder) throws IOException {
+    allowGrowth(true);
+    set =
+        Recipe.applied(
+            "resize",
+            folder,
+            it -> {
+              it.getSpec().getTemplate().getSpec().setTerminationGracePeriodSeconds(180L);
+              it.getSpec()
+                  .getVolumeClaimTemplates()
+                  .forEach(claim -> claim.getSpec().setStorageClassName(STORAGE_CLASS));
+            });
+    setkeeper = Setkeeper.direct(set);
+    set.awaitWhole(3, 3);
+    set.awaitReady(3);
+  }
+
+  @AfterAll
+  void end() {
+    if (set != null) {
+      set.close();
+    }
+  }
+
+  @Test
+  @Order(1)
+  @ClusterNeeds(ClusterNeeds.Thing.GROWTH)
+  void volumesGrowAndTheNewStatefulSetTakesOverTheRunningPods() throws Exception {
+    String[] resize = {"resize", "--storage", "200Gi"};
+
+    growsUnderItsPods(
+        "200Gi",
+        () -> {
+          setkeeper.killAt("mongo-1", resize);
+          assertThat(setkeeper.ok(resize)).contains("storage: 200Gi");
+        });
+
+    assertThat(setkeeper.ok(resize)).contains("There is nothing to do");
+  }
+
+  @Test
+  @Tag("long")
+  @Order(2)
+  @ClusterNeeds(ClusterNeeds.Thing.GROWTH)
+  void aCommandThatIsKilledWhileThereIsNoStatefulSetGoesOn() throws Exception {
+    String[] resize = {"resize", "--storage", "300Gi"};
+    String former = set.statefulSet().get().getMetadata().getUid();
+
+    growsUnderItsPods(
+        "300Gi",
+        () -> {
+          killWhileItIsReplaced(set, former, resize);
+          setkeeper.ok(resize);
+        });
+  }
+
+  @Test
+  @Tag("long")
+  @Order(3)
+  void whereVolumesCantGrowTheMembersMoveOntoNewOnesWhichMayBeSmaller() throws Exception {
+    allowGrowth(false);
+    Map<String, Integer> ids = set.ids();
+    List<String> claims = claimUids();
+
+    Run.Result refused = setkeeper.run(List.of("resize", "--storage", "400Gi"));
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.errors()).contains("can't grow", "--new-volumes");
+
+    Story.underAWriter(
+        set,
+        "new volumes",
+        () -> {
+          assertThat(
+                  new Interruptions(set).survivedBy("resize", "--storage", "50Gi", "--new-volumes"))
+              .contains("storage: 50Gi");
+          assertThat(set.seen().members()).allMatch(member -> member.votes() == 1);
+        });
+
+    set.awaitWhole(3, 3);
+    assertThat(set.ids()).isEqualTo(ids);
+    allHave("50Gi");
+    assertThat(claimUids()).doesNotContainAnyElementsOf(claims);
+  }
+
+  /** Checks that a growth replaces the StatefulSet, and neither pods nor claims. */
+  private void growsUnderItsPods(String size, Story growth) throws Exception {
+    List<String> pods = set.uids();
+    List<String> claims = claimUids();
+    List<String> revisions = revisions(set);
+    String former = set.statefulSet().get().getMetadata().getUid();
+
+    Story.underAWriter(set, "volumes of " + size, growth);
+
+    StatefulSet now = set.statefulSet().get();
+    assertThat(now.getMetadata().getUid()).isNotEqualTo(former);
+    TestSet.patiently("the new StatefulSet owns the pods").until(() -> owns(now, set.pods()));
+    assertThat(set.uids()).isEqualTo(pods);
+    assertThat(claimUids()).isEqualTo(claims);
+    assertThat(revisions(set)).isEqualTo(revisions);
+    allHave(size);
+  }
+
+  private void allHave(String size) {
+    assertThat(claims(set)).extracting(ResizeIT::capacity).containsExactly(size, size, size);
+    assertThat(set.client().apps().statefulSets().inNamespace(set.namespace()).list().getItems())
+        .hasSize(1);
+    assertThat(set.statefulSet().get().getSpec().getVolumeClaimTemplates())
+        .extracting(
+            claim -> String.valueOf(claim.getSpec().getResources().getRequests().get("storage")))
+        .containsExactly(size);
+  }
+
+  private List<String> claimUids() {
+    return claims(set).stream().map(claim -> claim.getMetadata().getUid()).sorted().toList();
+  }
+
+  /** Writes the set's StorageClass, which has the cluster's provisioner. */
+  private static void allowGrowth(boolean mayGrow) {
+    Target target = Target.fromProperties();
+    try (KubernetesClient client = target.client()) {
+      StorageClass present =
+          client.storage().v1().storageClasses().withName(target.storageClass()).get();
+      StorageClass ignored =
+          client
+              .resource(
+                  new StorageClassBuilder()
+                      .withNewMetadata()
+                      .withName(STORAGE_CLASS)
+                      .endMetadata()
+                      .withProvisioner(present.getProvisioner())
+                      .withParameters(present.getParameters())
+                      .withVolumeBindingMode(present.getVolumeBindingMode())
+                      .withAllowVolumeExpansion(mayGrow)
+                      .build())
+              .createOr(NonDeletingOperation::update);
+    }
+  }
+
+  private static void killWhileItIsReplaced(TestSet set, String former, String... words)
+      throws IOException {
+    Process process =
+        Setkeeper.direct(set)
+            .process(List.of(words))
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    try {
+      TestSet.patiently("the StatefulSet is about to be replaced")
+          .pollInterval(Duration.ofMillis(10))
+          .until(() -> isLeaving(set, former) || !process.isAlive());
+      assertThat(process.isAlive()).as("the command is still at work").isTrue();
+    } finally {
+      Setkeeper.end(process);
+    }
+  }
+
+  private static boolean isLeaving(TestSet set, String former) {
+    return Optional.ofNullable(set.statefulSet().get())
+        .filter(it -> it.getMetadata().getUid().equals(former))
+        .filter(it -> it.getMetadata().getDeletionTimestamp() == null)
+        .isEmpty();
+  }
+
+  private static boolean owns(StatefulSet set, List<Pod> pods) {
+    return pods.stream()
+        .allMatch(
+            pod ->
+                pod.getMetadata().getOwnerReferences().stream()
+                    .anyMatch(owner -> owner.getUid().equals(set.getMetadata().getUid())));
+  }
+
+  private static List<String> revisions(TestSet set) {
+    return set.pods().stream()
+        .map(pod -> pod.getMetadata().getLabels().get("controller-revision-hash"))
+        .toList();
+  }
+
+  private static List<PersistentVolumeClaim> claims(TestSet set) {
+    return set.client().persistentVolumeClaims().inNamespace(set.namespace()).list().getItems();
+  }
+
+  private static String capacity(PersistentVolumeClaim claim) {
+    return String.valueOf(claim.getStatus().getCapacity().get("storage"));
+  }
+}

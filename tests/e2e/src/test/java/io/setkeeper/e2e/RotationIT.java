@@ -1,0 +1,106 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tests of {@code setkeeper rotate}, in a set with a key file, a login and TLS. */
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(2)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RotationIT {
+  private static final String USER = "app";
+
+  private TestSet set;
+
+  /** The client that writes is another user than the sidecars, whose password changes. */
+  @BeforeAll
+  void apply(@TempDir Path folder) throws Exception {
+    TestSet secured = Secured.applied("rotation", folder).set();
+    secured.awaitWhole(3, 3);
+    Document user =
+        new Document("createUser", USER).append("pwd", USER).append("roles", List.of("root"));
+    assertThat(secured.mongods().run(secured.pod(secured.primary()), user)).containsKey("ok");
+    set = secured.as(USER + ":" + USER);
+  }
+
+  @AfterAll
+  void end() {
+    if (set != null) {
+      set.close();
+    }
+  }
+
+  @Test
+  @Order(1)
+  void theMembersGetAnotherKeyInSpiteOfInterruptions() throws Exception {
+    Story.underAWriter(
+        set,
+        "another key file",
+        () ->
+            assertThat(new Interruptions(set).survivedBy("rotate", "key-file"))
+                .contains("has begun already", "with the new key"));
+
+    set.awaitWhole(3, 3);
+  }
+
+  /** The command's own login is the one whose password changes. */
+  @Test
+  @Order(2)
+  void aRotationToAGivenPasswordThatWasKilledGoesOn(@TempDir Path folder) throws Exception {
+    String next = "battery-staple";
+    String[] rotate = {"rotate", "password", "--password-stdin"};
+    Setkeeper setkeeper =
+        Setkeeper.direct(set)
+            .with(Map.of("MONGODB_USERNAME", Secured.USER, "MONGODB_PASSWORD", Secured.PASSWORD))
+            .reading(Files.writeString(folder.resolve("password"), next + "\n"));
+    set.awaitReady(3);
+
+    Story.underAWriter(
+        set,
+        "a given password",
+        () -> {
+          setkeeper.killAt("Replacing the pods", rotate);
+          Run.Result result = setkeeper.run(List.of(rotate));
+          String said = result.output() + result.errors();
+          assertThat(result.exitCode()).as(said).isZero();
+          assertThat(said)
+              .contains("has begun already", "with the new password")
+              .doesNotContain(next);
+        });
+
+    Pod primary = set.pod(set.awaitWhole(3, 3).self());
+    try (Mongods mongods = new Mongods(set.client(), Secured.USER + ":" + next)) {
+      assertThat(mongods.run(primary, new Document("ping", 1))).containsEntry("ok", 1.0);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Order(3)
+  void theSidecarsGetAnotherPasswordInSpiteOfInterruptions() throws Exception {
+    Story.underAWriter(
+        set,
+        "another password",
+        () ->
+            assertThat(new Interruptions(set).survivedBy("rotate", "password"))
+                .contains("has begun already", "with the new password"));
+
+    set.awaitWhole(3, 3);
+  }
+}

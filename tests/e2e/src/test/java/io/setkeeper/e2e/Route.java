@@ -1,0 +1,87 @@
+package io.setkeeper.e2e;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The way of a client's process to a set.
+ *
+ * @param launcher the words before {@code java} on the client's command line
+ * @param options the options of the client's JVM
+ * @param proxies the {@code ./setkeeper connect} that was started for the client
+ */
+record Route(String uri, List<String> launcher, List<String> options, Optional<Process> proxies) {
+  /**
+   * Returns the usual way: inside e2e/cluster, at a sandbox's own proxies, or else through {@code
+   * connect}.
+   */
+  static Route to(TestSet set) {
+    if (set.target().node().isPresent()) {
+      return inside(set);
+    }
+    return set.target().sandbox().isPresent()
+        ? new Route(
+            withLogin(set, Setkeeper.direct(set).ok("uri").strip()),
+            List.of(),
+            List.of(),
+            Optional.empty())
+        : throughConnect(set);
+  }
+
+  /**
+   * Returns the way of a pod, which finds the members by their own names. Three are enough to find
+   * the others.
+   */
+  static Route inside(TestSet set) {
+    List<String> hosts =
+        Stream.of(0, 1, 2)
+            .map(
+                i ->
+                    "%s-%d.%s.%s.svc.cluster.local:27017"
+                        .formatted(set.name(), i, set.name(), set.namespace()))
+            .toList();
+    return new Route(
+        withLogin(set, "mongodb://%s/?replicaSet=rs0".formatted(String.join(",", hosts))),
+        set.target().node().map(node -> node.inside(List.of())).orElseGet(List::of),
+        set.target().sandbox().stream()
+            .map(state -> "-Djdk.net.hosts.file=" + state.resolve("hosts"))
+            .toList(),
+        Optional.empty());
+  }
+
+  /** Starts {@code connect}, as on a user's laptop. */
+  static Route throughConnect(TestSet set) {
+    try {
+      Connected connected = Connected.open(set);
+      return new Route(
+          withLogin(set, connected.uri()), List.of(), List.of(), Optional.of(connected.process()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the same for a client that tells the members its name. */
+  Route named(String application) {
+    return new Route(uri + "&appName=" + application, launcher, options, proxies);
+  }
+
+  /**
+   * Returns the same with TLS.
+   *
+   * @param stores the options that give the JVM its certificates
+   */
+  Route withTls(List<String> stores) {
+    return new Route(
+        uri + "&tls=true",
+        launcher,
+        Stream.concat(options.stream(), stores.stream()).toList(),
+        proxies);
+  }
+
+  private static String withLogin(TestSet set, String uri) {
+    return set.login().isEmpty() ? uri : uri.replace("://", "://" + set.login() + "@");
+  }
+}

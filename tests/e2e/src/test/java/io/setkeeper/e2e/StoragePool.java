@@ -1,0 +1,145 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The GlusterFS pool of {@code e2e/cluster storage}, with {@code setkeeper glusterfs serve} on its
+ * first machine.
+ */
+final class StoragePool implements AutoCloseable {
+  private static final List<Integer> MACHINES = List.of(1, 2, 3);
+  private static final Pattern BRICK = Pattern.compile("Brick1: 10\\.245\\.0\\.1(\\d):(\\S+)");
+  private static final String HOOK = "/var/lib/glusterd/hooks/1/delete/pre/S90setkeeper.sh";
+
+  private final Node node;
+  private final String setkeeper;
+  private final Path log;
+  private Optional<Process> service = Optional.empty();
+
+  private StoragePool(Target target, Path folder) {
+    this.node = target.node().orElseThrow();
+    this.setkeeper = target.checkout().resolve("setkeeper").toString();
+    this.log = folder.resolve("volume-service.log");
+  }
+
+  static StoragePool start(Target target, Path folder) {
+    StoragePool pool = new StoragePool(target, folder);
+    Run.ok(pool.node.storage("up"));
+    for (int machine : MACHINES) {
+      pool.on(machine, "mkdir", "/srv/bricks");
+      pool.on(machine, "sh", "-c", "\"$0\" glusterfs hook >\"$1\"", pool.setkeeper, HOOK);
+      pool.on(machine, "chmod", "+x", HOOK);
+    }
+    pool.serve();
+    return pool;
+  }
+
+  /** Runs a command on a machine, and returns its output. */
+  String on(int machine, String... command) {
+    return Run.ok(node.storage(arguments(machine, command)));
+  }
+
+  private static String[] arguments(int machine, String... command) {
+    String[] all = new String[command.length + 2];
+    all[0] = "exec";
+    all[1] = Integer.toString(machine);
+    System.arraycopy(command, 0, all, 2, command.length);
+    return all;
+  }
+
+  /** Starts the volume service. */
+  void serve() {
+    try {
+      Files.writeString(log, "");
+      service =
+          Optional.of(
+              new ProcessBuilder(
+                      node.storage(
+                          arguments(
+                              1,
+                              setkeeper,
+                              "glusterfs",
+                              "serve",
+                              "--listen=10.245.0.11",
+                              "--bricks=/srv/bricks")))
+                  .redirectErrorStream(true)
+                  .redirectOutput(log.toFile())
+                  .start());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    TestSet.patiently("the volume service").until(() -> url().isPresent());
+  }
+
+  /** Kills the volume service, and waits for its end. */
+  void kill() {
+    on(1, "pkill", "-KILL", "-f", "glusterfs serve");
+    service.ifPresent(process -> process.onExit().join());
+    service = Optional.empty();
+  }
+
+  /** The resturl that the service printed. */
+  Optional<String> url() {
+    return log()
+        .lines()
+        .filter(line -> line.startsWith("resturl: "))
+        .map(line -> line.substring(9).replace("\"", ""))
+        .findFirst();
+  }
+
+  /** The service's log. */
+  String log() {
+    try {
+      return Files.readString(log);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The names of all volumes. */
+  List<String> volumes() {
+    return on(1, "gluster", "volume", "list").lines().filter(name -> !name.contains(" ")).toList();
+  }
+
+  /** The machine that has the files of a volume. */
+  int machineOf(String volume) {
+    return Integer.parseInt(brick(volume).group(1));
+  }
+
+  /** The folder with the files of a volume. */
+  String folderOf(String volume) {
+    return brick(volume).group(2);
+  }
+
+  private Matcher brick(String volume) {
+    String info = on(1, "gluster", "volume", "info", volume);
+    Matcher brick = BRICK.matcher(info);
+    assertThat(brick.find()).as(info).isTrue();
+    return brick;
+  }
+
+  /** Cuts a machine off from the network. */
+  void cut(int machine) {
+    Run.ok(node.storage("cut", Integer.toString(machine)));
+  }
+
+  /** Connects a machine again. */
+  void join(int machine) {
+    Run.ok(node.storage("join", Integer.toString(machine)));
+  }
+
+  @Override
+  public void close() {
+    kill();
+    Run.ok(node.storage("down"));
+  }
+}

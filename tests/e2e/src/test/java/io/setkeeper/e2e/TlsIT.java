@@ -1,0 +1,279 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The tests of {@code setkeeper tls} and {@code rotate certificates}. The long ones come first: a
+ * set gets TLS, gets other certificates, requires TLS, and gives it back. So the others begin
+ * without TLS, whether or not the long ones have run.
+ */
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(0)
+class TlsIT {
+  private static final String SECRET = "mongo-tls";
+  private static final String NAMES = "*.mongo.tls.svc.cluster.local";
+
+  private TestSet set;
+  private Setkeeper setkeeper;
+  private Path files;
+
+  /** The authority that the members trust. */
+  private Authority authority;
+
+  @BeforeAll
+  void apply(@TempDir Path folder) throws IOException {
+    set = Recipe.applied("tls", folder);
+    setkeeper = Setkeeper.direct(set);
+    files = folder;
+    authority = Authority.in(folder);
+    set.awaitWhole(3, 3);
+  }
+
+  @AfterAll
+  void end() {
+    if (set != null) {
+      set.close();
+    }
+  }
+
+  /** As happens to a file that went through a variable, its line feeds are lost. */
+  @Test
+  @Tag("long")
+  @Order(1)
+  void aFileThatMongodRefusesStopsAtTheFirstPodAndTheSetGoesOn() throws Exception {
+    String[] on = {"tls", "on", "--secret", SECRET};
+    String good = authority.issue(NAMES);
+    writeSecret(SECRET, good.replaceAll("\\R", " "));
+
+    try (Writer writer = Writer.start(withoutTls(), "stopped")) {
+      Run.Result stopped = setkeeper.run(List.of(on));
+      assertThat(stopped.exitCode()).as(stopped.errors()).isEqualTo(1);
+      assertThat(stopped.errors())
+          .contains("The change has stopped", "mongo-2", "setkeeper tls off");
+      writer.awaitMore(20);
+
+      writeSecret(SECRET, good);
+      setkeeper.killAt("Replacing the pods", on);
+      assertThat(setkeeper.ok(on)).contains("--tlsMode preferTLS", "--require");
+
+      Writer.Result result = writer.finish();
+      assertThat(result.missing()).isEmpty();
+      assertThat(result.failed()).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Order(2)
+  void aRenewalThatWasKilledGoesOnWithoutARestart() throws Exception {
+    String[] rotate = renewal();
+
+    withoutARestart(
+        "a renewal that was killed",
+        () -> {
+          setkeeper.killAt("Wrote the new certificate", rotate);
+          assertThat(setkeeper.ok(rotate))
+              .containsAnyOf("show the new certificate", "have these certificates already");
+        });
+  }
+
+  @Test
+  @Tag("long")
+  @Order(3)
+  void theMembersGetAnotherCaInSpiteOfInterruptions() throws Exception {
+    authority = Authority.in(Files.createDirectory(files.resolve("other")));
+    String[] rotate = {
+      "rotate",
+      "certificates",
+      "--ca",
+      file(authority.pem()),
+      "--certificate",
+      file(authority.issue(NAMES))
+    };
+
+    Story.underAWriter(
+        set,
+        "another CA",
+        () ->
+            assertThat(new Interruptions(set).survivedBy(rotate))
+                .contains("Removed the former CA", "show the new certificate"));
+  }
+
+  @Test
+  @Tag("long")
+  @Order(4)
+  @ClusterNeeds(ClusterNeeds.Thing.LOCAL_PODS)
+  void clientsWithoutTlsAreShutOutOnRequestAndLetInAgain() throws Exception {
+    try (Writer _ = Writer.start(withoutTls(), "shut out")) {
+      isNotRequiredBecauseOfTheShop();
+      assertThat(setkeeper.ok("tls", "on", "--require", "--shut-out")).contains("requireTLS");
+    }
+
+    assertThat(setkeeper.ok("tls", "off", "--for-clients")).contains("preferTLS");
+  }
+
+  @Test
+  @Tag("long")
+  @Order(5)
+  @ClusterNeeds(ClusterNeeds.Thing.LOCAL_PODS)
+  void tlsIsRequiredOnceNoClientIsLeftWithoutIt() throws Exception {
+    Story requirement =
+        () -> {
+          Story.underAWriter(withoutTls(), "TLS not required", this::isNotRequiredBecauseOfTheShop);
+          assertThat(setkeeper.ok("tls", "on", "--require")).contains("--tlsMode requireTLS");
+        };
+
+    Story.underAWriter(
+        Route.inside(set).withTls(authority.clientOptions()),
+        "TLS required",
+        () -> underAWriterAtASandboxsProxies("TLS required, at the proxies", requirement));
+
+    assertThat(setkeeperWithTls().awaitHealthy().path("members")).hasSize(3);
+  }
+
+  /** A client without TLS can begin to write once all members accept it again. */
+  @Test
+  @Tag("long")
+  @Order(6)
+  void theSetGivesTlsBack() throws Exception {
+    underAWriterAtASandboxsProxies(
+        "TLS off, at the proxies",
+        () -> {
+          setkeeper.killAt("by pods with --tlsMode allowTLS", "tls", "off");
+          Story.underAWriter(
+              withoutTls(),
+              "TLS off",
+              () -> assertThat(setkeeper.ok("tls", "off")).contains("--tlsMode disabled"));
+        });
+
+    set.awaitWhole(3, 3);
+  }
+
+  @Test
+  @Order(7)
+  void aCertificateForAnotherNameIsRefusedBeforeAnythingChanges() {
+    writeSecret("other", authority.issue("db.example.com"));
+    set.awaitReady(3);
+
+    Run.Result refused = setkeeper.run(List.of("tls", "on", "--secret", "other"));
+
+    assertThat(refused.exitCode()).as(refused.errors()).isEqualTo(2);
+    assertThat(refused.errors()).contains("lacks the name " + NAMES);
+    assertThat(setkeeper.ok("tls", "off")).contains("--tlsMode disabled").doesNotContain("Replac");
+  }
+
+  @Test
+  @Order(8)
+  void aSetGetsTlsInSpiteOfInterruptions() throws Exception {
+    writeSecret(SECRET, authority.issue(NAMES));
+
+    Story.underAWriter(
+        set,
+        "TLS on",
+        () ->
+            assertThat(new Interruptions(set).survivedBy("tls", "on", "--secret", SECRET))
+                .contains("--tlsMode preferTLS", "--require"));
+  }
+
+  @Test
+  @Order(9)
+  void aRenewedCertificateIsLoadedWithoutARestart() throws Exception {
+    String[] rotate = renewal();
+
+    withoutARestart(
+        "a renewed certificate",
+        () -> assertThat(setkeeper.ok(rotate)).contains("show the new certificate"));
+  }
+
+  private String[] renewal() throws IOException {
+    return new String[] {"rotate", "certificates", "--certificate", file(authority.issue(NAMES))};
+  }
+
+  private void withoutARestart(String name, Story story) throws Exception {
+    List<String> pods = set.uids();
+    List<Integer> restarts = restartsOfTheMongods();
+
+    Story.underAWriter(set, name, story);
+
+    assertThat(set.uids()).isEqualTo(pods);
+    assertThat(restartsOfTheMongods()).isEqualTo(restarts);
+  }
+
+  private List<Integer> restartsOfTheMongods() {
+    return set.pods().stream()
+        .map(pod -> set.restarts(pod.getMetadata().getName(), "mongo"))
+        .toList();
+  }
+
+  private void isNotRequiredBecauseOfTheShop() {
+    Run.Result refused = setkeeper.run(List.of("tls", "on", "--require"));
+
+    assertThat(refused.exitCode()).as(refused.errors()).isEqualTo(2);
+    assertThat(refused.errors()).contains("connected without TLS", "(shop)", "--shut-out");
+  }
+
+  /**
+   * Returns the route of the application {@code shop}. It avoids a sandbox's proxies, which add
+   * TLS.
+   */
+  private Route withoutTls() {
+    return (set.target().sandbox().isPresent() ? Route.inside(set) : Route.to(set)).named("shop");
+  }
+
+  /** A client at a sandbox's proxies goes on in every mode. A cluster has no such proxies. */
+  private void underAWriterAtASandboxsProxies(String name, Story story) throws Exception {
+    if (set.target().sandbox().isPresent()) {
+      Story.underAWriter(set, name, story);
+    } else {
+      story.play();
+    }
+  }
+
+  /**
+   * Returns the command for a set that requires TLS. In a sandbox, it finds the files by itself.
+   */
+  private Setkeeper setkeeperWithTls() throws IOException {
+    return set.target().sandbox().isPresent()
+        ? setkeeper
+        : setkeeper.with(
+            Map.of(
+                "MONGO_SSL_ENABLED",
+                "true",
+                "MONGO_TLS_CA",
+                file(authority.pem()),
+                "MONGO_TLS_CERT",
+                file(authority.issue(NAMES))));
+  }
+
+  private String file(String content) throws IOException {
+    return Files.writeString(Files.createTempFile(files, "tls", ".pem"), content).toString();
+  }
+
+  private void writeSecret(String name, String certificate) {
+    set.apply(
+        new SecretBuilder()
+            .withNewMetadata()
+            .withName(name)
+            .endMetadata()
+            .withStringData(Map.of("ca.crt", authority.pem(), "tls-combined.pem", certificate))
+            .build());
+  }
+}

@@ -1,0 +1,262 @@
+package io.setkeeper.simulator.run;
+
+import io.setkeeper.core.invariant.ConvergedState;
+import io.setkeeper.core.invariant.Violation;
+import io.setkeeper.core.reconcile.Action;
+import io.setkeeper.core.reconcile.Decision;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.reconcile.Policy;
+import io.setkeeper.core.state.Claim;
+import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.simulator.keeper.SidecarObserver;
+import io.setkeeper.simulator.keeper.SimulatedSidecars;
+import io.setkeeper.simulator.keeper.SimulationContext;
+import io.setkeeper.simulator.kubernetes.ApiServer;
+import io.setkeeper.simulator.kubernetes.ClusterState;
+import io.setkeeper.simulator.kubernetes.Names;
+import io.setkeeper.simulator.kubernetes.Nodes;
+import io.setkeeper.simulator.kubernetes.PodRun;
+import io.setkeeper.simulator.mark.MarkRecorder;
+import io.setkeeper.simulator.mark.Marks;
+import io.setkeeper.simulator.mongod.Entry;
+import io.setkeeper.simulator.mongod.Mongods;
+import io.setkeeper.simulator.mongod.SimulatedMongod;
+import io.setkeeper.simulator.mongod.Volume;
+import io.setkeeper.simulator.time.Network;
+import io.setkeeper.simulator.time.SeededRandom;
+import io.setkeeper.simulator.time.VirtualTime;
+import io.setkeeper.simulator.trace.Trace;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The simulated cluster: a replica set with its pods, sidecars, nodes, API server and network, in
+ * virtual time.
+ */
+public final class SimulatedCluster {
+  private final VirtualTime timeline = new VirtualTime();
+  private final SeededRandom random;
+  private final Network network;
+  private final Trace trace;
+  private final Mongods mongods;
+  private final ApiServer api;
+  private final SimulatedSidecars sidecars;
+  private final Nodes nodes;
+  private final InvariantChecker checker;
+  private final Marks marks = new Marks();
+  private final List<SidecarObserver> listeners = new ArrayList<>();
+
+  /** Creates a cluster whose StatefulSet has just been created. */
+  public SimulatedCluster(SimulationSettings settings, SeededRandom random, Trace trace) {
+    this.random = random;
+    this.trace = trace;
+    this.network = new Network(timeline, random.split());
+    if (trace.isRecording()) {
+      network.onLoss(
+          (from, to) -> trace.add(timeline.now(), "network", Trace.Kind.LOST, from + " to " + to));
+    }
+    this.mongods = new Mongods(timeline, network, random.split(), trace, settings.timing());
+    StatefulSetView.Known set =
+        new StatefulSetView.Known(
+            "default", Names.SET, settings.replicas(), 0, false, true, settings.annotations());
+    this.api =
+        new ApiServer(
+            timeline,
+            trace,
+            new ClusterState(
+                set, List.of(), List.of(), new SetRecord.None(), new LeaseView.Free()));
+    this.checker =
+        new InvariantChecker(
+            timeline, trace, api, mongods, this::volumes, pod -> guards().hadTime(pod));
+    MarkRecorder reached =
+        new MarkRecorder(marks, mongods, this::isSomewhereWritable, timeline::now);
+    mongods.observe(checker);
+    mongods.observe(reached);
+    this.sidecars =
+        new SimulatedSidecars(
+            new SimulationContext(
+                timeline,
+                network,
+                random.split(),
+                mongods,
+                api,
+                trace,
+                Policy.of(Names.SET),
+                settings.mutation(),
+                List.of(checker, reached, new Listeners(listeners))),
+            settings.mostSkew());
+    mongods.observe(sidecars);
+    this.nodes =
+        new Nodes(api, mongods, timeline, random.split(), trace, settings.nodes(), sidecars);
+    nodes.observe(checker.rollOuts(marks));
+    nodes.control(settings.ordered());
+    new WritingClient(nodes, timeline, random.split());
+  }
+
+  public VirtualTime timeline() {
+    return timeline;
+  }
+
+  public SeededRandom random() {
+    return random;
+  }
+
+  public Network network() {
+    return network;
+  }
+
+  public Trace trace() {
+    return trace;
+  }
+
+  public Mongods mongods() {
+    return mongods;
+  }
+
+  public ApiServer api() {
+    return api;
+  }
+
+  public SimulatedSidecars sidecars() {
+    return sidecars;
+  }
+
+  public Nodes nodes() {
+    return nodes;
+  }
+
+  public Marks marks() {
+    return marks;
+  }
+
+  Guards guards() {
+    return new Guards(timeline, network, api, mongods, sidecars);
+  }
+
+  InvariantChecker checker() {
+    return checker;
+  }
+
+  /** Adds an observer of the sidecars. */
+  public void observe(SidecarObserver listener) {
+    listeners.add(listener);
+  }
+
+  /**
+   * Runs until a moment, a violation, or a case that no sidecar can prevent. Returns whether the
+   * run can go on.
+   */
+  public boolean runUntil(long moment) {
+    while (canGoOn() && timeline.step(moment)) {
+      // Each step runs one event.
+    }
+    return canGoOn();
+  }
+
+  private boolean canGoOn() {
+    return checker.violation().isEmpty() && !checker.isBeyondLimits();
+  }
+
+  public Optional<Violation> violation() {
+    return checker.violation();
+  }
+
+  /** Returns the newest primary that accepts writes. */
+  public Optional<SimulatedMongod> primary() {
+    return nodes.pods().stream()
+        .map(PodRun::mongod)
+        .flatMap(Optional::stream)
+        .filter(SimulatedMongod::writable)
+        .max(Comparator.comparingLong(SimulatedMongod::term));
+  }
+
+  /** Returns what the set lacks to be whole, or empty if it is whole. */
+  public Optional<String> lacks() {
+    Optional<SimulatedMongod> primary = primary();
+    if (primary.isEmpty()) {
+      return Optional.of("there is no writable primary");
+    }
+    return primary.get().ask() instanceof Mongod.InSet in
+        ? ConvergedState.lacks(api.state().statefulSet(), in, Names::host)
+        : Optional.of(primary.get().place() + " does not answer");
+  }
+
+  /** Empties a pod's volume, and tells the checker to forget what it held. */
+  public void wipe(PodRun pod) {
+    nodes.wipe(pod);
+    checker.emptied(pod.name());
+  }
+
+  /** Empties every volume, those of claims without a pod too. */
+  public void wipeAll() {
+    List.copyOf(nodes.pods()).forEach(this::wipe);
+    for (Claim claim : api.state().claims()) {
+      nodes.volume(claim.ordinal()).ifPresent(Volume::wipe);
+      emptied(Names.pod(claim.ordinal()));
+    }
+  }
+
+  /** Tells the checker that a volume is lost, or was emptied in another way. */
+  public void emptied(String pod) {
+    checker.emptied(pod);
+  }
+
+  /** Checks that a command may delete a pod's volume now. */
+  public void deletesVolumeOf(String pod) {
+    checker.deletesVolumeOf(pod);
+  }
+
+  /** Ends the run with a violation that a part of the model has seen. */
+  public void violates(Violation violation) {
+    checker.found(Optional.of(violation));
+  }
+
+  /** Returns whether an oplog has every acknowledged write. */
+  public boolean holdsEverything(Entry oplog) {
+    return checker.holdsEverything(oplog);
+  }
+
+  /** Deletes the record, as a user does. */
+  public void deleteRecord() {
+    api.deleteRecord();
+    checker.recordDeleted();
+  }
+
+  /** Accepts the loss of writes, because more is lost than any replica set can survive. */
+  public void forgiveLosses() {
+    checker.forgiven();
+  }
+
+  private boolean isSomewhereWritable() {
+    return primary().isPresent();
+  }
+
+  private Collection<Volume> volumes() {
+    return nodes.volumes();
+  }
+
+  /** The observers that are added later. */
+  private record Listeners(List<SidecarObserver> all) implements SidecarObserver {
+    @Override
+    public void decided(Snapshot snapshot, Decision decision) {
+      all.forEach(o -> o.decided(snapshot, decision));
+    }
+
+    @Override
+    public void acts(Snapshot snapshot, Action action, long readStart) {
+      all.forEach(o -> o.acts(snapshot, action, readStart));
+    }
+
+    @Override
+    public void done(Snapshot snapshot, Action action, Outcome outcome) {
+      all.forEach(o -> o.done(snapshot, action, outcome));
+    }
+  }
+}

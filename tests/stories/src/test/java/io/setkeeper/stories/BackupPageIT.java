@@ -1,0 +1,95 @@
+package io.setkeeper.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.MongoClient;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Skips;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bson.Document;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of docs/backup.md. A shell runs them in the order of the page, on a sandbox. */
+@Needs({Need.MONGOD, Need.RESTIC})
+@Tag("long")
+class BackupPageIT {
+  private static final Pattern BLOCK = Pattern.compile("(?s)```sh\\n(.*?)```");
+  private static final DateTimeFormatter IN_A_NAME =
+      DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneId.systemDefault());
+
+  @RegisterExtension
+  static final ExecutionCondition PROGRAMS_OF_THE_PAGE =
+      context ->
+          Skips.unless(
+              context,
+              Stream.of("kubectl", "openssl", "mongodump", "mongorestore")
+                  .filter(program -> Need.onPath(program).isEmpty())
+                  .map(program -> "needs " + program + " on the PATH")
+                  .findFirst());
+
+  @TempDir private Path home = Path.of("");
+
+  @Test
+  void theCommandsOfThePageBringBackADroppedCollection() throws IOException {
+    List<String> blocks =
+        BLOCK
+            .matcher(Files.readString(Path.of("../../docs/backup.md")))
+            .results()
+            .map(it -> it.group(1))
+            // restic's own commands are for a shard and for an earlier set. This story has neither.
+            .filter(block -> !block.startsWith("restic snapshots"))
+            .toList();
+    BackedUpSet set = BackedUpSet.in(home);
+    try {
+      type(set, blocks.getFirst());
+      set.awaitArchived(Instant.EPOCH);
+      Instant second = set.order("lost");
+      try (MongoClient client = set.client()) {
+        BackedUpSet.orders(client).drop();
+        type(set, "kubectl create namespace shop");
+
+        for (String block : blocks.subList(1, blocks.size())) {
+          type(
+              set,
+              block
+                  .replace("2026-12-17 14:03:07", second.toString())
+                  .replace("20261217-140307", IN_A_NAME.format(second))
+                  .replace("s3:https://s3.example.org/shop", home.resolve("bucket").toString()));
+        }
+
+        assertThat(BackedUpSet.orders(client).find()).containsExactly(new Document("_id", "lost"));
+      }
+    } finally {
+      set.down();
+    }
+  }
+
+  /** In this shell, {@code setkeeper} and {@code kubectl} know only the test's sandbox. */
+  private static void type(BackedUpSet set, String commands) {
+    ProcessBuilder shell = set.setkeeper().asIs(List.of());
+    Path state = set.setkeeper().state();
+    String function =
+        "setkeeper() { '%s' \"$1\" --state '%s' \"${@:2}\"; }\n"
+            .formatted(String.join("' '", shell.command()), state);
+    shell.environment().put("KUBECONFIG", state.resolve("kubeconfig").toString());
+    shell.environment().put("SETKEEPER_MONGOD", Command.MONGOD);
+
+    Command.Result result =
+        Command.run(shell.command("bash", "-eo", "pipefail", "-c", function + commands));
+
+    assertThat(result.code()).as("%s%s", commands, result.said()).isZero();
+  }
+}

@@ -1,0 +1,65 @@
+package io.setkeeper.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.ClientSession;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
+import io.setkeeper.testkit.ClosedPort;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bson.Document;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A machine with an empty cache that can't reach MongoDB's server, but has micromamba. */
+@Needs(Need.CONDA)
+class CondaForgeIT {
+  private static final Pattern ANNOUNCED =
+      Pattern.compile("(?m)^mongod: mongod (8\\.0\\.\\d+) at (.*)$");
+
+  @TempDir private Path home = Path.of("");
+
+  @Test
+  void upInstallsMongoDbFromCondaForgeAndATransactionCommits() {
+    try (ClosedPort closed = ClosedPort.reserve()) {
+      Command setkeeper =
+          new Command(
+              home,
+              home.resolve("state"),
+              Map.of("SETKEEPER_MONGODB_URL", "http://127.0.0.1:" + closed.number()));
+      try {
+        String said =
+            setkeeper.ok(
+                "up", "--detach", "--mongod", "8.0", "--replicas", "1", "--timeout", "180");
+
+        Matcher announced = ANNOUNCED.matcher(said);
+        assertThat(said).contains("from conda-forge with micromamba");
+        assertThat(announced.find()).as(said).isTrue();
+        Path mongos = Path.of(announced.group(2)).resolveSibling("mongos");
+        assertThat(mongos).startsWith(home.resolve(".cache/setkeeper/mongodb"));
+        assertThat(Command.run(new ProcessBuilder(mongos.toString(), "--version")).said())
+            .contains("mongos version v" + announced.group(1));
+        assertThat(ordersAfterATransaction(setkeeper.ok("uri"))).isEqualTo(2);
+      } finally {
+        setkeeper.run("down", "--volumes");
+      }
+    }
+  }
+
+  private static long ordersAfterATransaction(String uri) {
+    try (MongoClient client = MongoClients.create(uri);
+        ClientSession session = client.startSession()) {
+      MongoCollection<Document> orders = client.getDatabase("shop").getCollection("orders");
+      session.withTransaction(
+          () -> orders.insertMany(session, List.of(new Document("n", 1), new Document("n", 2))));
+      return orders.countDocuments();
+    }
+  }
+}

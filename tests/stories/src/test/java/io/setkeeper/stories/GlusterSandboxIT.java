@@ -1,0 +1,63 @@
+package io.setkeeper.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.bson.Document;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The recipe with real GlusterFS volumes behind its StorageClass. */
+@Tag("long")
+@Needs(Need.GLUSTERFS)
+class GlusterSandboxIT {
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void theClaimsAreGlusterVolumesWhichOutliveTheSandboxAndItsCrash() throws Exception {
+    Command setkeeper = new Command(folder, folder.resolve("state"));
+    try {
+      setkeeper.up("--glusterfs", "--replicas", "1");
+      assertThat(mounts()).isEqualTo(1);
+      try (MongoClient client = MongoClients.create(setkeeper.ok("uri").strip())) {
+        var _ = numbers(client).insertOne(new Document("_id", 1));
+      }
+      setkeeper.ok("down");
+      assertThat(mounts()).isZero();
+
+      setkeeper.up();
+      assertThat(mounts()).isEqualTo(1);
+      try (MongoClient client = MongoClients.create(setkeeper.ok("uri").strip())) {
+        assertThat(numbers(client).countDocuments()).isEqualTo(1);
+      }
+
+      long server = Long.parseLong(Files.readString(folder.resolve("state/ready")).strip());
+      ProcessHandle process = ProcessHandle.of(server).orElseThrow();
+      process.destroyForcibly();
+      process.onExit().join();
+    } finally {
+      setkeeper.ok("down", "--volumes");
+    }
+    assertThat(mounts()).isZero();
+    assertThat(folder.resolve("state")).doesNotExist();
+  }
+
+  private static MongoCollection<Document> numbers(MongoClient client) {
+    return client.getDatabase("shop").getCollection("numbers");
+  }
+
+  /** The number of GlusterFS volumes that are mounted in the sandbox's folder. */
+  private long mounts() throws IOException {
+    return Files.readAllLines(Path.of("/proc/self/mounts")).stream()
+        .filter(line -> line.contains("fuse.glusterfs") && line.contains(folder.toString()))
+        .count();
+  }
+}

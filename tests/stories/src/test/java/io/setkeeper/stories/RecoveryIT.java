@@ -1,0 +1,191 @@
+package io.setkeeper.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.mongodb.MongoException;
+import com.mongodb.WriteConcern;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The return of a majority that was given up. Its pods come back with their volumes while the
+ * survivor is unreachable.
+ */
+@Tag("releases")
+class RecoveryIT {
+  /** Longer than two election timeouts of a real mongod. */
+  private static final Duration TWO_ELECTIONS = Duration.ofSeconds(25);
+
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Pattern ORDER =
+      Pattern.compile("setkeeper.io/recover-from='(mongo-0@[^']+)'");
+
+  @TempDir private static Path folder = Path.of("");
+  private static Command setkeeper = new Command(folder, folder);
+
+  @BeforeAll
+  static void up() {
+    setkeeper = new Command(folder, folder.resolve("state"));
+    setkeeper.up();
+  }
+
+  @AfterAll
+  static void down() {
+    setkeeper.run("down", "--volumes");
+  }
+
+  @Test
+  void aMajorityThatWasGivenUpDoesNotElectASecondPrimary() throws Exception {
+    write(1);
+    loseTheMajority();
+    annotate(Map.of("setkeeper.io/recover-from", printedOrder()));
+    JsonNode alone = setkeeper.awaitStatus(s -> s.path("primary").asString().equals("mongo-0"));
+    write(2);
+
+    long survivor = Command.pid(alone, "mongo-0", "mongo");
+    signal("STOP", survivor);
+    try {
+      setkeeper.ok("scale", "statefulset/mongo", "--replicas=3");
+      List<String> returned = List.of(address("mongo-1"), address("mongo-2"));
+      Stream.of("mongo-1", "mongo-2").forEach(RecoveryIT::awaitHeld);
+      await()
+          .atMost(PATIENCE)
+          .during(TWO_ELECTIONS)
+          .until(() -> returned.stream().noneMatch(it -> says(it, "isWritablePrimary")));
+    } finally {
+      signal("CONT", survivor);
+    }
+
+    setkeeper.awaitHealthy(s -> s.path("members").size() == 3);
+    assertThat(written()).containsExactlyInAnyOrder(1, 2);
+  }
+
+  /** Keeps the members by an annotation, while their pods end. */
+  private static void loseTheMajority() {
+    annotate(Map.of("setkeeper.io/size", "3"));
+    setkeeper.ok("scale", "statefulset/mongo", "--replicas=1");
+    setkeeper.awaitStatus(
+        s ->
+            Stream.of("mongo-1", "mongo-2")
+                .allMatch(pod -> Command.process(s, pod, "mongo").isEmpty()));
+  }
+
+  /** The recovery order that the survivor's sidecar prints. */
+  private static String printedOrder() {
+    return await()
+        .atMost(PATIENCE)
+        .until(
+            () -> ORDER.matcher(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")),
+            Matcher::find)
+        .group(1);
+  }
+
+  private static void awaitHeld(String pod) {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> setkeeper.run("logs", pod, "-c", "mongo-sidecar").said(),
+            log -> log.contains("Preventing an election among"));
+  }
+
+  /** The address of a pod's mongod, once the pod has one. */
+  private static String address(String pod) {
+    try (KubernetesClient client = client()) {
+      return await()
+          .atMost(PATIENCE)
+          .until(
+              () ->
+                  Optional.ofNullable(client.pods().inNamespace("default").withName(pod).get())
+                      .map(it -> it.getStatus().getPodIP())
+                      .orElse(""),
+              ip -> !ip.isEmpty());
+    }
+  }
+
+  /** Whether a field is true in a mongod's answer to hello. */
+  private static boolean says(String address, String field) {
+    try (MongoClient client =
+        MongoClients.create(
+            "mongodb://%s:27017/?directConnection=true&serverSelectionTimeoutMS=1000"
+                .formatted(address))) {
+      return client
+          .getDatabase("admin")
+          .runCommand(new Document("hello", 1))
+          .getBoolean(field, false);
+    } catch (MongoException away) {
+      return false;
+    }
+  }
+
+  private static void signal(String name, long pid) throws IOException, InterruptedException {
+    assertThat(new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start().waitFor())
+        .isZero();
+  }
+
+  private static void write(int number) {
+    try (MongoClient client = MongoClients.create(setkeeper.ok("uri"))) {
+      client
+          .getDatabase("story")
+          .getCollection("recovery")
+          .withWriteConcern(WriteConcern.MAJORITY)
+          .insertOne(new Document("_id", number));
+    }
+  }
+
+  private static Set<Integer> written() {
+    Set<Integer> found = new HashSet<>();
+    try (MongoClient client = MongoClients.create(setkeeper.ok("uri"))) {
+      client
+          .getDatabase("story")
+          .getCollection("recovery")
+          .find()
+          .forEach(document -> found.add(document.getInteger("_id")));
+    }
+    return found;
+  }
+
+  private static void annotate(Map<String, String> annotations) {
+    try (KubernetesClient client = client()) {
+      client
+          .apps()
+          .statefulSets()
+          .inNamespace("default")
+          .withName("mongo")
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE),
+              JsonMapper.shared()
+                  .writeValueAsString(Map.of("metadata", Map.of("annotations", annotations))));
+    }
+  }
+
+  private static KubernetesClient client() {
+    return new KubernetesClientBuilder()
+        .withConfig(Config.fromKubeconfig(Path.of(setkeeper.ok("kubeconfig")).toFile()))
+        .build();
+  }
+}

@@ -1,0 +1,51 @@
+package io.setkeeper.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The recipe from {@code up} to {@code down}. It runs the stand-in, so it needs only the JDK. */
+@Tag("smoke")
+class SmokeIT {
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void theRecipeComesUpTakesWritesAndLeavesNothingBehind() throws InterruptedException {
+    Command setkeeper = new Command(folder, folder.resolve("state"));
+    List<ProcessHandle> processes;
+    try {
+      assertThat(setkeeper.ok("up", "--detach", "--mongod", "standin", "--timeout", "180"))
+          .contains(
+              "storageclass.storage.k8s.io/fast created",
+              "service/mongo created",
+              "statefulset.apps/mongo created",
+              "pod/mongo-0 2/2 Running",
+              "pod/mongo-2 2/2 Running",
+              "rs0 is healthy: 3 members, 3 votes",
+              "mongodb://127.0.0.1:");
+
+      processes =
+          setkeeper
+              .status()
+              .path("processes")
+              .valueStream()
+              .map(process -> ProcessHandle.of(process.path("pid").asLong()).orElseThrow())
+              .toList();
+      assertThat(processes).hasSize(6);
+
+      try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "smoke")) {
+        assertThat(writer.finish()).containsAll(writer.acknowledged());
+        assertThat(writer.failures()).isEmpty();
+      }
+    } finally {
+      setkeeper.run("down", "--volumes");
+    }
+
+    assertThat(processes).noneMatch(ProcessHandle::isAlive);
+    assertThat(setkeeper.state()).doesNotExist();
+  }
+}

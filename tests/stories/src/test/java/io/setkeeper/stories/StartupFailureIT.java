@@ -1,0 +1,127 @@
+package io.setkeeper.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What {@code up} says when its set can't become healthy: the cause, the remedy, and a command that
+ * works.
+ */
+@Tag("long")
+class StartupFailureIT {
+  private static final String SET =
+      """
+      apiVersion: v1
+      kind: Service
+      metadata: {name: tea}
+      spec: {clusterIP: None, selector: {app: tea}, ports: [{port: 27017}]}
+      ---
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: tea}
+      spec:
+        serviceName: tea
+        replicas: 1
+        selector: {matchLabels: {app: tea}}
+        template:
+          metadata: {labels: {app: tea}}
+          spec:
+            containers:
+            - name: mongod
+              image: mongo:7.0
+              command: [mongod, --replSet, rs0]
+            - name: sidecar
+              image: cvallance/mongo-k8s-sidecar
+              env:
+              - {name: MONGO_SIDECAR_POD_LABELS, value: app=tea}
+              - {name: KUBERNETES_MONGO_SERVICE_NAME, value: tea}
+      """;
+  private static final Pattern LOGS = Pattern.compile("setkeeper (logs .*)");
+
+  @TempDir private Path folder = Path.of("");
+  private Command setkeeper = new Command(folder, folder);
+
+  @BeforeEach
+  void fresh() {
+    setkeeper = new Command(folder, folder.resolve("state"));
+  }
+
+  @AfterEach
+  void down() {
+    setkeeper.run("down", "--volumes");
+  }
+
+  private Command.Result up(String set) throws IOException {
+    Path file = Files.writeString(folder.resolve("tea.yaml"), set);
+    return setkeeper.run("up", "--detach", "--mongod", "standin", "-f", file.toString());
+  }
+
+  @Test
+  void aMongodThatEndsAgainAndAgainLeavesItsLogBehind() throws IOException {
+    Command.Result result = up(SET.replace("--replSet, rs0", "--replSet, rs0, --nosuchflag"));
+
+    assertThat(result.code()).as(result.said()).isEqualTo(2);
+    assertThat(result.said()).contains("mongod ends again and again", "'--nosuchflag'");
+    assertThat(asPrinted(result.said())).contains("unrecognised option '--nosuchflag'");
+  }
+
+  /** Runs the printed command as it is, though the sandbox has stopped. */
+  private String asPrinted(String said) {
+    Matcher command = LOGS.matcher(said);
+    assertThat(command.find()).as(said).isTrue();
+    return setkeeper.runAsIs(command.group(1).split(" ", 0)).said();
+  }
+
+  @Test
+  void aMongodWithoutReplSetThatEndsAgainAndAgainIsAFailureToo() throws IOException {
+    Command.Result result = up(SET.replace("--replSet, rs0", "--nosuchflag"));
+
+    assertThat(result.code()).as(result.said()).isEqualTo(2);
+    assertThat(result.said()).contains("ends again and again");
+  }
+
+  @Test
+  void membersWhoseNamesDoNotResolveAreExplained() throws IOException {
+    Command.Result result =
+        up(SET + "        - {name: KUBERNETES_CLUSTER_DOMAIN, value: my.org}\n");
+
+    assertThat(result.code()).as(result.said()).isEqualTo(2);
+    assertThat(result.said()).contains("the members' names do not resolve", "sidecars use my.org");
+  }
+
+  /** Earlier versions wrote the stack trace of any error into the default sandbox's folder. */
+  @Test
+  void aStackTraceInTheStateFolderIsNoObstacleAndZeroReplicasAreNoFailure() throws IOException {
+    Files.createDirectories(setkeeper.state());
+    Files.writeString(setkeeper.state().resolve("error.log"), "java.lang.IllegalStateException");
+    Command.Result result = up(SET.replace("replicas: 1", "replicas: 0"));
+
+    assertThat(result.code()).as(result.said()).isZero();
+    assertThat(result.said()).contains("it has 0 replicas, so no member runs");
+  }
+
+  @Test
+  void ctrlCAtATerminalEndsTheSandboxWithoutAnError() throws Exception {
+    Path file = Files.writeString(folder.resolve("tea.yaml"), SET);
+    ProcessBuilder up = setkeeper.builder("up", "--mongod", "standin", "-f", file.toString());
+    try (Terminal terminal = Terminal.run(up)) {
+      terminal.awaitLine("Ctrl-C ends the sandbox");
+
+      assertThat(terminal.interrupt())
+          .contains("The sandbox is stopped; its data stays in")
+          .doesNotContain("bug", "Exception", "not healthy");
+    }
+    assertThat(List.of(".local", ".cache")).noneMatch(name -> Files.exists(folder.resolve(name)));
+  }
+}
