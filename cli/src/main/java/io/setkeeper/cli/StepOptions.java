@@ -1,5 +1,14 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.remote.Environment;
+import io.setkeeper.cli.operation.OperationRunner;
+import io.setkeeper.cli.operation.Wording;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.remote.cluster.Access;
+import java.io.PrintWriter;
+import java.time.InstantSource;
+import java.util.function.Function;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
@@ -12,8 +21,27 @@ final class StepOptions {
       names = "--timeout",
       paramLabel = "TIME",
       converter = Timeout.class,
-      description = "How long to wait for a set that does not get on. The default is 10m.")
+      description = "How long to wait for a set that makes no progress. The default is 10m.")
   private Duration timeout = Duration.ofMinutes(10);
+
+  /**
+   * Runs an operation on a set, or prints its plan.
+   *
+   * @return the exit code
+   */
+  int run(SetOption.Opened opened, Function<OperationTarget, Operation> of, PrintWriter out) throws InterruptedException {
+    OperationTarget target =
+        new OperationTarget(opened.kube(), opened.place(), opened.set(), () -> Access.of(Environment.ofProcess()), InstantSource.system());
+    OperationRunner runner = new OperationRunner(new Wording(opened.place(), opened.set()), Duration.ofSeconds(1), timeout, out::println);
+    try (Operation operation = of.apply(target)) {
+      if (dryRun) {
+        runner.printPlan(operation);
+      } else {
+        runner.run(operation);
+      }
+    }
+    return ExitCode.OK;
+  }
 
   boolean dryRun() {
     return dryRun;

@@ -1,45 +1,27 @@
 package io.setkeeper.operations;
 
+import io.setkeeper.core.plan.StepReason;
+
 /**
  * The advice on what to write into the manifest or the Helm values, so that the next apply changes
- * nothing back.
+ * nothing back. {@code fields} names the fields of a manifest, and {@code values} those of the chart.
  */
 public final class ManifestAdvice {
   private static final String RELEASE = "meta.helm.sh/release-name";
 
   private ManifestAdvice() {}
 
-  /**
-   * The advice on a field that Kubernetes lets nobody change. The next apply with the old value
-   * does not change it back, but fails.
-   *
-   * @param inManifest the fields of the manifest
-   * @param inValues the values of Setkeeper's chart
-   */
-  public static String ofFixed(ObservedSet set, String inManifest, String inValues) {
+  /** The advice for the tool that the StatefulSet was created with. */
+  public static StepReason of(ObservedSet set, StepReason fields, StepReason values) {
     return set.annotation(RELEASE)
-        .map(
-            release ->
-                "Write it into the values of the Helm release %s, or Kubernetes refuses its next upgrade: %s"
-                    .formatted(release, inValues))
-        .orElseGet(
-            () ->
-                "Write it into your manifest, or Kubernetes refuses the next apply: " + inManifest);
+        .map(release -> OperationReason.UPDATE_VALUES.with(release, values))
+        .orElseGet(() -> OperationReason.UPDATE_MANIFEST.with(fields));
   }
 
-  /**
-   * The advice for the tool that the StatefulSet was created with.
-   *
-   * @param inManifest the fields of the manifest
-   * @param inValues the values of Setkeeper's chart
-   */
-  public static String of(ObservedSet set, String inManifest, String inValues) {
+  /** The same for a field that nobody may change. The next apply with the old value fails. */
+  public static StepReason ofFixed(ObservedSet set, StepReason fields, StepReason values) {
     return set.annotation(RELEASE)
-        .map(
-            release ->
-                "Write it into the values of the Helm release %s, or its next upgrade changes it back: %s"
-                    .formatted(release, inValues))
-        .orElseGet(
-            () -> "Write it into your manifest, or the next apply changes it back: " + inManifest);
+        .map(release -> OperationReason.UPDATE_FIXED_VALUES.with(release, values))
+        .orElseGet(() -> OperationReason.UPDATE_FIXED_MANIFEST.with(fields));
   }
 }

@@ -1,5 +1,7 @@
 package io.setkeeper.operations;
 
+import io.setkeeper.core.plan.StuckPod;
+import tools.jackson.databind.JsonNode;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Mongod;
@@ -19,15 +21,22 @@ import tools.jackson.databind.node.ObjectNode;
  * @param statefulSet the StatefulSet as the API server has it
  * @param container the container that runs mongod
  * @param snapshot what the members report
+ * @param podObjects the pods as the API server has them
  */
 public record ObservedSet(
-    ObjectNode statefulSet, String container, Snapshot snapshot, SetStatus status) {
+    ObjectNode statefulSet, String container, Snapshot snapshot, SetStatus status, List<JsonNode> podObjects) {
+
+  /** The state of a set whose pods were not read. */
+  public ObservedSet(ObjectNode statefulSet, String container, Snapshot snapshot, SetStatus status) {
+    this(statefulSet, container, snapshot, status, List.of());
+  }
+
   /** The state as the plan needs it. */
   public SetState forPlan() {
     return new SetState(
         rollOut(),
         versions(),
-        status.healthy() ? Optional.empty() : Optional.of(status.obstacle()));
+        status.healthy() ? Optional.empty() : Optional.of(status.obstacle()), stuck());
   }
 
   /** The primary's release and the FCV; empty without a primary, or without a login. */
@@ -76,6 +85,35 @@ public record ObservedSet(
     }
     return Optional.of(
         new SetState.RollOut(isSeen ? updated : 0, pods(), isSeen ? halted() : Optional.empty()));
+  }
+
+  private Optional<StuckPod> stuck() {
+    List<JsonNode> unready =
+        podObjects.stream().filter(this::owns).filter(pod -> Json.terminating(pod) || !isReady(pod)).toList();
+    return unready.size() == 1 && isSeenByController()
+        ? Optional.of(stuck(unready.getFirst()))
+        : Optional.empty();
+  }
+
+  private StuckPod stuck(JsonNode pod) {
+    String revision = Json.text(pod, "metadata", "labels", "controller-revision-hash");
+    StuckPod.Template template =
+        revision.equals(revision("updateRevision"))
+            ? StuckPod.Template.PRESENT
+            : revision.equals(revision("currentRevision"))
+                ? StuckPod.Template.FORMER
+                : StuckPod.Template.GIVEN_UP;
+    return new StuckPod(Json.name(pod), template, Json.terminating(pod), !status.problems().isEmpty());
+  }
+
+  private boolean owns(JsonNode pod) {
+    return Fields.objects(pod, "metadata", "ownerReferences").stream()
+        .anyMatch(owner -> Json.text(owner, "uid").equals(Json.uid(statefulSet)));
+  }
+
+  private static boolean isReady(JsonNode pod) {
+    return Fields.objects(pod, "status", "conditions").stream()
+        .anyMatch(c -> Json.text(c, "type").equals("Ready") && Json.text(c, "status").equals("True"));
   }
 
   /** Whether the revisions in the status are those of the present template. */

@@ -1,5 +1,6 @@
 package io.setkeeper.operations;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.remote.Refusal;
 import java.util.List;
@@ -23,9 +24,10 @@ public interface PlannedChange<S> extends Change {
     boolean isMoving = set.forPlan().rollOut().isPresent() || !set.status().healthy();
     return switch (Next.of(set.forPlan(), isMoving ? List.<S>of() : left(set))) {
       case Next.Finished<S> _ -> Optional.empty();
-      case Next.Halt<S>(String why) ->
+      case Next.Refuse<S> _, Next.DeletePod<S> _ -> throw new IllegalStateException();
+      case Next.Halt<S>(StepReason why) ->
           throw Refusal.notHealthy("The change has stopped: " + why, remedy(set));
-      case Next.Wait<S>(String why) -> Optional.of("  " + why);
+      case Next.Wait<S>(StepReason why) -> Optional.of("  " + why);
       case Next.Do<S>(S step) -> Optional.of(begin(step, set));
     };
   }

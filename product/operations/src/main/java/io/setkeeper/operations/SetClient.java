@@ -1,5 +1,6 @@
 package io.setkeeper.operations;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -18,13 +19,13 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The set that a verb changes: what it reads, and where it writes. */
-public record SetClient(Kube kube, Place place, MongoSet set, StatusReader observer) {
+/** The client of the set that an operation changes. */
+public record SetClient(Kube kube, Place place, MongoSet set, StatusReader observer) implements AutoCloseable {
   /** Reads the present state. This takes seconds if a member does not answer. */
   public ObservedSet look() {
     StatusSnapshot picture = observer.look();
     ObjectNode object = kube.find(statefulSet()).orElseThrow(set::gone);
-    return new ObservedSet(object, set.container(), observer.snapshot(), picture.status());
+    return new ObservedSet(object, set.container(), observer.snapshot(), picture.status(), pods());
   }
 
   public Ref statefulSet() {
@@ -47,13 +48,23 @@ public record SetClient(Kube kube, Place place, MongoSet set, StatusReader obser
   }
 
   /** What a person should know before the pods are replaced one by one. */
-  public List<String> warnings(ObservedSet seen) {
+  public List<String> oldWarnings(ObservedSet seen) {
     return Stream.concat(
-            RollOutChecks.warnings(seen).stream(),
-            RollOutChecks.oplog(
+            OldRollOutChecks.warnings(seen).stream(),
+            OldRollOutChecks.oplog(
                 storedData(seen).map(StoredData::oplogWindow), ReplacementTime.time(pods()))
                 .stream())
         .toList();
+  }
+
+  /** What a person should know before the pods are replaced one by one. */
+  public List<StepReason> warnings(ObservedSet seen) {
+    return RollOutChecks.warnings(seen, storedData(seen).map(StoredData::oplogWindow));
+  }
+
+  @Override
+  public void close() {
+    observer.close();
   }
 
   /** The size of the data that each member has, as the primary tells it; empty if it does not. */

@@ -1,5 +1,6 @@
 package io.setkeeper.operations;
 
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
@@ -28,6 +29,13 @@ public record StatefulSetPatches(Kube kube, Ref statefulSet) {
     ObjectNode patch = patch(seen, annotations);
     patch.putObject("spec").set("template", template);
     kube.patch(statefulSet, patch);
+  }
+
+  /** Deletes a pod, if it is still the one that was read. */
+  void deletePod(ObservedSet seen, String name) {
+    seen.podObjects().stream()
+        .filter(pod -> Json.name(pod).equals(name))
+        .forEach(pod -> kube.delete(Ref.to(Kind.POD, statefulSet.namespace(), name), pod));
   }
 
   private static ObjectNode patch(ObservedSet seen, Map<String, Optional<String>> annotations) {

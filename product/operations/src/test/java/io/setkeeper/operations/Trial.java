@@ -19,6 +19,7 @@ public final class Trial implements AutoCloseable {
   public static final String SET = "/apis/apps/v1/namespaces/shop/statefulsets/db";
 
   private final FakeApi api;
+  private final List<Kube> clients = new ArrayList<>();
   private final List<String> said = new ArrayList<>();
   private Duration patience = Duration.ofSeconds(20);
 
@@ -56,13 +57,43 @@ public final class Trial implements AutoCloseable {
       throws IOException, InterruptedException {
     try (Kube kube = Kube.open(api.kubeconfig(folder))) {
       Ref ref = Ref.to(Kind.STATEFUL_SET, "shop", "db");
-      new OperationRunner(look, new Pace(Duration.ofMillis(1), patience), said::add)
+      new OldRunner(look, new Pace(Duration.ofMillis(1), patience), said::add)
           .run(of.apply(new StatefulSetPatches(kube, ref)));
     }
   }
 
+  /** The patches of the StatefulSet, through a client that is closed with this trial. */
+  public StatefulSetPatches patches(Path folder) throws IOException {
+    Kube kube = Kube.open(api.kubeconfig(folder));
+    clients.add(kube);
+    return new StatefulSetPatches(kube, Ref.to(Kind.STATEFUL_SET, "shop", "db"));
+  }
+
+  /**
+   * Calls the steps of a procedure until it is done or blocked, or has the same result many times.
+   *
+   * @return the results, without repetitions
+   */
+  public static List<StepResult> results(Procedure procedure) {
+    List<StepResult> results = new ArrayList<>();
+    try (Operation operation = new Operation(() -> procedure)) {
+      for (int same = 0; same < 20; same++) {
+        StepResult result = operation.step();
+        if (results.isEmpty() || !results.getLast().equals(result)) {
+          results.add(result);
+          same = 0;
+        }
+        if (result instanceof StepResult.Done || result instanceof StepResult.Blocked) {
+          break;
+        }
+      }
+    }
+    return results;
+  }
+
   @Override
   public void close() {
+    clients.forEach(Kube::close);
     api.close();
   }
 }

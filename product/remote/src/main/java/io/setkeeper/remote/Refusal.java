@@ -7,6 +7,8 @@ package io.setkeeper.remote;
 public final class Refusal extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final boolean isAboutHealth;
+  private final String what;
+  private final String remedy;
 
   /**
    * An error of the call or the machine.
@@ -21,11 +23,21 @@ public final class Refusal extends RuntimeException {
   private Refusal(boolean isAboutHealth, String what, String remedy) {
     super(what + "\n  " + remedy);
     this.isAboutHealth = isAboutHealth;
+    this.what = what;
+    this.remedy = remedy;
   }
 
   /** The error for a set that did not become healthy, although nothing else went wrong. */
   public static Refusal notHealthy(String what, String remedy) {
     return new Refusal(true, what, remedy);
+  }
+
+  public String what() {
+    return what;
+  }
+
+  public String remedy() {
+    return remedy;
   }
 
   /** Whether the cause is a set that is not healthy, and not the call or the machine. */

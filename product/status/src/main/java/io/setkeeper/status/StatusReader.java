@@ -2,6 +2,7 @@ package io.setkeeper.status;
 
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
+import java.time.InstantSource;
 import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
@@ -36,9 +37,11 @@ public final class StatusReader implements AutoCloseable {
   private final MongoSet set;
   private final SetReader reader;
   private final ProblemReader problems;
+  private final InstantSource clock;
   private Optional<Snapshot> last = Optional.empty();
 
-  private StatusReader(Kube kube, Place place, MongoSet set, SetReader reader) {
+  private StatusReader(Kube kube, Place place, MongoSet set, SetReader reader, InstantSource clock) {
+    this.clock = clock;
     this.problems = new ProblemReader(kube, place, set.namespace());
     this.kube = kube;
     this.place = place;
@@ -53,7 +56,12 @@ public final class StatusReader implements AutoCloseable {
    * @param access the login and TLS settings for the mongods
    */
   public static StatusReader of(Kube kube, Place place, MongoSet set, MongodAccess access) {
-    return new StatusReader(kube, place, set, SetReader.open(kube, place, set, access));
+    return of(kube, place, set, access, InstantSource.system());
+  }
+
+  /** Does the same with another clock. */
+  public static StatusReader of(Kube kube, Place place, MongoSet set, MongodAccess access, InstantSource clock) {
+    return new StatusReader(kube, place, set, SetReader.open(kube, place, set, access), clock);
   }
 
   /** Reads the present state. This takes seconds if a member does not answer. */
@@ -73,7 +81,7 @@ public final class StatusReader implements AutoCloseable {
     Snapshot snapshot = reader.tellingSnapshot();
     last = Optional.of(snapshot);
     SetStatus status =
-        Assessment.of(set, snapshot, pods, Instant.now(), place::rssMiB)
+        Assessment.of(set, snapshot, pods, clock.instant(), place::rssMiB)
             .with(MongodVersion.of(set, own))
             .with(statefulSet.filter(it -> BackupContainer.isIn(it)).map(_ -> backup(own)));
     return new StatusSnapshot(
@@ -102,7 +110,7 @@ public final class StatusReader implements AutoCloseable {
     return BackupStatus.of(
         set.setName(),
         BackupContainer.report(own.stream()),
-        new ReportText(Instant.now(), ZoneId.systemDefault()));
+        new ReportText(clock.instant(), ZoneId.systemDefault()));
   }
 
   /** A healthy set has no problems, so nothing more is read about it. */

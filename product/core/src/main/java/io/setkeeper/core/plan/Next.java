@@ -1,5 +1,6 @@
 package io.setkeeper.core.plan;
 
+import java.util.function.Predicate;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,10 +14,16 @@ public sealed interface Next<S> {
   record Do<S>(S step) implements Next<S> {}
 
   /** Wait for the set. */
-  record Wait<S>(String why) implements Next<S> {}
+  record Wait<S>(StepReason why) implements Next<S> {}
 
   /** Stop: the replacement of pods does not go on by itself. The set works without the new pod. */
-  record Halt<S>(String why) implements Next<S> {}
+  record Halt<S>(StepReason why) implements Next<S> {}
+
+  /** Stop: what was asked for can't be done with this set. */
+  record Refuse<S>(StepReason why) implements Next<S> {}
+
+  /** Delete the {@link StuckPod}, so that Kubernetes creates it from the present template. */
+  record DeletePod<S>(String name) implements Next<S> {}
 
   /** Nothing is left to do. */
   record Finished<S>() implements Next<S> {}
@@ -32,16 +39,34 @@ public sealed interface Next<S> {
       SetState.RollOut rollOut = set.rollOut().get();
       return rollOut
           .halted()
-          .<Next<S>>map(Halt::new)
+          .<Next<S>>map(cause -> new Halt<>(RollOutReason.POD_FAILS.with(cause)))
           .orElseGet(
               () ->
                   new Wait<>(
-                      "%d of %d pods are replaced".formatted(rollOut.replaced(), rollOut.pods())));
+                      RollOutReason.PODS_REPLACED.with(rollOut.replaced(), rollOut.pods())));
     }
     Optional<String> obstacle = set.obstacle();
     if (obstacle.isPresent()) {
-      return new Wait<>(obstacle.get());
+      return new Wait<>(RollOutReason.SET_NOT_HEALTHY.with(obstacle.get()));
     }
     return left.isEmpty() ? new Finished<>() : new Do<>(left.getFirst());
+  }
+
+  /**
+   * Decides about the pod at which a replacement of pods has stopped. A deleted pod reports its
+   * failure until it is gone, so the plan waits for that, and does not halt.
+   *
+   * @param isDue whether the plan replaces such a pod
+   * @return empty if there is nothing to do about it
+   */
+  static <S> Optional<Next<S>> replacing(SetState set, Predicate<StuckPod> isDue) {
+    return set.stuck()
+        .filter(pod -> set.rollOut().isPresent())
+        .filter(pod -> pod.terminating() ? set.isHalted() : isDue.test(pod))
+        .map(
+            pod ->
+                pod.terminating()
+                    ? new Wait<S>(RollOutReason.POD_ENDING.with(pod.name()))
+                    : new DeletePod<S>(pod.name()));
   }
 }

@@ -10,9 +10,21 @@ import java.util.Optional;
  * @param versions the release of the primary, and the FCV; empty if there is no primary, or if it
  *     does not report them
  * @param obstacle why the set is not healthy; empty if it is
+ * @param stuck the only pod that is not ready; empty if there is none, if there are several, or if
+ *     the StatefulSet controller has not seen the present template
  */
 public record SetState(
-    Optional<RollOut> rollOut, Optional<Compatibility> versions, Optional<String> obstacle) {
+    Optional<RollOut> rollOut, Optional<Compatibility> versions, Optional<String> obstacle, Optional<StuckPod> stuck) {
+
+  /** The state of a set without a stuck pod. */
+  public SetState(Optional<RollOut> rollOut, Optional<Compatibility> versions, Optional<String> obstacle) {
+    this(rollOut, versions, obstacle, Optional.empty());
+  }
+
+  /** Whether the replacement of pods does not go on by itself. */
+  public boolean isHalted() {
+    return rollOut.flatMap(RollOut::halted).isPresent();
+  }
 
   /**
    * A replacement of pods that has begun and has not ended.

@@ -8,7 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.rule.ClaimClasses;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.StoredData;
-import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.operations.OldRollOutChecks;
 import io.setkeeper.remote.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +86,7 @@ record Requirements(
               "Only growing is possible here, where the StorageClass allows it"));
     }
     members().ifPresent(found::add);
-    RollOutChecks.obstacles(volumes.set(), template).stream()
+    OldRollOutChecks.obstacles(volumes.set(), template).stream()
         .map(why -> new Refusal("The members can't be replaced safely", why))
         .forEach(found::add);
     data.map(InitialSync::new).stream()

@@ -4,9 +4,9 @@ import io.setkeeper.core.plan.ResizeStep;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.StoredData;
-import io.setkeeper.operations.ManifestAdvice;
+import io.setkeeper.operations.OldManifestAdvice;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationRunner;
+import io.setkeeper.operations.OldRunner;
 import io.setkeeper.operations.Pace;
 import io.setkeeper.operations.ReplacementTime;
 import io.setkeeper.operations.SetClient;
@@ -58,7 +58,7 @@ public record ResizeCommand(SetClient changed, Duration patience, Consumer<Strin
     if (order.anew()) {
       data.map(InitialSync::new).ifPresent(sync -> out.accept("Note: " + sync));
     }
-    new OperationRunner(changed::look, Pace.of(patience), out).run(resizer);
+    new OldRunner(changed::look, Pace.of(patience), out).run(resizer);
     end(wanted);
   }
 
@@ -115,7 +115,7 @@ public record ResizeCommand(SetClient changed, Duration patience, Consumer<Strin
     ObservedSet now = changed.look();
     out.accept("The volumes of %s have %s".formatted(changed.set().setName(), wanted));
     out.accept(
-        ManifestAdvice.ofFixed(
+        OldManifestAdvice.ofFixed(
             now,
             "statefulset/%s, volumeClaimTemplates, %s: storage: %s%s"
                 .formatted(

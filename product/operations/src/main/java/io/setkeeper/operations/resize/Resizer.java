@@ -2,6 +2,7 @@ package io.setkeeper.operations.resize;
 
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.Resize;
 import io.setkeeper.core.plan.ResizeStep;
@@ -55,10 +56,11 @@ record Resizer(SetClient changed, WantedVolume wanted, boolean anew, Duration pa
     }
     return switch (Next.of(set.forPlan(), left)) {
       case Next.Finished<ResizeStep> _ -> Optional.empty();
-      case Next.Halt<ResizeStep>(String why) ->
+      case Next.Refuse<ResizeStep> _, Next.DeletePod<ResizeStep> _ -> throw new IllegalStateException();
+      case Next.Halt<ResizeStep>(StepReason why) ->
           throw Refusal.notHealthy("The change has stopped: " + why, remedy(set));
-      case Next.Wait<ResizeStep>(String why) ->
-          Optional.of(revived(volumes).orElse(words(set, why)));
+      case Next.Wait<ResizeStep>(StepReason why) ->
+          Optional.of(revived(volumes).orElse(words(set, "" + why)));
       case Next.Do<ResizeStep>(ResizeStep step) -> Optional.of(begin(step, volumes));
     };
   }

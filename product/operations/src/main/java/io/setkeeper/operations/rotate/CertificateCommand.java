@@ -1,5 +1,6 @@
 package io.setkeeper.operations.rotate;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.CertificateState;
 import io.setkeeper.core.plan.CertificateStep;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -7,9 +8,9 @@ import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.mongodb.CertificateView;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationRunner;
+import io.setkeeper.operations.OldRunner;
 import io.setkeeper.operations.Pace;
-import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.operations.OldRollOutChecks;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
@@ -110,7 +111,7 @@ public record CertificateCommand(RotationTarget target, Duration patience, Consu
             || look.state().trust() == CertificateState.Trust.BOTH
             || members.isEnding(now, CertificateRotator.MARK);
     target.checkHealthy(now, hasBegun, RotationTarget.WHEN_UNHEALTHY);
-    new OperationRunner(members::look, new Pace(PAUSE, patience), out).run(rotator);
+    new OldRunner(members::look, new Pace(PAUSE, patience), out).run(rotator);
     end(rotator);
   }
 
@@ -141,13 +142,13 @@ public record CertificateCommand(RotationTarget target, Duration patience, Consu
       CertificateEntries entries,
       CertificateRotator.Look look) {
     boolean replacesPods = steps.contains(CertificateStep.REPLACE_PODS);
-    List<String> notes = new ArrayList<>(replacesPods ? members.now().warnings(now) : List.of());
+    List<String> notes = new ArrayList<>(replacesPods ? members.now().oldWarnings(now) : List.of());
     if (steps.contains(CertificateStep.REMOVE_FORMER_CA)) {
       notes.add(
           "clients that trust only the former CA can't connect to a member with the new certificate: give them both CAs first. To have time for that, run the command without --certificate before");
     }
     List<String> obstacles =
-        new ArrayList<>(replacesPods ? RollOutChecks.obstacles(now, template) : List.of());
+        new ArrayList<>(replacesPods ? OldRollOutChecks.obstacles(now, template) : List.of());
     Stream.of(look.files().certificateSecret(), look.files().caSecret())
         .flatMap(secret -> SecretOwner.obstacle(secret, CertificateEntries.BY_HAND).stream())
         .distinct()

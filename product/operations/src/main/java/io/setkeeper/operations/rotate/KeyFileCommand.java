@@ -1,13 +1,14 @@
 package io.setkeeper.operations.rotate;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.KeyStep;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationRunner;
+import io.setkeeper.operations.OldRunner;
 import io.setkeeper.operations.Pace;
-import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.operations.OldRollOutChecks;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ public record KeyFileCommand(RotationTarget target, Duration patience, Consumer<
       }
       plan.check(out);
       target.checkHealthy(now, hasBegun, file.whenUnhealthy());
-      new OperationRunner(members::look, Pace.of(patience), out)
+      new OldRunner(members::look, Pace.of(patience), out)
           .run(
               new KeyRotator(
                   file, isDue, () -> wanted.orElseGet(NewKey::random), members.replacer()));
@@ -82,7 +83,7 @@ public record KeyFileCommand(RotationTarget target, Duration patience, Consumer<
       PodTemplate template,
       SetSecret secret,
       SecretEntry entry) {
-    List<String> obstacles = new ArrayList<>(RollOutChecks.obstacles(now, template));
+    List<String> obstacles = new ArrayList<>(OldRollOutChecks.obstacles(now, template));
     SecretOwner.obstacle(secret, KeyFileEntry.BY_HAND).ifPresent(obstacles::add);
     List<String> sharing = target.otherReaders().asKeyFile(entry);
     if (!sharing.isEmpty()) {
@@ -108,6 +109,6 @@ public record KeyFileCommand(RotationTarget target, Duration patience, Consumer<
                     })
             .toList(),
         obstacles,
-        members.now().warnings(now));
+        members.now().oldWarnings(now));
   }
 }

@@ -1,14 +1,15 @@
 package io.setkeeper.operations.rotate;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.PasswordStep;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationRunner;
+import io.setkeeper.operations.OldRunner;
 import io.setkeeper.operations.Pace;
-import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.operations.OldRollOutChecks;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Access;
 import java.time.Duration;
@@ -75,7 +76,7 @@ public record PasswordCommand(RotationTarget target, Duration patience, Consumer
           now,
           hasBegun,
           file.map(KeyFileEntry::whenUnhealthy).orElse(RotationTarget.WHEN_UNHEALTHY));
-      new OperationRunner(members::look, Pace.of(patience), out)
+      new OldRunner(members::look, Pace.of(patience), out)
           .run(
               new PasswordRotator(
                   password,
@@ -112,9 +113,9 @@ public record PasswordCommand(RotationTarget target, Duration patience, Consumer
       PodTemplate template,
       SetSecret stored,
       PasswordEntry password) {
-    List<String> obstacles = new ArrayList<>(RollOutChecks.obstacles(now, template));
+    List<String> obstacles = new ArrayList<>(OldRollOutChecks.obstacles(now, template));
     SecretOwner.obstacle(stored, PasswordEntry.BY_HAND).ifPresent(obstacles::add);
-    List<String> notes = new ArrayList<>(members.now().warnings(now));
+    List<String> notes = new ArrayList<>(members.now().oldWarnings(now));
     List<String> readers = target.otherReaders().of(password.entry());
     if (!readers.isEmpty()) {
       notes.add(

@@ -5,7 +5,7 @@ import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.ReplacementTime;
 import io.setkeeper.operations.SetClient;
-import io.setkeeper.operations.StuckPod;
+import io.setkeeper.operations.OldStuckPod;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.status.StatusReader;
 import java.util.Optional;
@@ -47,7 +47,7 @@ final class RotationClient implements AutoCloseable {
 
   Replacer replacer() {
     SetClient set = now();
-    return new Replacer(set.patches(), new StuckPod(set.kube(), set.statefulSet()));
+    return new Replacer(set.patches(), new OldStuckPod(set.kube(), set.statefulSet()));
   }
 
   /** The step that replaces the pods, with the time that it takes. */

@@ -5,7 +5,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.operations.OldRollOutChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 record TlsChecks(TlsGoal goal, List<String> faults, Supplier<List<String>> plainClients) {
   /** What is in the way of the pods with this mode. */
   List<String> obstacles(ObservedSet set, PodTemplate template, TlsMode next) {
-    List<String> found = new ArrayList<>(RollOutChecks.obstacles(set, template));
+    List<String> found = new ArrayList<>(OldRollOutChecks.obstacles(set, template));
     if (next != TlsMode.DISABLED) {
       goal.secret()
           .ifPresent(

@@ -6,13 +6,13 @@ import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.operations.ManifestAdvice;
+import io.setkeeper.operations.OldManifestAdvice;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationRunner;
+import io.setkeeper.operations.OldRunner;
 import io.setkeeper.operations.Pace;
 import io.setkeeper.operations.ReplacementTime;
 import io.setkeeper.operations.SetClient;
-import io.setkeeper.operations.StuckPod;
+import io.setkeeper.operations.OldStuckPod;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Ref;
@@ -64,7 +64,7 @@ record TlsCommand(
       tell(now, template);
       return;
     }
-    StuckPod stuck = new StuckPod(set().kube(), set().statefulSet(), patience);
+    OldStuckPod stuck = new OldStuckPod(set().kube(), set().statefulSet(), patience);
     boolean isHalted = now.forPlan().rollOut().flatMap(SetState.RollOut::halted).isPresent();
     if (isHalted && !faults.isEmpty()) {
       throw new Refusal(
@@ -75,7 +75,7 @@ record TlsCommand(
     if (isHalted && stuck.startAgain(now)) {
       out.accept("Starting the pod again that did not start");
     }
-    new OperationRunner(view::look, Pace.of(patience), out)
+    new OldRunner(view::look, Pace.of(patience), out)
         .run(
             new TlsRollOut(
                 goal,
@@ -181,7 +181,7 @@ record TlsCommand(
               + command("on --clients-without-certificates"));
     }
     out.accept(
-        ManifestAdvice.of(
+        OldManifestAdvice.of(
             now,
             "in statefulset/%s, %s".formatted(set().set().name(), lines.manifest(use)),
             lines.values(use)));

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.tls;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.TlsTransition;
 import io.setkeeper.core.plan.TlsUse;
@@ -8,7 +9,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.Change;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.StatefulSetPatches;
-import io.setkeeper.operations.StuckPod;
+import io.setkeeper.operations.OldStuckPod;
 import io.setkeeper.remote.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ record TlsRollOut(
     Function<ObservedSet, PodTemplate> template,
     Supplier<List<JsonNode>> pods,
     StatefulSetPatches patches,
-    StuckPod stuck,
+    OldStuckPod stuck,
     Function<ObservedSet, List<String>> warnings,
     String remedy,
     Consumer<String> out)
@@ -62,9 +63,10 @@ record TlsRollOut(
       return Optional.of("  Deleted the pod that did not start");
     }
     return switch (Next.<TlsUse>of(set.forPlan(), List.of())) {
-      case Next.Halt<TlsUse>(String why) ->
+      case Next.Refuse<TlsUse> _, Next.DeletePod<TlsUse> _ -> throw new IllegalStateException();
+      case Next.Halt<TlsUse>(StepReason why) ->
           throw Refusal.notHealthy("The change has stopped: " + why, remedy(set));
-      case Next.Wait<TlsUse>(String why) -> Optional.of("  " + why);
+      case Next.Wait<TlsUse>(StepReason why) -> Optional.of("  " + why);
       case Next.Do<TlsUse> _, Next.Finished<TlsUse> _ -> Optional.empty();
     };
   }

@@ -7,7 +7,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.RemovedOptions;
 import io.setkeeper.manifests.template.ShellOfMongo;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.operations.OldRollOutChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ final class Preconditions {
 
   /** What keeps the pods from being replaced by those of this release. */
   List<String> obstacles(MongoVersion by) {
-    List<String> found = new ArrayList<>(RollOutChecks.obstacles(set, template));
+    List<String> found = new ArrayList<>(OldRollOutChecks.obstacles(set, template));
     if (!dropsOptions) {
       found.addAll(options(by));
       found.addAll(shells(UpgradeTarget.named(set.image(), by.toString())));

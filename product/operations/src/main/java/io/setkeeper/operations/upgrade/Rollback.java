@@ -9,7 +9,7 @@ import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.operations.Change;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.StatefulSetPatches;
-import io.setkeeper.operations.StuckPod;
+import io.setkeeper.operations.OldStuckPod;
 import io.setkeeper.remote.Refusal;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import java.util.Optional;
  *
  * @param named the image to return to, if the StatefulSet does not name one
  */
-record Rollback(Optional<String> named, StatefulSetPatches patches, StuckPod stuck)
+record Rollback(Optional<String> named, StatefulSetPatches patches, OldStuckPod stuck)
     implements Change {
   @Override
   public Optional<String> proceed(ObservedSet set) {

@@ -1,15 +1,16 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UpgradeStep;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.operations.ManifestAdvice;
+import io.setkeeper.operations.OldManifestAdvice;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OperationRunner;
+import io.setkeeper.operations.OldRunner;
 import io.setkeeper.operations.Pace;
 import io.setkeeper.operations.ReplacementTime;
 import io.setkeeper.operations.SetClient;
-import io.setkeeper.operations.StuckPod;
+import io.setkeeper.operations.OldStuckPod;
 import io.setkeeper.remote.Refusal;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +74,7 @@ public record UpgradeCommand(
    * @param image the image to return to, if the StatefulSet does not name one
    */
   public void goBack(Optional<String> image, boolean dryRun) throws InterruptedException {
-    StuckPod stuck = new StuckPod(changed.kube(), changed.statefulSet());
+    OldStuckPod stuck = new OldStuckPod(changed.kube(), changed.statefulSet());
     Rollback back = new Rollback(image, changed.patches(), stuck);
     if (dryRun) {
       out.accept("Would replace the pods, one by one, by pods with " + back.image(changed.look()));
@@ -92,8 +93,8 @@ public record UpgradeCommand(
         "Upgrade a set with a real mongod: setkeeper up --mongod 7.0");
   }
 
-  private OperationRunner rounds() {
-    return new OperationRunner(changed::look, Pace.of(patience), out);
+  private OldRunner rounds() {
+    return new OldRunner(changed::look, Pace.of(patience), out);
   }
 
   private Upgrader upgrader(UpgradeTarget target, boolean finish) {
@@ -106,7 +107,7 @@ public record UpgradeCommand(
         seen,
         changed.template(seen),
         changed.place().isLocal(),
-        changed.warnings(seen),
+        changed.oldWarnings(seen),
         Kernels.of(changed));
   }
 
@@ -155,7 +156,7 @@ public record UpgradeCommand(
   }
 
   private String manifest(ObservedSet now) {
-    return ManifestAdvice.of(
+    return OldManifestAdvice.of(
         now,
         "statefulset/%s, container %s, image: %s"
             .formatted(changed.set().name(), now.container(), now.image()),

@@ -9,7 +9,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.PlannedChange;
 import io.setkeeper.operations.StatefulSetPatches;
-import io.setkeeper.operations.StuckPod;
+import io.setkeeper.operations.OldStuckPod;
 import io.setkeeper.remote.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ record Upgrader(
   @Override
   public Optional<String> proceed(ObservedSet set) throws InterruptedException {
     Optional<String> stuck =
-        new StuckPod(patches.kube(), patches.statefulSet()).replaceIfMended(set);
+        new OldStuckPod(patches.kube(), patches.statefulSet()).replaceIfMended(set);
     return stuck.isPresent() ? stuck : PlannedChange.super.proceed(set);
   }
 

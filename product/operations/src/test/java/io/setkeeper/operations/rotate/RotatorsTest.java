@@ -7,7 +7,7 @@ import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.operations.Change;
 import io.setkeeper.operations.StatefulSetPatches;
-import io.setkeeper.operations.StuckPod;
+import io.setkeeper.operations.OldStuckPod;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.remote.Refusal;
 import java.io.IOException;
@@ -37,7 +37,7 @@ class RotatorsTest {
   }
 
   private static Replacer pods(StatefulSetPatches patches) {
-    return new Replacer(patches, new StuckPod(patches.kube(), patches.statefulSet()));
+    return new Replacer(patches, new OldStuckPod(patches.kube(), patches.statefulSet()));
   }
 
   @Test

@@ -12,7 +12,7 @@ import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.StuckPod;
+import io.setkeeper.operations.OldStuckPod;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
@@ -66,7 +66,7 @@ class TlsRollOutTest {
                 seen -> Template.read(Json.at(seen.statefulSet(), "spec", "template")),
                 this::pods,
                 patches,
-                new StuckPod(patches.kube(), patches.statefulSet()),
+                new OldStuckPod(patches.kube(), patches.statefulSet()),
                 _ -> List.of(),
                 "",
                 trial.said()::add));
@@ -218,7 +218,7 @@ class TlsRollOutTest {
     try (Kube kube = Kube.open(trial.api().kubeconfig(folder))) {
       Ref set = Ref.to(Kind.STATEFUL_SET, "shop", "db");
 
-      assertThatThrownBy(() -> new StuckPod(kube, set, Duration.ZERO).startAgain(look()))
+      assertThatThrownBy(() -> new OldStuckPod(kube, set, Duration.ZERO).startAgain(look()))
           .hasMessageContaining("Pod db-2 was deleted, and is still there");
     }
   }

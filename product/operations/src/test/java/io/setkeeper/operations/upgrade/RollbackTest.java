@@ -9,7 +9,7 @@ import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.StuckPod;
+import io.setkeeper.operations.OldStuckPod;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.remote.Refusal;
 import java.io.IOException;
@@ -54,7 +54,7 @@ class RollbackTest {
         look,
         patches ->
             new Rollback(
-                Optional.empty(), patches, new StuckPod(patches.kube(), patches.statefulSet())));
+                Optional.empty(), patches, new OldStuckPod(patches.kube(), patches.statefulSet())));
   }
 
   private boolean isDeleted(String pod) {

@@ -81,7 +81,7 @@ public final class Command {
 
   private <S> void proceed(Task<S> planned) {
     SetState set = new SetState(rollOut(), versions(cluster), obstacle());
-    if (mutation.next(set, planned.left(set)) instanceof Next.Do<S>(S step)) {
+    if (mutation.next(planned, set) instanceof Next.Do<S>(S step)) {
       cluster.trace().add(cluster.timeline().now(), "api", Trace.Kind.ORDER, "step " + step);
       planned.begin(step);
     }

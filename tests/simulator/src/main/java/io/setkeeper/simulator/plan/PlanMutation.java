@@ -24,7 +24,7 @@ public record PlanMutation(UnaryOperator<SetState> sees, Predicate<Object> skips
     return new PlanMutation(set -> set, skips);
   }
 
-  <S> Next<S> next(SetState set, List<S> left) {
-    return Next.of(sees.apply(set), left.stream().filter(skips.negate()).toList());
+  <S> Next<S> next(Task<S> task, SetState set) {
+    return task.next(sees.apply(set), task.left(set).stream().filter(skips.negate()).toList());
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.plan;
 
+import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
 import java.util.List;
 
@@ -11,6 +12,11 @@ import java.util.List;
 interface Task<S> {
   /** The steps that are left. */
   List<S> left(SetState set);
+
+  /** The decision of the operation that ships. */
+  default Next<S> next(SetState set, List<S> left) {
+    return Next.of(set, left);
+  }
 
   /** Begins a step. */
   void begin(S step);

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * @param look reads the set
  * @param out receives a line for each event
  */
-public record OperationRunner(Supplier<ObservedSet> look, Pace pace, Consumer<String> out) {
+public record OldRunner(Supplier<ObservedSet> look, Pace pace, Consumer<String> out) {
   private static final String CONFLICT = "  an object has just changed; looking again";
 
   /**

@@ -20,11 +20,11 @@ import tools.jackson.databind.JsonNode;
  *
  * @param patience how long to wait until a deleted pod is gone
  */
-public record StuckPod(Kube kube, Ref statefulSet, Duration patience) {
+public record OldStuckPod(Kube kube, Ref statefulSet, Duration patience) {
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   /** With the patience that the verbs have by default. */
-  public StuckPod(Kube kube, Ref statefulSet) {
+  public OldStuckPod(Kube kube, Ref statefulSet) {
     this(kube, statefulSet, Duration.ofMinutes(10));
   }
 

@@ -1,0 +1,105 @@
+package io.setkeeper.cli.operation;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.status.problem.LastingProblems;
+import io.setkeeper.status.problem.ProblemText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The terminal's front end of an {@link Operation}: it prints the plan, or calls the steps and
+ * prints their results. While it waits, it names what keeps a pod from starting.
+ *
+ * @param timeout how long to wait for a set that makes no progress
+ * @param out receives a line for each event
+ */
+public record OperationRunner(Wording wording, Duration pollInterval, Duration timeout, Consumer<String> out) {
+
+  /** Prints the plan, and changes nothing. */
+  public void printPlan(Operation operation) {
+    Plan plan = introduce(operation);
+    for (int i = 0; i < plan.steps().size(); i++) {
+      Plan.Step step = plan.steps().get(i);
+      print((i + 1) + ". ", List.of(step.what()));
+      print("   First: ", step.obstacles());
+      print("   Note: ", step.notes());
+    }
+    print("First: ", plan.obstacles());
+    print("Note: ", plan.notes());
+    print("", plan.closing());
+  }
+
+  private Plan introduce(Operation operation) {
+    Plan plan = operation.plan();
+    if (plan.blocked().isPresent()) {
+      throw wording.refusal(plan.blocked().get());
+    }
+    print("", plan.state());
+    return plan;
+  }
+
+  /**
+   * Runs the operation to its end.
+   *
+   * @throws Refusal if it is blocked, or if the set makes no progress
+   */
+  public void run(Operation operation) throws InterruptedException {
+    introduce(operation);
+    String printed = "";
+    Instant since = Instant.now();
+    LastingProblems problems = new LastingProblems();
+    while (true) {
+      StepResult result = operation.step();
+      String line;
+      switch (result) {
+        case StepResult.Blocked blocked -> throw wording.refusal(blocked);
+        case StepResult.Done(var summary) -> {
+          print("", summary);
+          return;
+        }
+        case StepResult.Begun(var notes) -> {
+          print("Note: ", notes);
+          continue;
+        }
+        case StepResult.Applied(var what, var notes) -> {
+          print("Note: ", notes);
+          line = wording.of(what);
+        }
+        case StepResult.Waiting waiting -> line = "  " + wording.of(waiting.what());
+      }
+      if (!line.equals(printed)) {
+        printed = line;
+        since = Instant.now();
+        out.accept(line);
+      } else if (Instant.now().isAfter(since.plus(timeout))
+          && !(result instanceof StepResult.Waiting waiting && waiting.isUnbounded())) {
+        throw standstill(operation, result, line);
+      }
+      problems.report(operation.problems(), Instant.now()).forEach(it -> out.accept("  " + it));
+      Thread.sleep(pollInterval);
+    }
+  }
+
+  /** A wait may have a remedy of its own. Otherwise the operation's advice is the remedy. */
+  private Refusal standstill(Operation operation, StepResult result, String line) {
+    List<String> lines = new ArrayList<>();
+    lines.add("The set makes no progress. For %d s: %s".formatted(timeout.toSeconds(), line.strip()));
+    ProblemText.of(operation.problems()).forEach(problem -> lines.addAll(problem.lines()));
+    Optional<String> own = result instanceof StepResult.Waiting waiting ? wording.remedy(waiting.what()) : Optional.empty();
+    return Refusal.notHealthy(
+        String.join("\n  ", lines),
+        own.orElseGet(() -> String.join("\n  ", operation.advice().stream().map(wording::of).toList())));
+  }
+
+  private void print(String prefix, List<StepReason> reasons) {
+    reasons.forEach(reason -> out.accept(prefix + wording.of(reason)));
+  }
+}

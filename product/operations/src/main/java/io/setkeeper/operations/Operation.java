@@ -1,0 +1,102 @@
+package io.setkeeper.operations;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.status.problem.Problem;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A change of a running set that takes several steps, such as an upgrade. A front end shows its
+ * {@link #plan}, and calls {@link #step} until the result is done or blocked. Used by one thread.
+ *
+ * <p>What is left to do follows from the state of the set. So a front end can stop at any time: the
+ * set finishes the step that was begun, and a new operation goes on. Errors of the API server are
+ * thrown as {@link ApiRefusal}.
+ */
+public final class Operation implements AutoCloseable {
+  private final Supplier<Procedure> opener;
+  private Optional<Procedure> procedure = Optional.empty();
+  private Optional<ObservedSet> last = Optional.empty();
+  private boolean hasBegun;
+  private int furthest = Integer.MIN_VALUE;
+
+  /**
+   * @param opener is called by the first plan or step, which returns what blocks it
+   */
+  public Operation(Supplier<Procedure> opener) {
+    this.opener = opener;
+  }
+
+  /** Reads the set, and returns the steps that are left. It changes nothing. */
+  public Plan plan() {
+    return withSet(set -> procedure().plan(set), Plan::of);
+  }
+
+  /** Reads the set, and makes at most one change. It does not wait for the set. */
+  public StepResult step() {
+    try {
+      return withSet(this::step, blocked -> blocked);
+    } catch (ApiRefusal e) {
+      // Another client has changed an object since it was read. Then the change is not made.
+      if (e.code() == HttpURLConnection.HTTP_CONFLICT) {
+        return new StepResult.Waiting(OperationReason.CONFLICT.with());
+      }
+      throw e;
+    }
+  }
+
+  private StepResult step(ObservedSet set) {
+    if (!hasBegun) {
+      List<StepReason> notes = procedure().begin(set);
+      hasBegun = true;
+      return new StepResult.Begun(notes);
+    }
+    int progress = procedure().progress(set);
+    if (progress < furthest) {
+      return new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of());
+    }
+    furthest = progress;
+    return procedure().step(set);
+  }
+
+  /** The problems that the set had at the last read. */
+  public List<Problem> problems() {
+    return last.map(set -> set.status().problems()).orElse(List.of());
+  }
+
+  /** What a person can do if the set makes no progress. */
+  public List<StepReason> advice() {
+    return last.map(set -> procedure().advice(set)).orElse(List.of());
+  }
+
+  private <T> T withSet(Function<ObservedSet, T> work, Function<StepResult.Blocked, T> blocked) {
+    try {
+      ObservedSet set = procedure().read();
+      last = Optional.of(set);
+      return work.apply(set);
+    } catch (BlockedException e) {
+      return blocked.apply(e.blocked());
+    } catch (Refusal e) {
+      // The client of the set has its own errors, such as a StatefulSet that is gone.
+      StepReason why = OperationReason.NO_ACCESS.with(e.what(), e.remedy());
+      return blocked.apply(new StepResult.Blocked(why, e.isAboutHealth(), List.of()));
+    }
+  }
+
+  private Procedure procedure() {
+    if (procedure.isEmpty()) {
+      procedure = Optional.of(opener.get());
+    }
+    return procedure.orElseThrow();
+  }
+
+  @Override
+  public void close() {
+    procedure.ifPresent(Procedure::close);
+  }
+}

@@ -1,0 +1,33 @@
+package io.setkeeper.operations;
+
+import io.setkeeper.core.plan.StepReason;
+
+/** The reason codes that all operations share. */
+public enum OperationReason implements StepReason.Code {
+  CONFLICT(""),
+  TAKEN_BACK(""),
+  POD_DELETED("pod"),
+  RUN_AGAIN(""),
+  NOTHING_TO_DO(""),
+  MANUAL_UPDATE_STRATEGY(""),
+  NO_SIDECAR(""),
+  ONE_VOTER(""),
+  TWO_VOTERS(""),
+  SHORT_OPLOG("minutes"),
+  UPDATE_MANIFEST("fields"),
+  UPDATE_VALUES("release values"),
+  UPDATE_FIXED_MANIFEST("fields"),
+  UPDATE_FIXED_VALUES("release values"),
+  NO_ACCESS("cause remedy");
+
+  private final String facts;
+
+  OperationReason(String facts) {
+    this.facts = facts;
+  }
+
+  @Override
+  public String facts() {
+    return facts;
+  }
+}

@@ -1,0 +1,57 @@
+package io.setkeeper.operations;
+
+import io.setkeeper.core.plan.StepReason;
+import java.util.List;
+
+/** The result of one {@link Operation#step}. */
+public sealed interface StepResult {
+  /**
+   * The checks before the first change have passed. Nothing was changed.
+   *
+   * @param notes what a person should know
+   */
+  record Begun(List<StepReason> notes) implements StepResult {}
+
+  /**
+   * One change was made. The set finishes it by itself.
+   *
+   * @param notes what a person should know about it
+   */
+  record Applied(StepReason what, List<StepReason> notes) implements StepResult {
+    public Applied(StepReason what) {
+      this(what, List.of());
+    }
+  }
+
+  /**
+   * The next change waits for the set.
+   *
+   * @param isUnbounded whether no timeout fits this wait, as for an initial sync
+   */
+  record Waiting(StepReason what, boolean isUnbounded) implements StepResult {
+    public Waiting(StepReason what) {
+      this(what, false);
+    }
+  }
+
+  /**
+   * The operation can't go on without a person.
+   *
+   * @param isAboutHealth whether the cause is a set that is not healthy, and not the request
+   * @param advice what else the person should know or do
+   */
+  record Blocked(StepReason why, boolean isAboutHealth, List<StepReason> advice)
+      implements StepResult {
+    /** What was asked for can't be done with this set. */
+    public static Blocked refused(StepReason why) {
+      return new Blocked(why, false, List.of());
+    }
+  }
+
+  /**
+   * Nothing is left to do.
+   *
+   * @param summary the new state, and what a person should do next
+   */
+  record Done(List<StepReason> summary) implements StepResult {}
+}
