@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.kubernetes;
 
+import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Pod;
@@ -64,6 +65,10 @@ public final class Nodes {
   private MongoVersion release = Mongods.FIRST_RELEASE;
   private RollOuts rollOuts = RollOuts.UNSEEN;
   private int template;
+
+  /** The template of the last rolling update that has ended: {@code status.currentRevision}. */
+  private int formerTemplate;
+
   private int addresses;
   private int uids;
 
@@ -313,6 +318,19 @@ public final class Nodes {
         .filter(pod -> pod.uselessSince >= 0 && pod.uselessSince < since)
         .forEach(rollOuts::goesOnPast);
     delete(name);
+  }
+
+  /** Notes that all pods are ready, and have the present template. */
+  void rollOutEnded() {
+    formerTemplate = template;
+  }
+
+  /** Returns the template that a pod was created from. */
+  public StuckPod.Template templateOf(PodRun pod) {
+    if (pod.template() == template) {
+      return StuckPod.Template.PRESENT;
+    }
+    return pod.template() == formerTemplate ? StuckPod.Template.FORMER : StuckPod.Template.GIVEN_UP;
   }
 
   boolean isReady(String name) {

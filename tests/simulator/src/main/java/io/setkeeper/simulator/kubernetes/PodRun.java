@@ -95,6 +95,10 @@ public final class PodRun {
     return sidecar;
   }
 
+  public boolean ready() {
+    return ready;
+  }
+
   public boolean terminating() {
     return grace.isPresent();
   }

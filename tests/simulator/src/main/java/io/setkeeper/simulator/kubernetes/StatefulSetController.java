@@ -102,5 +102,6 @@ final class StatefulSetController {
         return;
       }
     }
+    nodes.rollOutEnded();
   }
 }

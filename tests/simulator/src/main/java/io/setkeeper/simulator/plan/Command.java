@@ -1,18 +1,13 @@
 package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.plan.Next;
-import io.setkeeper.core.plan.SetState;
-import io.setkeeper.core.state.Compatibility;
-import io.setkeeper.core.state.Mongod;
-import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.run.SimulatedCluster;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.trace.Trace;
-import java.util.Optional;
 
 /**
- * A simulated command such as {@code setkeeper upgrade}. It reads the set, and begins the step that
- * {@link Next} allows. Now and then it is killed, and called again later.
+ * A simulated command such as {@code setkeeper upgrade}. It reads the set, and carries out the
+ * {@link Next} that its task returns. Now and then it is killed, and called again later.
  */
 public final class Command {
   private static final long EVERY = 2_000;
@@ -52,56 +47,49 @@ public final class Command {
           case RENEW_VOLUMES -> new VolumeChange(cluster);
         };
     Command command = new Command(cluster, random, mutation, task);
-    cluster.timeline().after(random.between(15_000, 60_000), command::look);
+    cluster.timeline().after(random.between(15_000, 60_000), command::run);
     return command;
   }
 
   /** Upgrades a set now, and does not go back. */
   public static void upgrade(SimulatedCluster cluster) {
     Upgrading task = new Upgrading(cluster, false, false);
-    new Command(cluster, cluster.random().split(), PlanMutation.NONE, task).look();
+    new Command(cluster, cluster.random().split(), PlanMutation.NONE, task).run();
   }
 
-  /** Begins no more steps. What was begun goes on by itself. */
+  /** Begins no more steps. What was begun goes on, and a stuck pod is still deleted. */
   public void end() {
     over = true;
     task.giveUp();
   }
 
-  private void look() {
+  private void run() {
     if (cluster.api().isUp()) {
       task.attend();
-      if (!over) {
-        proceed(task);
-      }
+      proceed(task);
     }
     boolean killed = random.happens(0.05);
-    cluster.timeline().after(killed ? random.between(5_000, 40_000) : EVERY, this::look);
+    cluster.timeline().after(killed ? random.between(5_000, 40_000) : EVERY, this::run);
   }
 
+  /** The user of a command that has halted or refused calls it again. */
   private <S> void proceed(Task<S> planned) {
-    SetState set = new SetState(rollOut(), versions(cluster), obstacle());
-    if (mutation.next(planned, set) instanceof Next.Do<S>(S step)) {
-      cluster.trace().add(cluster.timeline().now(), "api", Trace.Kind.ORDER, "step " + step);
-      planned.begin(step);
+    switch (mutation.next(planned, new SetReader(cluster).read())) {
+      case Next.Do<S>(S step) -> {
+        if (!over || planned.isCleanUp(step)) {
+          trace("step " + step);
+          planned.begin(step);
+        }
+      }
+      case Next.DeletePod<S>(String pod) -> {
+        trace("the stuck pod %s is deleted".formatted(pod));
+        cluster.nodes().delete(pod);
+      }
+      case Next.Wait<S> _, Next.Halt<S> _, Next.Refuse<S> _, Next.Finished<S> _ -> {}
     }
   }
 
-  private Optional<SetState.RollOut> rollOut() {
-    return cluster.nodes().arePodsChanging()
-        ? Optional.of(new SetState.RollOut(0, cluster.nodes().pods().size(), Optional.empty()))
-        : Optional.empty();
-  }
-
-  private Optional<String> obstacle() {
-    return cluster.nodes().areAllReady() ? cluster.lacks() : Optional.of("a pod is not ready");
-  }
-
-  /** The primary's release and the FCV. */
-  static Optional<Compatibility> versions(SimulatedCluster cluster) {
-    return cluster
-        .primary()
-        .map(SimulatedMongod::ask)
-        .flatMap(said -> said instanceof Mongod.InSet in ? in.compatibility() : Optional.empty());
+  private void trace(String what) {
+    cluster.trace().add(cluster.timeline().now(), "api", Trace.Kind.ORDER, what);
   }
 }

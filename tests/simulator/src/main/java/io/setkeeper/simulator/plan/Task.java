@@ -21,7 +21,12 @@ interface Task<S> {
   /** Begins a step. */
   void begin(S step);
 
-  /** Does what can't wait for a healthy set, such as the way back. */
+  /** Whether a step is still begun after the faults have ended, because the set needs it. */
+  default boolean isCleanUp(S step) {
+    return false;
+  }
+
+  /** Does what the user does beside the command, such as to change his mind. */
   default void attend() {}
 
   /** Undoes what a user would not leave behind who gives up in the middle. */

@@ -91,7 +91,9 @@ final class Upgrading implements Task<UpgradeStep> {
   /** Returns to the former release, if no sidecar has raised the FCV in the meantime. */
   private void goBack() {
     isLeaving = false;
-    if (Command.versions(cluster)
+    if (new SetReader(cluster)
+        .read()
+        .versions()
         .filter(now -> Mongods.FIRST_RELEASE.opens(now.features()))
         .isPresent()) {
       replacePods(Mongods.FIRST_RELEASE);
