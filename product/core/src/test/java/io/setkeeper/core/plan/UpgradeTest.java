@@ -69,15 +69,15 @@ class UpgradeTest {
     SetState moving = rollOut(Optional.empty());
 
     assertThat(Next.of(healthy, left)).isEqualTo(new Next.Do<>(left.getFirst()));
-    assertThat(Next.of(syncing, left)).isEqualTo(new Next.Wait<>("mongo-2 syncs"));
-    assertThat(Next.of(moving, left)).isEqualTo(new Next.Wait<>("1 of 3 pods are replaced"));
+    assertThat(Next.of(syncing, left)).isEqualTo(new Next.Wait<>(RollOutReason.SET_NOT_HEALTHY.with("mongo-2 syncs")));
+    assertThat(Next.of(moving, left)).isEqualTo(new Next.Wait<>(RollOutReason.PODS_REPLACED.with(1, 3)));
     assertThat(Next.of(healthy, List.of())).isEqualTo(new Next.Finished<>());
   }
 
   @Test
   void aPodThatCantGetReadyHaltsThePlan() {
     assertThat(Next.of(rollOut(Optional.of("there is no such image")), List.of()))
-        .isEqualTo(new Next.Halt<>("there is no such image"));
+        .isEqualTo(new Next.Halt<>(RollOutReason.POD_FAILS.with("there is no such image")));
   }
 
   private static SetState rollOut(Optional<String> halted) {
