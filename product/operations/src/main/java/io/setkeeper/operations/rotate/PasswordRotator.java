@@ -121,14 +121,14 @@ final class PasswordRotator implements Change {
           yield "Gave the user %s the new password, and made it the present one in Secret %s"
               .formatted(password.user(), now.secret().name());
         }
-        case Outcome.Refused(StepReason why) ->
+        case Outcome.Refused(String why) ->
             throw new Refusal(
                 "The password of %s@%s can't be changed: %s"
                     .formatted(password.user(), password.source(), why),
                 "Nothing has changed but the entry %s of Secret %s, with which the same command goes on"
                     .formatted(password.nextKey(), now.secret().name()));
-        case Outcome.Stale(StepReason why) -> "  " + why;
-        case Outcome.Unknown(StepReason why) -> "  " + why;
+        case Outcome.Stale(String why) -> "  " + why;
+        case Outcome.Unknown(String why) -> "  " + why;
       };
     }
 

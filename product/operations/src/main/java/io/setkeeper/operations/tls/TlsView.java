@@ -47,7 +47,7 @@ record TlsView(SetClient plain, Optional<SetClient> withTls) implements AutoClos
 
   /** What a person should know before the pods are replaced one by one. */
   List<String> warnings(ObservedSet seen) {
-    return withTls.filter(_ -> usesTls()).orElse(plain).warnings(seen);
+    return withTls.filter(_ -> usesTls()).orElse(plain).oldWarnings(seen);
   }
 
   private boolean usesTls() {
