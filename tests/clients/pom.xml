@@ -13,7 +13,7 @@
   <name>Setkeeper clients</name>
   <description>Tests from outside: of the docs and scripts, and of ./setkeeper with Helm's library, kubectl, mongosh and pymongo.</description>
 
-  <!-- No dependency on Setkeeper's modules: these tests use the launcher, as a user does. -->
+  <!-- No dependency on the product's modules: these tests use the launcher, as a user does. -->
   <dependencies>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -30,30 +30,10 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
-
-  <build>
-    <pluginManagement>
-      <plugins>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <configuration>
-            <systemPropertyVariables>
-              <setkeeper.checkout>${project.basedir}/../..</setkeeper.checkout>
-            </systemPropertyVariables>
-          </configuration>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-surefire-plugin</artifactId>
-          <configuration>
-            <systemPropertyVariables>
-              <setkeeper.checkout>${project.basedir}/../..</setkeeper.checkout>
-            </systemPropertyVariables>
-          </configuration>
-        </plugin>
-      </plugins>
-    </pluginManagement>
-  </build>
 </project>

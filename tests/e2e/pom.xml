@@ -70,7 +70,6 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <configuration>
             <systemPropertyVariables>
-              <setkeeper.checkout>${project.basedir}/../..</setkeeper.checkout>
               <setkeeper.version>${project.version}</setkeeper.version>
               <!-- The driver logs every member that it can't reach. -->
               <org.slf4j.simpleLogger.defaultLogLevel>error</org.slf4j.simpleLogger.defaultLogLevel>

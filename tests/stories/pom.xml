@@ -44,9 +44,6 @@
         <configuration>
           <!-- The stories wait a lot, and each class has its own sandbox, so they run in parallel. -->
           <forkCount>2</forkCount>
-          <systemPropertyVariables>
-            <setkeeper.dist>${project.basedir}/../../cli/target/dist</setkeeper.dist>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

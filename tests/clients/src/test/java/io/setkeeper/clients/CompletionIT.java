@@ -2,6 +2,8 @@ package io.setkeeper.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +33,7 @@ class CompletionIT {
 
   @Test
   void zshCompletesVerbsAndOptions(@TempDir Path folder) throws IOException {
-    Run script =
-        Run.of(Setkeeper.checkout(), Map.of(), List.of("./setkeeper", "completion", "zsh"));
+    Run script = Run.of(Checkout.ROOT, Map.of(), List.of("./setkeeper", "completion", "zsh"));
     Files.writeString(folder.resolve("_setkeeper"), script.succeeded().out());
 
     Run typed = Run.of(folder, Map.of(), List.of("zsh", "-fc", TYPE, "type", folder.toString()));

@@ -2,6 +2,8 @@ package io.setkeeper.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,7 @@ class ExamplesIT {
   @TempDir private Path folder = Path.of("");
 
   private void copy(String example) throws IOException {
-    Path from = Setkeeper.checkout().resolve("examples").resolve(example);
+    Path from = Checkout.ROOT.resolve("examples").resolve(example);
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Path to = folder.resolve(from.relativize(file).toString());
@@ -30,8 +32,7 @@ class ExamplesIT {
   }
 
   private Run beside(String... command) {
-    var all =
-        new ArrayList<>(List.of(Setkeeper.checkout().resolve("setkeeper").toString(), "up", "--"));
+    var all = new ArrayList<>(List.of(Checkout.ROOT.resolve("setkeeper").toString(), "up", "--"));
     all.addAll(List.of(command));
     return Run.of(folder, Map.of(), all);
   }
@@ -62,7 +63,7 @@ class ExamplesIT {
     var maven = List.of("mvn", "-B", "-ntp");
     var install = new ArrayList<>(maven);
     install.addAll(List.of("-pl", "junit", "-am", "validate", "jar:jar", "install:install"));
-    Run.of(Setkeeper.checkout(), Map.of(), install).succeeded();
+    Run.of(Checkout.ROOT, Map.of(), install).succeeded();
     copy("retry-java");
     var test = new ArrayList<>(maven);
     test.add("test");

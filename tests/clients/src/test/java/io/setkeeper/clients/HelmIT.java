@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.Release;
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -12,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The Helm chart: install, upgrade and uninstall with Helm. */
 class HelmIT {
-  private static final Path CHART = Setkeeper.checkout().resolve("deploy/chart");
+  private static final Path CHART = Checkout.ROOT.resolve("deploy/chart");
 
   @Test
   void aReleaseIsInstalledScaledAndUninstalledButKeepsItsVolumes() {

@@ -3,6 +3,8 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ class KubectlDrainIT {
     try (setkeeper) {
       String manifests = setkeeper.folder().resolve("manifests").toString();
       var modernize = List.of("./setkeeper", "modernize", "examples/mongo", "-o", manifests);
-      Run.of(Setkeeper.checkout(), Map.of(), modernize).succeeded();
+      Run.of(Checkout.ROOT, Map.of(), modernize).succeeded();
       setkeeper.run("up", "--detach", "-f", manifests).succeeded();
       String node = get("nodes", "{.items[0].metadata.name}");
 

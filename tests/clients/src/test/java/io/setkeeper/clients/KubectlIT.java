@@ -3,6 +3,9 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Run;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,31 +133,18 @@ class KubectlIT {
   }
 
   @Test
-  void watchPrintsChanges() throws IOException {
-    Path out = Run.temporary("out");
-    Path err = Run.temporary("err");
-    var watch =
-        Run.start(
-            Setkeeper.checkout(),
-            setkeeper.environment(),
-            List.of("kubectl", "get", "configmaps", "-w"),
-            out,
-            err);
-    try {
-      await("the first rows")
-          .atMost(TIMEOUT)
-          .until(() -> Files.readString(out).contains("mongo-setkeeper"));
+  void watchPrintsChanges() {
+    var command = List.of("kubectl", "get", "configmaps", "-w");
+    try (var watch =
+        Background.start(Run.builder(Checkout.ROOT, setkeeper.environment(), command))) {
+      await("the first rows").atMost(TIMEOUT).until(() -> watch.out().contains("mongo-setkeeper"));
 
       setkeeper.kubectl("create", "configmap", "watched", "--from-literal=a=b").succeeded();
 
       await("the new row")
           .atMost(TIMEOUT)
-          .until(
-              () -> Files.readString(out).lines().anyMatch(row -> row.matches("watched +1 +\\S+")));
+          .until(() -> watch.out().lines().anyMatch(row -> row.matches("watched +1 +\\S+")));
     } finally {
-      watch.destroyForcibly().onExit().join();
-      Run.delete(out);
-      Run.delete(err);
       setkeeper.kubectl("delete", "configmap", "watched", "--ignore-not-found").succeeded();
     }
   }
@@ -217,8 +207,7 @@ class KubectlIT {
   @Test
   void theKubectlPluginUsesKubectlsContextInAnyFolder() throws IOException {
     Path bin = Files.createDirectory(setkeeper.folder().resolve("bin"));
-    Files.createSymbolicLink(
-        bin.resolve("kubectl-setkeeper"), Setkeeper.checkout().resolve("setkeeper"));
+    Files.createSymbolicLink(bin.resolve("kubectl-setkeeper"), Checkout.ROOT.resolve("setkeeper"));
 
     Run status = plugin(bin, "status").succeeded();
     assertThat(status.out()).contains("rs0 is healthy: 3 members");

@@ -3,6 +3,8 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The Kustomize overlays, rendered and applied with kubectl. */
 class OverlaysIT {
-  private static final Path OVERLAYS = Setkeeper.checkout().resolve("deploy/overlays");
+  private static final Path OVERLAYS = Checkout.ROOT.resolve("deploy/overlays");
 
   static List<String> overlays() throws IOException {
     try (Stream<Path> folders = Files.list(OVERLAYS)) {
@@ -29,8 +31,7 @@ class OverlaysIT {
   }
 
   private static String render(String folder) {
-    return Run.of(
-            Setkeeper.checkout(), Map.of(), List.of("kubectl", "kustomize", "deploy/" + folder))
+    return Run.of(Checkout.ROOT, Map.of(), List.of("kubectl", "kustomize", "deploy/" + folder))
         .succeeded()
         .out();
   }

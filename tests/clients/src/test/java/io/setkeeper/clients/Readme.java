@@ -1,5 +1,6 @@
 package io.setkeeper.clients;
 
+import io.setkeeper.testkit.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ record Readme(Path file) {
   private static final String PROMPT = "$ ";
 
   static Readme named(String name) {
-    return new Readme(Setkeeper.checkout().resolve(name));
+    return new Readme(Checkout.ROOT.resolve(name));
   }
 
   /** The commands, in the page's order. */

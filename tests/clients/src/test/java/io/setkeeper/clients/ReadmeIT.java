@@ -2,6 +2,8 @@ package io.setkeeper.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +36,7 @@ class ReadmeIT {
         Files.writeString(folder.resolve("page.sh"), script(Readme.named(page).commands()));
     var state = Map.of("XDG_STATE_HOME", folder.toString());
 
-    Run run = Run.of(Setkeeper.checkout(), state, List.of("bash", script.toString()));
+    Run run = Run.of(Checkout.ROOT, state, List.of("bash", script.toString()));
 
     assertThat(run.exitCode()).as(run.toString()).isZero();
   }

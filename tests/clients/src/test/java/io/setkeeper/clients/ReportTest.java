@@ -2,6 +2,8 @@ package io.setkeeper.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +31,7 @@ class ReportTest {
         "<testsuite name=\"a.SetIT\" time=\"61.5\">\n" + tests + "</testsuite>");
     Path list = Files.writeString(folder.resolve("allowed"), allowed);
     return Run.of(
-        Setkeeper.checkout(),
+        Checkout.ROOT,
         Map.of("SETKEEPER_ALLOWED_SKIPS", list.toString()),
         List.of(".ci/report", folder.toString()));
   }

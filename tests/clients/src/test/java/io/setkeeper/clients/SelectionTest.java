@@ -3,6 +3,7 @@ package io.setkeeper.clients;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ class SelectionTest {
   @Test
   void theTagsInUseAreThoseThatContributingDescribes() throws IOException {
     Set<String> described =
-        names(DOCUMENTED_TAG, Setkeeper.checkout().resolve("CONTRIBUTING.md")).collect(toSet());
+        names(DOCUMENTED_TAG, Checkout.ROOT.resolve("CONTRIBUTING.md")).collect(toSet());
 
     assertThat(sources().stream().flatMap(file -> names(TAG, file)).collect(toSet()))
         .isNotEmpty()
@@ -43,7 +44,7 @@ class SelectionTest {
 
   /** The tests of the modules that the root's pom.xml lists. */
   private static List<Path> sources() throws IOException {
-    Path checkout = Setkeeper.checkout();
+    Path checkout = Checkout.ROOT;
     Pattern module = Pattern.compile("<module>(.*)</module>");
     List<Path> sources = new ArrayList<>();
     for (String name : names(module, checkout.resolve("pom.xml")).toList()) {

@@ -1,15 +1,16 @@
 package io.setkeeper.clients;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.TempFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -23,15 +24,13 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record Setkeeper(Path folder) implements AutoCloseable {
 
-  private static final Path CHECKOUT =
-      Path.of(System.getProperty("setkeeper.checkout")).toAbsolutePath().normalize();
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final JsonMapper JSON = new JsonMapper();
 
   /** Creates new folders. Nothing is running yet. */
   static Setkeeper inANewFolder() {
     try {
-      var folder = Files.createTempDirectory("setkeeper-clients-");
+      Path folder = TempFolder.create("setkeeper-clients-").path();
       Files.createDirectory(folder.resolve("home"));
       return new Setkeeper(folder);
     } catch (IOException e) {
@@ -56,15 +55,16 @@ record Setkeeper(Path folder) implements AutoCloseable {
   }
 
   static Path checkout() {
-    return CHECKOUT;
+    return Checkout.ROOT;
   }
 
   /** Runs {@code ./setkeeper VERB ARGUMENT... --state ...}. */
   Run run(String... verbAndArguments) {
-    var command = new ArrayList<>(List.of("./setkeeper"));
-    command.addAll(List.of(verbAndArguments));
-    command.addAll(List.of("--state", folder.resolve("state").toString()));
-    return Run.of(CHECKOUT, Map.of(), command);
+    return new Cli(
+            () -> Run.builder(Checkout.ROOT, Map.of(), List.of("./setkeeper")),
+            List.of("--state", folder.resolve("state").toString()),
+            Run.SHORT)
+        .run(verbAndArguments);
   }
 
   /** Runs kubectl in the checkout with this sandbox's kubeconfig. */
@@ -77,7 +77,7 @@ record Setkeeper(Path folder) implements AutoCloseable {
    * behind.
    */
   Run client(List<String> command) {
-    return Run.of(CHECKOUT, environment(), command);
+    return Run.of(Checkout.ROOT, environment(), command);
   }
 
   /** The variables to add to a client's environment. */
@@ -114,15 +114,9 @@ record Setkeeper(Path folder) implements AutoCloseable {
    */
   @Override
   public void close() {
-    var down = run("down", "--volumes");
-    try (Stream<Path> left = Files.walk(folder)) {
-      for (Path path : left.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(path);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    try (var _ = new TempFolder(folder)) {
+      run("down", "--volumes").succeeded();
     }
-    assertThat(down.exitCode()).as(down.toString()).isZero();
   }
 
   private static List<String> commandOf(String program, String... arguments) {

@@ -2,6 +2,7 @@ package io.setkeeper.e2e;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.IndexOptions;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +43,7 @@ class BackupIT {
 
   private final Set<JsonNode> proofs = ConcurrentHashMap.newKeySet();
   private TestSet set;
-  private Setkeeper setkeeper;
+  private Cli setkeeper;
   private Shop shop;
   private Instant failover;
   private Instant beforeTheAccident;
@@ -155,11 +156,10 @@ class BackupIT {
   @Test
   @Order(4)
   void aSecondThatCantBeHadIsRefusedWithThoseThatCan() {
-    Run.Result refused =
-        Setkeeper.direct(set).run(List.of("restore", "--to", "2001-02-03 04:05:06"));
+    Run refused = Setkeeper.direct(set).run("restore", "--to", "2001-02-03 04:05:06");
 
-    assertThat(refused.exitCode()).as(refused.errors()).isEqualTo(2);
-    assertThat(refused.errors())
+    assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
+    assertThat(refused.err())
         .contains("rs0 can't be restored to 3 February 2001 04:05:06")
         .contains("It can be restored to any second from");
   }
@@ -197,7 +197,7 @@ class BackupIT {
     try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString())) {
       assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
     }
-    assertThat(setkeeper.run(List.of("restore", "--to", "2001-02-03 04:05:06")).errors())
+    assertThat(setkeeper.run("restore", "--to", "2001-02-03 04:05:06").err())
         .contains("It can be restored to any second from");
   }
 

@@ -17,8 +17,7 @@ import java.util.Optional;
 record Connected(Process process, String uri) {
   static Connected open(TestSet set) throws IOException {
     Path log = Files.createTempFile("setkeeper-e2e-connect", ".log");
-    ProcessBuilder builder =
-        Setkeeper.of(set).process(List.of("connect", "statefulset/" + set.name()));
+    ProcessBuilder builder = Setkeeper.of(set).builder("connect", "statefulset/" + set.name());
     Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     String uri =
         await("a connection string of ./setkeeper connect")

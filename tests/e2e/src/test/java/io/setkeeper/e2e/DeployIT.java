@@ -3,6 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Endpoints;
+import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,16 +41,15 @@ class DeployIT {
     try (TestSet set = TestSet.in(target, "deployed", "mongo")) {
       copyManifests(set);
 
-      Run.ok(
-          List.of(
-              target.checkout().resolve("setkeeper").toString(),
+      Cli.launcher()
+          .ok(
               "up",
               "--detach",
               "--timeout=10m",
               "--filename=" + folder,
-              "--state=" + target.sandbox().orElseThrow()));
+              "--state=" + target.sandbox().orElseThrow());
 
-      assertThat(Setkeeper.direct(set).status().path("members")).hasSize(3);
+      assertThat(Setkeeper.status(Setkeeper.direct(set)).path("members")).hasSize(3);
       formsAndItsServiceFollowsThePrimary(set);
     }
   }

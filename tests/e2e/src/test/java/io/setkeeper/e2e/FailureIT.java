@@ -147,7 +147,7 @@ class FailureIT {
         TestSet.patiently("a status with the reason")
             .pollInterval(Duration.ofSeconds(5))
             .until(
-                () -> Setkeeper.of(set).run(List.of("status")).output(),
+                () -> Setkeeper.of(set).run("status").out(),
                 said -> said.contains("ends again and again"));
     String problem = status.substring(status.lastIndexOf("pod/mongo-0: "));
     System.out.println("Status: " + problem.strip());

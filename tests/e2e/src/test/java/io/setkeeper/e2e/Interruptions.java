@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.LimitRange;
 import io.fabric8.kubernetes.api.model.LimitRangeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,7 +37,7 @@ record Interruptions(TestSet set) {
    * @return the output of the last call
    */
   String survivedBy(String... words) throws IOException {
-    Setkeeper setkeeper = Setkeeper.direct(set);
+    Cli setkeeper = Setkeeper.direct(set);
     set.awaitReady(3);
     if (set.target().sandbox().isPresent()) {
       setkeeper.killAt("Replacing the ", words);
@@ -49,15 +51,15 @@ record Interruptions(TestSet set) {
    * Runs a command twice. The first call is killed while it waits for a pod that does not start.
    * The second one must stop there, and say why. Then the pod gets a successor that starts.
    */
-  private void holdUpTheFirstPod(Setkeeper setkeeper, String... words) throws IOException {
+  private void holdUpTheFirstPod(Cli setkeeper, String... words) throws IOException {
     List<String> before = set.uids();
     set.apply(TOO_MUCH_MEMORY);
     try {
       setkeeper.killAt(WHY, words);
 
-      Run.Result stopped =
+      Run stopped =
           setkeeper.run(Stream.concat(Stream.of(words), Stream.of("--timeout", "2s")).toList());
-      assertThat(stopped.errors()).contains(WHY, "the same command");
+      assertThat(stopped.err()).contains(WHY, "the same command");
       assertThat(stopped.exitCode()).isNotZero();
     } finally {
       set.client().resource(TOO_MUCH_MEMORY).inNamespace(set.namespace()).delete();

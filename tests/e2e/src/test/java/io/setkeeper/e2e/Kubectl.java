@@ -1,7 +1,7 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.testkit.Run;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -11,14 +11,15 @@ final class Kubectl {
 
   /** Returns the output of a command that must succeed. */
   static String ok(Target target, Map<String, String> environment, String... words) {
-    Map<String, String> all = new HashMap<>(environment);
-    all.put("KUBECONFIG", target.kubeconfig().toString());
     List<String> command = new ArrayList<>();
     if (target.node().isPresent()) {
       command.add(target.checkout().resolve("e2e/cluster").toString());
     }
     command.add("kubectl");
     command.addAll(List.of(words));
-    return Run.ok(all, command);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
+    builder.environment().put("KUBECONFIG", target.kubeconfig().toString());
+    return Run.of(builder).succeeded().out();
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.e2e;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,14 +21,10 @@ record ProxiedClient(Process process, String said, MongoClient client) implement
   private static final Pattern URI = Pattern.compile("(?m)^(mongodb://.*)\\n");
 
   /** Starts a command, such as {@code connect} or {@code at}, and connects. */
-  static ProxiedClient of(Setkeeper setkeeper, String... words) throws IOException {
+  static ProxiedClient of(Cli setkeeper, String... words) throws IOException {
     Path log = Files.createTempFile("setkeeper-e2e", ".log");
     Process process =
-        setkeeper
-            .process(List.of(words))
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
+        setkeeper.builder(words).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       TestSet.patiently("a connection string")
           .until(() -> !process.isAlive() || URI.matcher(Files.readString(log)).find());

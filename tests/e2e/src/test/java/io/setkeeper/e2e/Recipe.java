@@ -2,6 +2,7 @@ package io.setkeeper.e2e;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,7 +146,6 @@ final class Recipe {
     List<String> command =
         new ArrayList<>(
             List.of(
-                target.checkout().resolve("setkeeper").toString(),
                 "modernize",
                 "--kubeconfig",
                 target.kubeconfig().toString(),
@@ -157,7 +157,7 @@ final class Recipe {
                 output.toString()));
     command.addAll(options);
     command.add(recipe.toString());
-    Run.ok(command);
+    Cli.launcher().run(command).succeeded();
     Images.replace(output, "mongo", target.mongodImage());
     return output;
   }

@@ -3,6 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,15 +75,15 @@ class RecipeIT {
 
   @Test
   void theCommandReportsTheMembersTheirNamesAndTheSidecarsLog() {
-    Setkeeper setkeeper = Setkeeper.direct(set);
+    Cli setkeeper = Setkeeper.direct(set);
 
-    JsonNode status = setkeeper.awaitHealthy();
+    JsonNode status = Setkeeper.awaitHealthy(setkeeper);
 
     assertThat(status.path("set").asString()).isEqualTo("rs0");
     assertThat(status.path("members").valueStream().map(m -> m.path("state").asString()))
         .containsExactlyInAnyOrder("PRIMARY", "SECONDARY", "SECONDARY");
     assertThat(status.path("keeper").path("writer")).isEqualTo(status.path("primary"));
-    assertThat(setkeeper.ok("uri", "--internal").strip())
+    assertThat(setkeeper.ok("uri", "--internal"))
         .startsWith("mongodb://mongo-0.mongo.recipe.svc.cluster.local:27017,mongo-1.")
         .endsWith("/?replicaSet=rs0");
     assertThat(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")).contains("mongo-0");

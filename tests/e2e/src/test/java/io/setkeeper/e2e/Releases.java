@@ -1,6 +1,7 @@
 package io.setkeeper.e2e;
 
 import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

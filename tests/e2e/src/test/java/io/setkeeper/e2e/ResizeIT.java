@@ -9,6 +9,9 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +39,7 @@ class ResizeIT {
   private static final String STORAGE_CLASS = "e2e-resize";
 
   private TestSet set;
-  private Setkeeper setkeeper;
+  private Cli setkeeper;
 
   @BeforeAll
   void apply(@TempDir Path folder) throws IOException {
@@ -103,9 +106,9 @@ class ResizeIT {
     Map<String, Integer> ids = set.ids();
     List<String> claims = claimUids();
 
-    Run.Result refused = setkeeper.run(List.of("resize", "--storage", "400Gi"));
+    Run refused = setkeeper.run("resize", "--storage", "400Gi");
     assertThat(refused.exitCode()).isEqualTo(2);
-    assertThat(refused.errors()).contains("can't grow", "--new-volumes");
+    assertThat(refused.err()).contains("can't grow", "--new-volumes");
 
     Story.underAWriter(
         set,
@@ -181,7 +184,7 @@ class ResizeIT {
       throws IOException {
     Process process =
         Setkeeper.direct(set)
-            .process(List.of(words))
+            .builder(words)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
@@ -191,7 +194,7 @@ class ResizeIT {
           .until(() -> isLeaving(set, former) || !process.isAlive());
       assertThat(process.isAlive()).as("the command is still at work").isTrue();
     } finally {
-      Setkeeper.end(process);
+      Background.kill(process);
     }
   }
 

@@ -3,6 +3,8 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,7 +67,7 @@ class RotationIT {
   void aRotationToAGivenPasswordThatWasKilledGoesOn(@TempDir Path folder) throws Exception {
     String next = "battery-staple";
     String[] rotate = {"rotate", "password", "--password-stdin"};
-    Setkeeper setkeeper =
+    Cli setkeeper =
         Setkeeper.direct(set)
             .with(Map.of("MONGODB_USERNAME", Secured.USER, "MONGODB_PASSWORD", Secured.PASSWORD))
             .reading(Files.writeString(folder.resolve("password"), next + "\n"));
@@ -76,8 +78,8 @@ class RotationIT {
         "a given password",
         () -> {
           setkeeper.killAt("Replacing the pods", rotate);
-          Run.Result result = setkeeper.run(List.of(rotate));
-          String said = result.output() + result.errors();
+          Run result = setkeeper.run(rotate);
+          String said = result.out() + result.err();
           assertThat(result.exitCode()).as(said).isZero();
           assertThat(said)
               .contains("has begun already", "with the new password")

@@ -24,10 +24,7 @@ record Route(String uri, List<String> launcher, List<String> options, Optional<P
     }
     return set.target().sandbox().isPresent()
         ? new Route(
-            withLogin(set, Setkeeper.direct(set).ok("uri").strip()),
-            List.of(),
-            List.of(),
-            Optional.empty())
+            withLogin(set, Setkeeper.direct(set).ok("uri")), List.of(), List.of(), Optional.empty())
         : throughConnect(set);
   }
 

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.VersionInfo;
+import io.setkeeper.testkit.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ record Target(
   private static final String VERSION = property("setkeeper.version", "");
 
   static Target fromProperties() {
-    Path checkout = Path.of(property("setkeeper.checkout", "../..")).toAbsolutePath().normalize();
+    Path checkout = Checkout.ROOT;
     String given = property("kubeconfig", "");
     Optional<Node> node = given.isEmpty() ? Optional.of(new Node(checkout)) : Optional.empty();
     Path kubeconfig = node.map(Node::kubeconfig).orElseGet(() -> Path.of(given));

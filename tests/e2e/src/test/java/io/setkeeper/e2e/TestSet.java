@@ -180,8 +180,7 @@ final class TestSet implements AutoCloseable {
       return;
     }
     Optional<ProcessHandle> process =
-        Setkeeper.direct(this)
-            .status()
+        Setkeeper.status(Setkeeper.direct(this))
             .path("processes")
             .valueStream()
             .filter(it -> it.path("pod").asString().equals(podName))

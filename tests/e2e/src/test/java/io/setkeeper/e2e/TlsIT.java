@@ -3,6 +3,8 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +34,7 @@ class TlsIT {
   private static final String NAMES = "*.mongo.tls.svc.cluster.local";
 
   private TestSet set;
-  private Setkeeper setkeeper;
+  private Cli setkeeper;
   private Path files;
 
   /** The authority that the members trust. */
@@ -64,10 +66,9 @@ class TlsIT {
     writeSecret(SECRET, good.replaceAll("\\R", " "));
 
     try (Writer writer = Writer.start(withoutTls(), "stopped")) {
-      Run.Result stopped = setkeeper.run(List.of(on));
-      assertThat(stopped.exitCode()).as(stopped.errors()).isEqualTo(1);
-      assertThat(stopped.errors())
-          .contains("The change has stopped", "mongo-2", "setkeeper tls off");
+      Run stopped = setkeeper.run(on);
+      assertThat(stopped.exitCode()).as(stopped.err()).isEqualTo(1);
+      assertThat(stopped.err()).contains("The change has stopped", "mongo-2", "setkeeper tls off");
       writer.awaitMore(20);
 
       writeSecret(SECRET, good);
@@ -146,7 +147,7 @@ class TlsIT {
         "TLS required",
         () -> underAWriterAtASandboxsProxies("TLS required, at the proxies", requirement));
 
-    assertThat(setkeeperWithTls().awaitHealthy().path("members")).hasSize(3);
+    assertThat(Setkeeper.awaitHealthy(setkeeperWithTls()).path("members")).hasSize(3);
   }
 
   /** A client without TLS can begin to write once all members accept it again. */
@@ -173,10 +174,10 @@ class TlsIT {
     writeSecret("other", authority.issue("db.example.com"));
     set.awaitReady(3);
 
-    Run.Result refused = setkeeper.run(List.of("tls", "on", "--secret", "other"));
+    Run refused = setkeeper.run("tls", "on", "--secret", "other");
 
-    assertThat(refused.exitCode()).as(refused.errors()).isEqualTo(2);
-    assertThat(refused.errors()).contains("lacks the name " + NAMES);
+    assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
+    assertThat(refused.err()).contains("lacks the name " + NAMES);
     assertThat(setkeeper.ok("tls", "off")).contains("--tlsMode disabled").doesNotContain("Replac");
   }
 
@@ -224,10 +225,10 @@ class TlsIT {
   }
 
   private void isNotRequiredBecauseOfTheShop() {
-    Run.Result refused = setkeeper.run(List.of("tls", "on", "--require"));
+    Run refused = setkeeper.run("tls", "on", "--require");
 
-    assertThat(refused.exitCode()).as(refused.errors()).isEqualTo(2);
-    assertThat(refused.errors()).contains("connected without TLS", "(shop)", "--shut-out");
+    assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
+    assertThat(refused.err()).contains("connected without TLS", "(shop)", "--shut-out");
   }
 
   /**
@@ -250,7 +251,7 @@ class TlsIT {
   /**
    * Returns the command for a set that requires TLS. In a sandbox, it finds the files by itself.
    */
-  private Setkeeper setkeeperWithTls() throws IOException {
+  private Cli setkeeperWithTls() throws IOException {
     return set.target().sandbox().isPresent()
         ? setkeeper
         : setkeeper.with(

@@ -2,7 +2,9 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +35,7 @@ class UpgradeIT {
   private String first;
   private String next;
   private TestSet set;
-  private Setkeeper setkeeper;
+  private Cli setkeeper;
 
   @BeforeAll
   void anAdoptedSetOfTheFirstRelease(@TempDir Path folder) throws Exception {
@@ -70,10 +72,9 @@ class UpgradeIT {
         set,
         "an upgrade that stops",
         () -> {
-          Run.Result stopped =
-              setkeeper.run(List.of("upgrade", "--to", next, "--image", NO_IMAGE + next));
+          Run stopped = setkeeper.run("upgrade", "--to", next, "--image", NO_IMAGE + next);
           assertThat(stopped.exitCode()).isNotZero();
-          assertThat(stopped.errors()).contains("has stopped", NO_IMAGE, "--back");
+          assertThat(stopped.err()).contains("has stopped", NO_IMAGE, "--back");
           assertThat(setkeeper.ok("upgrade", "--back")).contains("again");
         });
 
@@ -126,7 +127,7 @@ class UpgradeIT {
         });
 
     runs(set, last, last);
-    assertThat(setkeeper.run(List.of("upgrade", "--back")).errors()).contains("no way back");
+    assertThat(setkeeper.run("upgrade", "--back").err()).contains("no way back");
   }
 
   /** Only a sandbox has the image without a tag, and one for an exact version. */

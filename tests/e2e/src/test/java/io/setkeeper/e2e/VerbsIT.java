@@ -3,6 +3,8 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +33,7 @@ class VerbsIT {
           List.of("connect"));
 
   private TestSet set;
-  private Setkeeper setkeeper;
+  private Cli setkeeper;
 
   @BeforeAll
   void apply(@TempDir Path folder) throws IOException {
@@ -52,7 +54,7 @@ class VerbsIT {
   @Test
   void statusExplainUriAndLogsDescribeTheSetAndChangeNothing() {
     TestSet.patiently("status says that it is healthy")
-        .until(() -> setkeeper.run(List.of("status")).exitCode() == 0);
+        .until(() -> setkeeper.run("status").exitCode() == 0);
     Seen before = set.awaitWhole(3, 3);
 
     Map<?, ?> status = Serialization.unmarshal(setkeeper.ok("status", "-o", "json"), Map.class);
@@ -62,7 +64,7 @@ class VerbsIT {
     assertThat(status.get("members")).asInstanceOf(InstanceOfAssertFactories.LIST).hasSize(3);
     assertThat(setkeeper.ok("explain"))
         .contains("Nothing to do", "Config: unchanged.", "Nothing was changed.");
-    assertThat(setkeeper.ok("uri").strip())
+    assertThat(setkeeper.ok("uri"))
         .startsWith("mongodb://")
         .contains(before.members().stream().map(Seen.Member::host).toList())
         .endsWith("/?replicaSet=rs0");
@@ -99,11 +101,11 @@ class VerbsIT {
   @Tag("long")
   void itIsAPluginOfKubectl(@TempDir Path bin) throws IOException {
     Path link = bin.resolve("kubectl-setkeeper");
-    Files.createSymbolicLink(link, setkeeper.checkout().resolve("setkeeper"));
+    Files.createSymbolicLink(link, set.target().checkout().resolve("setkeeper"));
     Map<String, String> path = Map.of("PATH", bin + File.pathSeparator + System.getenv("PATH"));
     try {
       assertThat(Kubectl.ok(set.target(), path, "setkeeper", "uri", "-n", "typed").strip())
-          .isEqualTo(setkeeper.ok("uri").strip());
+          .isEqualTo(setkeeper.ok("uri"));
     } finally {
       // JUnit warns about links that point outside its folder.
       Files.delete(link);
@@ -114,7 +116,7 @@ class VerbsIT {
   @Tag("long")
   void anotherNamespaceIsRefusedByEveryVerb() {
     for (List<String> verb : VERBS) {
-      refused(setkeeper.in("nowhere").run(verb), "nowhere");
+      refused(Setkeeper.of(set.target().kubeconfig(), "nowhere").run(verb), "nowhere");
     }
   }
 
@@ -124,7 +126,7 @@ class VerbsIT {
   @Tag("long")
   void aUserWithoutRightsSeesWhichAreMissingAndNothingIsChanged(@TempDir Path folder)
       throws IOException {
-    Setkeeper stranger = setkeeper.as(Stranger.kubeconfig(set, folder));
+    Cli stranger = Setkeeper.of(Stranger.kubeconfig(set, folder), set.namespace());
     for (List<String> verb : VERBS) {
       refused(stranger.run(verb), "Not allowed", Stranger.account(set));
     }
@@ -132,10 +134,10 @@ class VerbsIT {
   }
 
   /** Checks that a command printed a single message that names the problem and the remedy. */
-  private static void refused(Run.Result result, String... words) {
-    assertThat(result.exitCode()).as(result.errors()).isEqualTo(2);
-    assertThat(result.output()).isEmpty();
-    assertThat(result.errors()).contains(words).doesNotContain("\tat ");
-    assertThat(result.errors().lines()).hasSizeLessThanOrEqualTo(3);
+  private static void refused(Run result, String... words) {
+    assertThat(result.exitCode()).as(result.err()).isEqualTo(2);
+    assertThat(result.out()).isEmpty();
+    assertThat(result.err()).contains(words).doesNotContain("\tat ");
+    assertThat(result.err().lines()).hasSizeLessThanOrEqualTo(3);
   }
 }

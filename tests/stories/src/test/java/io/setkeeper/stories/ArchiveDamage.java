@@ -2,6 +2,7 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,11 +70,10 @@ record ArchiveDamage(Path repository) {
             "--no-cache",
             "--repo=" + repository,
             "--password-file=" + repository.resolve("password"));
-    Command.Result result =
-        BackedUpSet.run(Stream.concat(program, Stream.of(words)).toArray(String[]::new));
-    if (result.code() != 0) {
-      throw new IOException(result.said());
+    Run result = BackedUpSet.run(Stream.concat(program, Stream.of(words)).toArray(String[]::new));
+    if (result.exitCode() != 0) {
+      throw new IOException(result.out());
     }
-    return result.said();
+    return result.out();
   }
 }

@@ -2,6 +2,7 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -78,8 +79,8 @@ record Authority(Path store) {
                 "-storepass",
                 new String(PASSWORD)));
     command.addAll(List.of(more));
-    Command.Result made = Command.run(new ProcessBuilder(command).redirectErrorStream(true));
-    assertThat(made.code()).as(made.said()).isZero();
+    Run made = Run.of(new ProcessBuilder(command).redirectErrorStream(true));
+    assertThat(made.exitCode()).as(made.out()).isZero();
   }
 
   private KeyStore keys() throws GeneralSecurityException {

@@ -7,6 +7,8 @@ import com.mongodb.ConnectionString;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,9 +27,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param repository the folder of the backups
  */
-record BackedUpSet(Command setkeeper, Path repository) {
+record BackedUpSet(Cli setkeeper, Path repository) {
   static BackedUpSet in(Path folder) {
-    return new BackedUpSet(new Command(folder, folder.resolve("state")), folder.resolve("backups"));
+    return new BackedUpSet(Cli.sandbox(folder, folder.resolve("state")), folder.resolve("backups"));
   }
 
   /** Starts it, and waits for the first copy. */
@@ -46,10 +48,9 @@ record BackedUpSet(Command setkeeper, Path repository) {
 
   /** Writes the recipe's manifests for current clusters, and returns their folder. */
   Path modernized() {
-    Path folder = setkeeper.home().resolve("manifests");
-    Command.Result made =
-        setkeeper.runAsIs("modernize", "../../examples/mongo", "-o", folder.toString());
-    assertThat(made.code()).as(made.said()).isZero();
+    Path folder = repository.resolveSibling("manifests");
+    Run made = setkeeper.bare().run("modernize", "../../examples/mongo", "-o", folder.toString());
+    assertThat(made.exitCode()).as(made.out()).isZero();
     return folder;
   }
 
@@ -97,7 +98,7 @@ record BackedUpSet(Command setkeeper, Path repository) {
 
   /** The first object {@code backup} of the status that meets a condition. */
   JsonNode awaitBackup(Predicate<JsonNode> wanted) {
-    return setkeeper.awaitStatus(status -> wanted.test(status.path("backup"))).path("backup");
+    return Status.await(setkeeper, status -> wanted.test(status.path("backup"))).path("backup");
   }
 
   void awaitArchived(Instant second) {
@@ -145,7 +146,7 @@ record BackedUpSet(Command setkeeper, Path repository) {
   }
 
   /** Runs a program of this machine. */
-  static Command.Result run(String... command) {
-    return Command.run(new ProcessBuilder(command).redirectErrorStream(true));
+  static Run run(String... command) {
+    return Run.of(new ProcessBuilder(command).redirectErrorStream(true));
   }
 }

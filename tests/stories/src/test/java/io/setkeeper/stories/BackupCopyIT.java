@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
+import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class BackupCopyIT {
   @BeforeAll
   static void up() {
     set = BackedUpSet.in(folder);
-    set.up(Command.MONGOD);
+    set.up(Cli.MONGOD);
   }
 
   @AfterAll
@@ -66,11 +67,11 @@ class BackupCopyIT {
   void theCopiedMemberIsScaledAwayAndAnotherOneGoesOn() throws Exception {
     try (StoryWriter writer = StoryWriter.start(set.setkeeper().ok("uri"), "scaled")) {
       set.setkeeper().ok("scale", "statefulset/mongo", "--replicas=4");
-      set.setkeeper().awaitHealthy(status -> status.path("members").size() == 4);
+      Status.awaitHealthy(set.setkeeper(), status -> status.path("members").size() == 4);
       ProcessHandle backup = frozenWithTheLock(3);
 
       set.setkeeper().ok("scale", "statefulset/mongo", "--replicas=3");
-      set.setkeeper().awaitHealthy(status -> status.path("members").size() == 3);
+      Status.awaitHealthy(set.setkeeper(), status -> status.path("members").size() == 3);
       signal("CONT", backup);
 
       assertGoesOn(writer);
@@ -82,7 +83,8 @@ class BackupCopyIT {
   void aPrimaryThatDiesDuringTheLockGetsASuccessor() throws Exception {
     try (StoryWriter writer = StoryWriter.start(set.setkeeper().ok("uri"), "failover");
         MongoClient member = set.client(2)) {
-      ProcessHandle primary = process(set.setkeeper().status().path("primary").asString(), "mongo");
+      ProcessHandle primary =
+          process(Status.of(set.setkeeper()).path("primary").asString(), "mongo");
       ProcessHandle backup = frozenWithTheLock(2);
 
       kill(primary);
@@ -97,7 +99,7 @@ class BackupCopyIT {
   private static void assertGoesOn(StoryWriter writer) throws InterruptedException {
     assertThat(writer.finish()).containsAll(writer.acknowledged());
     assertThat(set.nextProof()).isEmpty();
-    set.setkeeper().awaitHealthy(_ -> true);
+    Status.awaitHealthy(set.setkeeper(), _ -> true);
     assertThat(set.setkeeper().ok("status")).doesNotContain("gap");
   }
 
@@ -119,9 +121,9 @@ class BackupCopyIT {
 
   private static ProcessHandle process(String pod, String container) {
     Function<JsonNode, Optional<ProcessHandle>> running =
-        status -> Command.process(status, pod, container).flatMap(ProcessHandle::of);
+        status -> Status.process(status, pod, container).flatMap(ProcessHandle::of);
     return running
-        .apply(set.setkeeper().awaitStatus(status -> running.apply(status).isPresent()))
+        .apply(Status.await(set.setkeeper(), status -> running.apply(status).isPresent()))
         .orElseThrow();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
+import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
@@ -31,10 +32,10 @@ class BackupGapIT {
     Files.writeString(
         file, Files.readString(file).replaceFirst("( +- )rs0\n", "$0$1--oplogSize=10\n"));
     try {
-      set.up(Command.MONGOD, "-f", String.valueOf(file.getParent()));
+      set.up(Cli.MONGOD, "-f", String.valueOf(file.getParent()));
       Instant before = set.order("before");
       set.awaitArchived(before);
-      long backup = Command.pid(set.setkeeper().status(), "mongo-2", "backup");
+      long backup = Status.pid(Status.of(set.setkeeper()), "mongo-2", "backup");
 
       BackedUpSet.run("sh", "-c", "kill -STOP " + backup);
       Instant inTheGap = set.order("in the gap");
@@ -42,8 +43,8 @@ class BackupGapIT {
       BackedUpSet.run("sh", "-c", "kill -KILL " + backup);
 
       set.awaitBackup(it -> it.at("/restorable/from").asLong(0) > inTheGap.getEpochSecond());
-      assertThat(set.setkeeper().run("status").said()).contains("The archive has a gap after");
-      assertThat(set.setkeeper().run("restore", "--to", inTheGap.toString()).said())
+      assertThat(set.setkeeper().run("status").out()).contains("The archive has a gap after");
+      assertThat(set.setkeeper().run("restore", "--to", inTheGap.toString()).out())
           .contains("can't be restored to", ", and from");
       assertThat(set.ordersAt(before)).containsExactly("before");
       assertThat(set.ordersAt(set.order("after"))).contains("before", "in the gap", "after");

@@ -3,8 +3,10 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
+import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Skips;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,17 +81,16 @@ class BackupPageIT {
 
   /** In this shell, {@code setkeeper} and {@code kubectl} know only the test's sandbox. */
   private static void type(BackedUpSet set, String commands) {
-    ProcessBuilder shell = set.setkeeper().asIs(List.of());
+    ProcessBuilder shell = set.setkeeper().bare().builder();
     Path state = set.setkeeper().state();
     String function =
         "setkeeper() { '%s' \"$1\" --state '%s' \"${@:2}\"; }\n"
             .formatted(String.join("' '", shell.command()), state);
     shell.environment().put("KUBECONFIG", state.resolve("kubeconfig").toString());
-    shell.environment().put("SETKEEPER_MONGOD", Command.MONGOD);
+    shell.environment().put("SETKEEPER_MONGOD", Cli.MONGOD);
 
-    Command.Result result =
-        Command.run(shell.command("bash", "-eo", "pipefail", "-c", function + commands));
+    Run result = Run.of(shell.command("bash", "-eo", "pipefail", "-c", function + commands));
 
-    assertThat(result.code()).as("%s%s", commands, result.said()).isZero();
+    assertThat(result.exitCode()).as("%s%s", commands, result.out()).isZero();
   }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,12 +43,12 @@ class BackupUpgradeIT {
     Instant oldest = orderWithFeatures(former, new MongoVersion(former.major() - 1, 0), "oldest");
     Instant old = orderWithFeatures(former, former, "old");
 
-    set.setkeeper().ok("upgrade", "--to", (former.major() + 1) + ".0", "--mongod", Command.MONGOD);
+    set.setkeeper().ok("upgrade", "--to", (former.major() + 1) + ".0", "--mongod", Cli.MONGOD);
 
     assertThat(set.ordersAt(old)).containsExactlyInAnyOrder("oldest", "old");
-    Command.Result refused = set.setkeeper().run("restore", "--to", oldest.toString());
-    assertThat(refused.code()).as(refused.said()).isEqualTo(2);
-    assertThat(refused.said()).contains("--image mongo:" + former);
+    Run refused = set.setkeeper().run("restore", "--to", oldest.toString());
+    assertThat(refused.exitCode()).as(refused.out()).isEqualTo(2);
+    assertThat(refused.out()).contains("--image mongo:" + former);
     assertThat(set.ordersAt(oldest, "--image", "mongo:" + former)).containsExactly("oldest");
     assertThat(set.nextProof()).isEmpty();
   }

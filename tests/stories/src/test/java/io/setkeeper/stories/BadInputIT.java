@@ -2,6 +2,8 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,18 +41,18 @@ class BadInputIT {
           .replace("LABELS", "{name: MONGO_SIDECAR_POD_LABELS, value: app=db}");
 
   @TempDir private Path folder = Path.of("");
-  private Command setkeeper = new Command(folder, folder);
+  private Cli setkeeper = Cli.sandbox(folder, folder);
 
   @BeforeEach
   void fresh() {
-    setkeeper = new Command(folder, folder.resolve("state"));
+    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
   }
 
   private void isRefused(String words, String... args) {
-    Command.Result result = setkeeper.run(args);
+    Run result = setkeeper.run(args);
 
-    assertThat(result.code()).as(result.said()).isEqualTo(2);
-    assertThat(result.said()).contains(words).doesNotContain("\tat ").doesNotContain("Exception");
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(2);
+    assertThat(result.out()).contains(words).doesNotContain("\tat ").doesNotContain("Exception");
     assertThat(ProcessHandle.allProcesses().flatMap(BadInputIT::commandLine))
         .noneMatch(line -> line.contains(setkeeper.state().toString()));
   }

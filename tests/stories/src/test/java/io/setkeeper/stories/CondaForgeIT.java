@@ -6,9 +6,11 @@ import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +31,9 @@ class CondaForgeIT {
   @Test
   void upInstallsMongoDbFromCondaForgeAndATransactionCommits() {
     try (ClosedPort closed = ClosedPort.reserve()) {
-      Command setkeeper =
-          new Command(
-              home,
-              home.resolve("state"),
-              Map.of("SETKEEPER_MONGODB_URL", "http://127.0.0.1:" + closed.number()));
+      Cli setkeeper =
+          Cli.sandbox(home, home.resolve("state"))
+              .with(Map.of("SETKEEPER_MONGODB_URL", "http://127.0.0.1:" + closed.number()));
       try {
         String said =
             setkeeper.ok(
@@ -44,7 +44,7 @@ class CondaForgeIT {
         assertThat(announced.find()).as(said).isTrue();
         Path mongos = Path.of(announced.group(2)).resolveSibling("mongos");
         assertThat(mongos).startsWith(home.resolve(".cache/setkeeper/mongodb"));
-        assertThat(Command.run(new ProcessBuilder(mongos.toString(), "--version")).said())
+        assertThat(Run.of(new ProcessBuilder(mongos.toString(), "--version")).out())
             .contains("mongos version v" + announced.group(1));
         assertThat(ordersAfterATransaction(setkeeper.ok("uri"))).isEqualTo(2);
       } finally {

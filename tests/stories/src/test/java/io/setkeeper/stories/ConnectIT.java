@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -32,12 +34,12 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("long")
 class ConnectIT {
   @TempDir private static Path folder = Path.of("");
-  private static Command setkeeper = new Command(folder, folder);
+  private static Cli setkeeper = Cli.sandbox(folder, folder);
   private static String kubeconfig = "";
 
   @BeforeAll
   static void up() {
-    setkeeper = new Command(folder, folder.resolve("state"));
+    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
     setkeeper.up();
     kubeconfig = setkeeper.ok("kubeconfig");
   }
@@ -50,13 +52,13 @@ class ConnectIT {
   private static ProcessBuilder atCluster(String... args) {
     List<String> all = new ArrayList<>(List.of(args));
     all.addAll(1, List.of("--kubeconfig", kubeconfig));
-    return setkeeper.asIs(all);
+    return setkeeper.bare().builder(all);
   }
 
   private static String ok(String... args) {
-    Command.Result result = Command.run(atCluster(args));
-    assertThat(result.code()).as(result.said()).isZero();
-    return result.said();
+    Run result = Run.of(atCluster(args));
+    assertThat(result.exitCode()).as(result.out()).isZero();
+    return result.out();
   }
 
   private static Map<String, Integer> ports(JsonNode line) {
@@ -143,13 +145,13 @@ class ConnectIT {
   }
 
   private static void aCommandFindsTheStringAndItsExitCodeIsPassedOn() {
-    Command.Result result =
-        Command.run(
+    Run result =
+        Run.of(
             atCluster(
                 "connect", "--port", "27617", "--", "sh", "-c", "echo \"<$MONGODB_URI>\"; exit 7"));
 
-    assertThat(result.code()).as(result.said()).isEqualTo(7);
-    assertThat(result.said())
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(7);
+    assertThat(result.out())
         .contains("<mongodb://127.0.0.1:27617,127.0.0.1:27618,127.0.0.1:27619/?replicaSet=rs0>");
   }
 }

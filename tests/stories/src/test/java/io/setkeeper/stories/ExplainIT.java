@@ -3,18 +3,12 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.nio.file.Path;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -22,19 +16,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("long")
 class ExplainIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
-  @TempDir private static Path folder = Path.of("");
-  private static Command setkeeper = new Command(folder, folder);
-
-  @BeforeAll
-  static void up() {
-    setkeeper = new Command(folder, folder.resolve("state"));
-    setkeeper.up();
-  }
-
-  @AfterAll
-  static void down() {
-    setkeeper.run("down", "--volumes");
-  }
+  @RegisterExtension private static final RecipeSandbox sandbox = new RecipeSandbox();
+  private static final Cli setkeeper = sandbox.setkeeper();
 
   private static JsonNode explanation() {
     return JsonMapper.shared().readTree(setkeeper.ok("explain", "-o", "json"));
@@ -51,7 +34,7 @@ class ExplainIT {
 
     int version = version(explanation());
     assertThat(version).isPositive();
-    pause();
+    sandbox.annotate("setkeeper.io/paused", "true");
     setkeeper.ok("scale", "statefulset/mongo", "--replicas=5");
     await()
         .atMost(PATIENCE)
@@ -69,31 +52,14 @@ class ExplainIT {
   /** A sandbox is also a cluster, whose mongods are reached through its port-forward. */
   private static void inAnyContext() {
     String kubeconfig = setkeeper.ok("kubeconfig");
-    Command.Result result =
-        setkeeper.runAsIs("explain", "--kubeconfig", kubeconfig, "--context", "setkeeper");
+    Run result =
+        setkeeper.bare().run("explain", "--kubeconfig", kubeconfig, "--context", "setkeeper");
 
-    assertThat(result.code()).as(result.said()).isZero();
-    assertThat(result.said()).contains("context setkeeper", "Adding").doesNotContain("unknown:");
+    assertThat(result.exitCode()).as(result.out()).isZero();
+    assertThat(result.out()).contains("context setkeeper", "Adding").doesNotContain("unknown:");
 
-    Command.Result none =
-        setkeeper.runAsIs("explain", "--kubeconfig", kubeconfig, "--context", "prod");
-    assertThat(none.code()).isEqualTo(2);
-    assertThat(none.said()).contains("There is no context 'prod'", "There are: setkeeper");
-  }
-
-  private static void pause() {
-    try (KubernetesClient client =
-        new KubernetesClientBuilder()
-            .withConfig(Config.fromKubeconfig(Path.of(setkeeper.ok("kubeconfig")).toFile()))
-            .build()) {
-      client
-          .apps()
-          .statefulSets()
-          .inNamespace("default")
-          .withName("mongo")
-          .patch(
-              PatchContext.of(PatchType.JSON_MERGE),
-              "{\"metadata\":{\"annotations\":{\"setkeeper.io/paused\":\"true\"}}}");
-    }
+    Run none = setkeeper.bare().run("explain", "--kubeconfig", kubeconfig, "--context", "prod");
+    assertThat(none.exitCode()).isEqualTo(2);
+    assertThat(none.out()).contains("There is no context 'prod'", "There are: setkeeper");
   }
 }

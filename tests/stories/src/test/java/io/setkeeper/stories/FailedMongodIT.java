@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,11 +53,11 @@ class FailedMongodIT {
       "because it does not accept its options: unrecognised option '--nosuchflag'";
 
   @TempDir private Path folder = Path.of("");
-  private Command setkeeper = new Command(folder, folder);
+  private Cli setkeeper = Cli.sandbox(folder, folder);
 
   @BeforeEach
   void fresh() {
-    setkeeper = new Command(folder, folder.resolve("state"));
+    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
   }
 
   @AfterEach
@@ -85,7 +86,8 @@ class FailedMongodIT {
                 return set;
               });
 
-      setkeeper.awaitStatus(
+      Status.await(
+          setkeeper,
           status ->
               status.path("problems").findValuesAsString("cause").toString().contains(WHY)
                   && status.path("keeper").path("reason").asString().contains(WHY));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
@@ -23,7 +24,7 @@ class GlusterSandboxIT {
 
   @Test
   void theClaimsAreGlusterVolumesWhichOutliveTheSandboxAndItsCrash() throws Exception {
-    Command setkeeper = new Command(folder, folder.resolve("state"));
+    Cli setkeeper = Cli.sandbox(folder, folder.resolve("state"));
     try {
       setkeeper.up("--glusterfs", "--replicas", "1");
       assertThat(mounts()).isEqualTo(1);

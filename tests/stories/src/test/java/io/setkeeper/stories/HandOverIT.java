@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -21,12 +22,12 @@ import tools.jackson.databind.node.MissingNode;
 @Tag("releases")
 class HandOverIT {
   @TempDir private static Path folder = Path.of("");
-  private static Command setkeeper = new Command(folder, folder);
+  private static Cli setkeeper = Cli.sandbox(folder, folder);
   private JsonNode before = MissingNode.getInstance();
 
   @BeforeAll
   static void up() throws IOException {
-    setkeeper = new Command(folder, folder.resolve("state"));
+    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
     setkeeper.up("-f", Hook.manifests(folder).toString());
   }
 
@@ -37,7 +38,7 @@ class HandOverIT {
 
   @BeforeEach
   void threeHealthyMembers() {
-    before = setkeeper.awaitHealthy(status -> status.path("members").size() == 3);
+    before = Status.awaitHealthy(setkeeper, status -> status.path("members").size() == 3);
   }
 
   @Test
@@ -46,7 +47,7 @@ class HandOverIT {
     String primary = before.path("primary").asString();
     try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "handover")) {
       setkeeper.ok("delete", "pod/" + primary);
-      setkeeper.awaitHealthy(status -> !status.path("primary").asString().equals(primary));
+      Status.awaitHealthy(setkeeper, status -> !status.path("primary").asString().equals(primary));
       writer.awaitMore(10);
       Set<Long> found = writer.finish();
 
@@ -57,7 +58,7 @@ class HandOverIT {
 
   @Test
   void aKilledPrimaryIsReplacedByRequestNotAfterATimeout() throws Exception {
-    long pid = Command.pid(before, before.path("primary").asString(), "mongo");
+    long pid = Status.pid(before, before.path("primary").asString(), "mongo");
     try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "killed")) {
       assertThat(ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly)).contains(true);
       writer.awaitMore(10);
@@ -67,7 +68,7 @@ class HandOverIT {
       assertThat(election.getString("lastElectionReason")).isEqualTo("stepUpRequest");
       assertThat(writer.finish()).containsAll(writer.acknowledged());
     }
-    setkeeper.awaitStatus(status -> status.path("primary").isString());
+    Status.await(setkeeper, status -> status.path("primary").isString());
   }
 
   private static Document lastElection() {

@@ -2,6 +2,8 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -16,17 +18,18 @@ class ModernizeIT {
 
   @Test
   void theModernizedRecipeComesUpAndScales() throws Exception {
-    Command setkeeper = new Command(folder, folder.resolve("state"));
+    Cli setkeeper = Cli.sandbox(folder, folder.resolve("state"));
     Path manifests = folder.resolve("manifests");
-    Command.Result made =
-        setkeeper.runAsIs("modernize", "../../examples/mongo", "-o", manifests.toString());
-    assertThat(made.code()).as(made.said()).isZero();
+    Run made =
+        setkeeper.bare().run("modernize", "../../examples/mongo", "-o", manifests.toString());
+    assertThat(made.exitCode()).as(made.out()).isZero();
     assertThat(Files.readString(manifests.resolve("statefulset-mongo.yaml")))
         .containsPattern("image: setkeeper/keeper:\\d");
     try {
       setkeeper.up("-f", manifests.toString());
       setkeeper.ok("scale", "statefulset/mongo", "--replicas", "1");
-      JsonNode status = setkeeper.awaitHealthy(healthy -> healthy.path("members").size() == 1);
+      JsonNode status =
+          Status.awaitHealthy(setkeeper, healthy -> healthy.path("members").size() == 1);
       assertThat(status.path("primary").asString()).isEqualTo("mongo-0");
     } finally {
       setkeeper.run("down", "--volumes");

@@ -7,30 +7,22 @@ import com.mongodb.MongoException;
 import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.setkeeper.testkit.Cli;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The return of a majority that was given up. Its pods come back with their volumes while the
@@ -45,29 +37,18 @@ class RecoveryIT {
   private static final Pattern ORDER =
       Pattern.compile("setkeeper.io/recover-from='(mongo-0@[^']+)'");
 
-  @TempDir private static Path folder = Path.of("");
-  private static Command setkeeper = new Command(folder, folder);
-
-  @BeforeAll
-  static void up() {
-    setkeeper = new Command(folder, folder.resolve("state"));
-    setkeeper.up();
-  }
-
-  @AfterAll
-  static void down() {
-    setkeeper.run("down", "--volumes");
-  }
+  @RegisterExtension private static final RecipeSandbox sandbox = new RecipeSandbox();
+  private static final Cli setkeeper = sandbox.setkeeper();
 
   @Test
   void aMajorityThatWasGivenUpDoesNotElectASecondPrimary() throws Exception {
     write(1);
     loseTheMajority();
-    annotate(Map.of("setkeeper.io/recover-from", printedOrder()));
-    JsonNode alone = setkeeper.awaitStatus(s -> s.path("primary").asString().equals("mongo-0"));
+    sandbox.annotate("setkeeper.io/recover-from", printedOrder());
+    JsonNode alone = Status.await(setkeeper, s -> s.path("primary").asString().equals("mongo-0"));
     write(2);
 
-    long survivor = Command.pid(alone, "mongo-0", "mongo");
+    long survivor = Status.pid(alone, "mongo-0", "mongo");
     signal("STOP", survivor);
     try {
       setkeeper.ok("scale", "statefulset/mongo", "--replicas=3");
@@ -81,18 +62,19 @@ class RecoveryIT {
       signal("CONT", survivor);
     }
 
-    setkeeper.awaitHealthy(s -> s.path("members").size() == 3);
+    Status.awaitHealthy(setkeeper, s -> s.path("members").size() == 3);
     assertThat(written()).containsExactlyInAnyOrder(1, 2);
   }
 
   /** Keeps the members by an annotation, while their pods end. */
   private static void loseTheMajority() {
-    annotate(Map.of("setkeeper.io/size", "3"));
+    sandbox.annotate("setkeeper.io/size", "3");
     setkeeper.ok("scale", "statefulset/mongo", "--replicas=1");
-    setkeeper.awaitStatus(
+    Status.await(
+        setkeeper,
         s ->
             Stream.of("mongo-1", "mongo-2")
-                .allMatch(pod -> Command.process(s, pod, "mongo").isEmpty()));
+                .allMatch(pod -> Status.process(s, pod, "mongo").isEmpty()));
   }
 
   /** The recovery order that the survivor's sidecar prints. */
@@ -109,13 +91,13 @@ class RecoveryIT {
     await()
         .atMost(PATIENCE)
         .until(
-            () -> setkeeper.run("logs", pod, "-c", "mongo-sidecar").said(),
+            () -> setkeeper.run("logs", pod, "-c", "mongo-sidecar").out(),
             log -> log.contains("Preventing an election among"));
   }
 
   /** The address of a pod's mongod, once the pod has one. */
   private static String address(String pod) {
-    try (KubernetesClient client = client()) {
+    try (KubernetesClient client = sandbox.client()) {
       return await()
           .atMost(PATIENCE)
           .until(
@@ -167,25 +149,5 @@ class RecoveryIT {
           .forEach(document -> found.add(document.getInteger("_id")));
     }
     return found;
-  }
-
-  private static void annotate(Map<String, String> annotations) {
-    try (KubernetesClient client = client()) {
-      client
-          .apps()
-          .statefulSets()
-          .inNamespace("default")
-          .withName("mongo")
-          .patch(
-              PatchContext.of(PatchType.JSON_MERGE),
-              JsonMapper.shared()
-                  .writeValueAsString(Map.of("metadata", Map.of("annotations", annotations))));
-    }
-  }
-
-  private static KubernetesClient client() {
-    return new KubernetesClientBuilder()
-        .withConfig(Config.fromKubeconfig(Path.of(setkeeper.ok("kubeconfig")).toFile()))
-        .build();
   }
 }

@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +45,7 @@ class SandboxBackupIT {
     Files.writeString(
         file,
         Files.readString(file).replaceFirst("( +- )rs0\n", "$0$1--wiredTigerCacheSizeGB=1\n"));
-    set.up(Command.MONGOD, "-f", String.valueOf(file.getParent()));
+    set.up(Cli.MONGOD, "-f", String.valueOf(file.getParent()));
   }
 
   @AfterAll
@@ -91,7 +93,7 @@ class SandboxBackupIT {
   @Order(2)
   void aRestoreThatIsBrokenOffOrKilledLeavesNothingAndTheNextOneGoesOn() throws Exception {
     String second = archived().toString();
-    long sidecar = Command.pid(set.setkeeper().status(), "mongo-0", "mongo-sidecar");
+    long sidecar = Status.pid(Status.of(set.setkeeper()), "mongo-0", "mongo-sidecar");
     Process stopped = set.setkeeper().builder("restore", "--to", second).start();
     String namespace =
         BackedUpSet.awaitLine(stopped, "namespace/").replaceFirst(".*/(\\S+) .*", "$1");
@@ -118,7 +120,7 @@ class SandboxBackupIT {
             () ->
                 set.setkeeper()
                     .run("status", "-n", namespace)
-                    .said()
+                    .out()
                     .contains("There is no namespace"));
   }
 
@@ -157,9 +159,8 @@ class SandboxBackupIT {
   @Needs(Need.MOUNT_NAMESPACE)
   void aFullRepositoryIsToldAndCanStillBeRestoredFrom() throws IOException {
     String locks = set.repository().resolve("locks").toString();
-    Command.Result mounted =
-        BackedUpSet.run("mount", "-t", "tmpfs", "-o", "nr_inodes=1", "full", locks);
-    assertThat(mounted.code()).as(mounted.said()).isZero();
+    Run mounted = BackedUpSet.run("mount", "-t", "tmpfs", "-o", "nr_inodes=1", "full", locks);
+    assertThat(mounted.exitCode()).as(mounted.out()).isZero();
     try {
       assertThat(set.ordersAt(archived())).contains("meanwhile");
       awaitTrouble("no space left on device");
@@ -202,22 +203,22 @@ class SandboxBackupIT {
             .until(new ArchiveDamage(set.repository())::changeOneByte, name -> !name.isEmpty());
 
     assertThat(set.nextProof()).contains("the archived oplog", file);
-    assertThat(set.setkeeper().run("status").said()).contains("FAILED: the archived oplog");
+    assertThat(set.setkeeper().run("status").out()).contains("FAILED: the archived oplog");
     assertThat(refused(archived().toString())).contains(file);
   }
 
   private static Instant archived() {
-    return Instant.ofEpochSecond(set.setkeeper().status().at("/backup/restorable/to").asLong());
+    return Instant.ofEpochSecond(Status.of(set.setkeeper()).at("/backup/restorable/to").asLong());
   }
 
   private static String refused(String time) {
-    Command.Result result = set.setkeeper().run("restore", "--to", time);
-    assertThat(result.code()).as(result.said()).isEqualTo(2);
-    return result.said();
+    Run result = set.setkeeper().run("restore", "--to", time);
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(2);
+    return result.out();
   }
 
   private static void awaitTrouble(String words) {
-    set.setkeeper()
-        .awaitHealthy(status -> status.at("/backup/trouble").asString("").contains(words));
+    Status.awaitHealthy(
+        set.setkeeper(), status -> status.at("/backup/trouble").asString("").contains(words));
   }
 }

@@ -8,19 +8,17 @@ import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -30,27 +28,16 @@ import tools.jackson.databind.node.MissingNode;
  */
 @Tag("long")
 class SandboxProcessesIT {
-  @TempDir private static Path folder = Path.of("");
-  private static Command setkeeper = new Command(folder, folder);
+  @RegisterExtension private static final RecipeSandbox sandbox = new RecipeSandbox();
+  private static final Cli setkeeper = sandbox.setkeeper();
   private JsonNode status = MissingNode.getInstance();
-
-  @BeforeAll
-  static void up() {
-    setkeeper = new Command(folder, folder.resolve("state"));
-    setkeeper.up();
-  }
-
-  @AfterAll
-  static void down() {
-    setkeeper.run("down", "--volumes");
-  }
 
   @BeforeEach
   void threeHealthyMembers() {
-    status = setkeeper.status();
+    status = Status.of(setkeeper);
     if (!areThreePods(status)) {
       setkeeper.ok("scale", "statefulset/mongo", "--replicas=3");
-      status = setkeeper.awaitStatus(SandboxProcessesIT::areThreePods);
+      status = Status.await(setkeeper, SandboxProcessesIT::areThreePods);
     }
   }
 
@@ -65,7 +52,7 @@ class SandboxProcessesIT {
   }
 
   private static JsonNode awaitVoters(int wanted) {
-    return setkeeper.awaitHealthy(status -> voters(status) == wanted);
+    return Status.awaitHealthy(setkeeper, status -> voters(status) == wanted);
   }
 
   private static int voters(JsonNode status) {
@@ -97,12 +84,12 @@ class SandboxProcessesIT {
     String said = setkeeper.ok("up", "--detach", "--timeout", "180");
 
     assertThat(said).contains("running already", "kept with 4 replicas, not 3");
-    assertThat(setkeeper.status().path("members")).hasSize(4);
+    assertThat(Status.of(setkeeper).path("members")).hasSize(4);
   }
 
   @Test
   void killingThePrimaryLosesNoAcknowledgedWrite() throws Exception {
-    long pid = Command.pid(status, status.path("primary").asString(), "mongo");
+    long pid = Status.pid(status, status.path("primary").asString(), "mongo");
     try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "killed")) {
       kill(pid);
       writer.awaitMore(20);
@@ -113,14 +100,15 @@ class SandboxProcessesIT {
   }
 
   @Test
-  void aKilledKeeperIsRestarted() {
-    long before = Command.pid(status, "mongo-1", "mongo-sidecar");
+  void aKilledSidecarIsRestarted() {
+    long before = Status.pid(status, "mongo-1", "mongo-sidecar");
     kill(before);
 
     JsonNode after =
-        setkeeper.awaitHealthy(
+        Status.awaitHealthy(
+            setkeeper,
             now ->
-                Command.process(now, "mongo-1", "mongo-sidecar")
+                Status.process(now, "mongo-1", "mongo-sidecar")
                     .filter(pid -> pid != before)
                     .isPresent());
     assertThat(voters(after)).isEqualTo(3);
@@ -133,7 +121,7 @@ class SandboxProcessesIT {
       collection(client, "kept").insertOne(new Document("_id", token));
     }
     setkeeper.ok("down");
-    assertThat(setkeeper.run("status").code()).isEqualTo(2);
+    assertThat(setkeeper.run("status").exitCode()).isEqualTo(2);
     setkeeper.ok("up", "--detach", "--timeout", "180");
 
     try (MongoClient client = client(setkeeper.ok("uri"))) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,29 +86,29 @@ class SecuredBackupIT {
   }
 
   @TempDir private Path folder = Path.of("");
-  private Command setkeeper = new Command(folder, folder);
+  private Cli setkeeper = Cli.sandbox(folder, folder);
 
   @BeforeEach
   void up() throws IOException {
     setkeeper =
-        new Command(
-            folder,
-            folder.resolve("state"),
-            Map.of("MONGODB_USERNAME", "keeper", "MONGODB_PASSWORD", "open-sesame"));
+        Cli.sandbox(folder, folder.resolve("state"))
+            .with(Map.of("MONGODB_USERNAME", "keeper", "MONGODB_PASSWORD", "open-sesame"));
     Authority authority = Authority.in(folder, "authority");
     Files.writeString(folder.resolve("ca"), authority.pem());
     Path old = Files.writeString(folder.resolve("old.yaml"), old(authority));
     String modern = folder.resolve("modern").toString();
-    Command.Result modernized =
-        setkeeper.runAsIs(
-            "modernize",
-            old.toString(),
-            "--backup",
-            folder.resolve("repository").toString(),
-            "-o",
-            modern);
-    assertThat(modernized.code()).as(modernized.said()).isZero();
-    assertThat(modernized.said()).contains("keep a copy outside the cluster");
+    Run modernized =
+        setkeeper
+            .bare()
+            .run(
+                "modernize",
+                old.toString(),
+                "--backup",
+                folder.resolve("repository").toString(),
+                "-o",
+                modern);
+    assertThat(modernized.exitCode()).as(modernized.out()).isZero();
+    assertThat(modernized.out()).contains("keep a copy outside the cluster");
     setkeeper.up("-f", modern);
   }
 
@@ -119,7 +121,7 @@ class SecuredBackupIT {
 
   @Test
   void aSetWithALoginAndTlsIsRestoredAndItsPastIsRead() throws IOException {
-    setkeeper.awaitStatus(status -> status.at("/backup/restorable/from").isNumber());
+    Status.await(setkeeper, status -> status.at("/backup/restorable/from").isNumber());
     try (MongoClient client = client(setkeeper.ok("uri"))) {
       BackedUpSet.orders(client).insertOne(new Document("_id", 7));
     }
@@ -138,9 +140,14 @@ class SecuredBackupIT {
 
   private ProcessBuilder asOnACluster(String verb, String time) {
     ProcessBuilder command =
-        setkeeper.asIs(
-            List.of(
-                verb, time, "--kubeconfig=" + folder.resolve("state/kubeconfig"), "--timeout=3m"));
+        setkeeper
+            .bare()
+            .builder(
+                List.of(
+                    verb,
+                    time,
+                    "--kubeconfig=" + folder.resolve("state/kubeconfig"),
+                    "--timeout=3m"));
     command.environment().put("MONGO_SSL_ENABLED", "true");
     command.environment().put("MONGO_TLS_CA", folder.resolve("ca").toString());
     return command;

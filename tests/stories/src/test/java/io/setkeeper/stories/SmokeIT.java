@@ -2,6 +2,7 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Cli;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +16,7 @@ class SmokeIT {
 
   @Test
   void theRecipeComesUpTakesWritesAndLeavesNothingBehind() throws InterruptedException {
-    Command setkeeper = new Command(folder, folder.resolve("state"));
+    Cli setkeeper = Cli.sandbox(folder, folder.resolve("state"));
     List<ProcessHandle> processes;
     try {
       assertThat(setkeeper.ok("up", "--detach", "--mongod", "standin", "--timeout", "180"))
@@ -29,8 +30,7 @@ class SmokeIT {
               "mongodb://127.0.0.1:");
 
       processes =
-          setkeeper
-              .status()
+          Status.of(setkeeper)
               .path("processes")
               .valueStream()
               .map(process -> ProcessHandle.of(process.path("pid").asLong()).orElseThrow())

@@ -2,6 +2,8 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,11 +52,11 @@ class StartupFailureIT {
   private static final Pattern LOGS = Pattern.compile("setkeeper (logs .*)");
 
   @TempDir private Path folder = Path.of("");
-  private Command setkeeper = new Command(folder, folder);
+  private Cli setkeeper = Cli.sandbox(folder, folder);
 
   @BeforeEach
   void fresh() {
-    setkeeper = new Command(folder, folder.resolve("state"));
+    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
   }
 
   @AfterEach
@@ -62,42 +64,41 @@ class StartupFailureIT {
     setkeeper.run("down", "--volumes");
   }
 
-  private Command.Result up(String set) throws IOException {
+  private Run up(String set) throws IOException {
     Path file = Files.writeString(folder.resolve("tea.yaml"), set);
     return setkeeper.run("up", "--detach", "--mongod", "standin", "-f", file.toString());
   }
 
   @Test
   void aMongodThatEndsAgainAndAgainLeavesItsLogBehind() throws IOException {
-    Command.Result result = up(SET.replace("--replSet, rs0", "--replSet, rs0, --nosuchflag"));
+    Run result = up(SET.replace("--replSet, rs0", "--replSet, rs0, --nosuchflag"));
 
-    assertThat(result.code()).as(result.said()).isEqualTo(2);
-    assertThat(result.said()).contains("mongod ends again and again", "'--nosuchflag'");
-    assertThat(asPrinted(result.said())).contains("unrecognised option '--nosuchflag'");
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(2);
+    assertThat(result.out()).contains("mongod ends again and again", "'--nosuchflag'");
+    assertThat(asPrinted(result.out())).contains("unrecognised option '--nosuchflag'");
   }
 
   /** Runs the printed command as it is, though the sandbox has stopped. */
   private String asPrinted(String said) {
     Matcher command = LOGS.matcher(said);
     assertThat(command.find()).as(said).isTrue();
-    return setkeeper.runAsIs(command.group(1).split(" ", 0)).said();
+    return setkeeper.bare().run(command.group(1).split(" ", 0)).out();
   }
 
   @Test
   void aMongodWithoutReplSetThatEndsAgainAndAgainIsAFailureToo() throws IOException {
-    Command.Result result = up(SET.replace("--replSet, rs0", "--nosuchflag"));
+    Run result = up(SET.replace("--replSet, rs0", "--nosuchflag"));
 
-    assertThat(result.code()).as(result.said()).isEqualTo(2);
-    assertThat(result.said()).contains("ends again and again");
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(2);
+    assertThat(result.out()).contains("ends again and again");
   }
 
   @Test
   void membersWhoseNamesDoNotResolveAreExplained() throws IOException {
-    Command.Result result =
-        up(SET + "        - {name: KUBERNETES_CLUSTER_DOMAIN, value: my.org}\n");
+    Run result = up(SET + "        - {name: KUBERNETES_CLUSTER_DOMAIN, value: my.org}\n");
 
-    assertThat(result.code()).as(result.said()).isEqualTo(2);
-    assertThat(result.said()).contains("the members' names do not resolve", "sidecars use my.org");
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(2);
+    assertThat(result.out()).contains("the members' names do not resolve", "sidecars use my.org");
   }
 
   /** Earlier versions wrote the stack trace of any error into the default sandbox's folder. */
@@ -105,10 +106,10 @@ class StartupFailureIT {
   void aStackTraceInTheStateFolderIsNoObstacleAndZeroReplicasAreNoFailure() throws IOException {
     Files.createDirectories(setkeeper.state());
     Files.writeString(setkeeper.state().resolve("error.log"), "java.lang.IllegalStateException");
-    Command.Result result = up(SET.replace("replicas: 1", "replicas: 0"));
+    Run result = up(SET.replace("replicas: 1", "replicas: 0"));
 
-    assertThat(result.code()).as(result.said()).isZero();
-    assertThat(result.said()).contains("it has 0 replicas, so no member runs");
+    assertThat(result.exitCode()).as(result.out()).isZero();
+    assertThat(result.out()).contains("it has 0 replicas, so no member runs");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,8 +49,8 @@ class TwoSandboxesIT {
   /** The other's set is in another namespace. Its verbs find it there without being told. */
   @Test
   void oneIsNotDisturbedByTheEndOfTheOther() throws IOException {
-    Command one = new Command(folder, folder.resolve("one"));
-    Command two = new Command(folder, folder.resolve("two"));
+    Cli one = Cli.sandbox(folder, folder.resolve("one"));
+    Cli two = Cli.sandbox(folder, folder.resolve("two"));
     try {
       one.up("-f", manifests().toString());
       two.up("-f", manifestsIn("shop"));
@@ -57,7 +58,7 @@ class TwoSandboxesIT {
       one.ok("down", "--volumes");
 
       assertThat(folder.resolve("one")).doesNotExist();
-      assertThat(two.status().path("healthy").asBoolean()).isTrue();
+      assertThat(Status.of(two).path("healthy").asBoolean()).isTrue();
     } finally {
       one.run("down", "--volumes");
       two.run("down", "--volumes");
@@ -66,17 +67,11 @@ class TwoSandboxesIT {
 
   @Test
   void ctrlCEndsASandboxInTheForegroundAndKeepsItsData() throws Exception {
-    Command setkeeper = new Command(folder, folder.resolve("front"));
+    Cli setkeeper = Cli.sandbox(folder, folder.resolve("front"));
     Process process =
         Terminal.heedingCtrlC(
                 setkeeper.builder(
-                    "up",
-                    "--mongod",
-                    Command.MONGOD,
-                    "-f",
-                    manifests().toString(),
-                    "--timeout",
-                    "180"))
+                    "up", "--mongod", Cli.MONGOD, "-f", manifests().toString(), "--timeout", "180"))
             .start();
     StringBuilder said = new StringBuilder();
     try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
@@ -90,7 +85,7 @@ class TwoSandboxesIT {
 
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThat(said).contains("its data stays in");
-    assertThat(setkeeper.run("status").code()).isEqualTo(2);
+    assertThat(setkeeper.run("status").exitCode()).isEqualTo(2);
     assertThat(folder.resolve("front/volumes")).isNotEmptyDirectory();
   }
 

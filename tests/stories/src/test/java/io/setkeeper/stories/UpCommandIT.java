@@ -3,6 +3,8 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,9 +26,9 @@ class UpCommandIT {
   private ProcessBuilder up(String... command) {
     List<String> all =
         new ArrayList<>(
-            List.of("up", "--mongod", Command.MONGOD, "--timeout", "180", "--replicas", "1", "--"));
+            List.of("up", "--mongod", Cli.MONGOD, "--timeout", "180", "--replicas", "1", "--"));
     all.addAll(List.of(command));
-    ProcessBuilder builder = new Command(folder, folder.resolve("unused")).asIs(all);
+    ProcessBuilder builder = Cli.sandbox(folder, folder.resolve("unused")).bare().builder(all);
     builder.environment().put("TMPDIR", folder.toString());
     return builder.redirectErrorStream(false).redirectError(folder.resolve("words").toFile());
   }
@@ -46,10 +48,10 @@ class UpCommandIT {
 
   @Test
   void theCommandGetsTheConnectionStringAndOnlyItsLinesAreInTheOutput() throws IOException {
-    Command.Result result = Command.run(up("sh", "-c", SAY + "; exit 7"));
+    Run result = Run.of(up("sh", "-c", SAY + "; exit 7"));
 
-    assertThat(result.code()).isEqualTo(7);
-    assertThat(result.said())
+    assertThat(result.exitCode()).isEqualTo(7);
+    assertThat(result.out())
         .matches("mongodb://127\\.0\\.0\\.1:\\d+/\\?replicaSet=rs0 \\S*/setkeeper-\\d+\n");
     assertThat(sandboxes()).isEmpty();
   }
@@ -87,19 +89,18 @@ class UpCommandIT {
   @Tag("long")
   void theCommandMayDeleteTheSandboxAndStillDecidesTheExitCode() throws IOException {
     Path data = Files.writeString(folder.resolve("data"), "--no-such-option");
-    Command.Result result =
-        Command.run(up("sh", "-c", "rm -r $SETKEEPER_STATE; echo $0; exit 3", "@" + data));
+    Run result = Run.of(up("sh", "-c", "rm -r $SETKEEPER_STATE; echo $0; exit 3", "@" + data));
 
-    assertThat(result.code()).isEqualTo(3);
-    assertThat(result.said()).isEqualTo("@" + data + "\n");
+    assertThat(result.exitCode()).isEqualTo(3);
+    assertThat(result.out()).isEqualTo("@" + data + "\n");
     await().untilAsserted(() -> assertThat(processesOfSandboxes()).isEmpty());
   }
 
   @Test
   void aProgramThatIsNotThereIsNamedBeforeAnythingStarts() throws IOException {
-    Command.Result result = Command.run(up("no-such-program").redirectErrorStream(true));
+    Run result = Run.of(up("no-such-program").redirectErrorStream(true));
 
-    assertThat(result.code()).isEqualTo(2);
-    assertThat(result.said()).contains("no-such-program can't be run").doesNotContain("created");
+    assertThat(result.exitCode()).isEqualTo(2);
+    assertThat(result.out()).contains("no-such-program can't be run").doesNotContain("created");
   }
 }

@@ -1,0 +1,58 @@
+package io.setkeeper.stories;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.TempFolder;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A sandbox with the recipe's set, which runs while the tests of one class run. */
+final class RecipeSandbox implements BeforeAllCallback, AfterAllCallback {
+  private final TempFolder home = TempFolder.create("story-");
+  private final Cli setkeeper = Cli.sandbox(home.path(), home.path().resolve("state"));
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    setkeeper.up();
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    try (home) {
+      setkeeper.run("down", "--volumes");
+    }
+  }
+
+  Cli setkeeper() {
+    return setkeeper;
+  }
+
+  /** A new client of the sandbox's API server. */
+  KubernetesClient client() {
+    return new KubernetesClientBuilder()
+        .withConfig(Config.fromKubeconfig(Path.of(setkeeper.ok("kubeconfig")).toFile()))
+        .build();
+  }
+
+  /** Sets an annotation of the StatefulSet. */
+  void annotate(String name, String value) {
+    Map<String, ?> patch = Map.of("metadata", Map.of("annotations", Map.of(name, value)));
+    try (KubernetesClient client = client()) {
+      client
+          .apps()
+          .statefulSets()
+          .inNamespace("default")
+          .withName("mongo")
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE), JsonMapper.shared().writeValueAsString(patch));
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.setkeeper.testkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The command {@code setkeeper}, run as a process.
+ *
+ * @param program makes a builder for the command without arguments
+ * @param place the options that follow the arguments of every call, such as {@code --state FOLDER}
+ * @param timeout the longest time for a call
+ */
+public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration timeout) {
+  /** The value of {@code --mongod} for a sandbox: the real mongod, or else the stand-in. */
+  public static final String MONGOD = Need.MONGOD.find().map(Path::toString).orElse("standin");
+
+  private static final Duration LINE_TIMEOUT = Duration.ofMinutes(10);
+
+  /** The script {@code ./setkeeper}, as a user runs it. */
+  public static Cli launcher() {
+    String script = Checkout.ROOT.resolve("setkeeper").toString();
+    return new Cli(() -> new ProcessBuilder(script), List.of(), Run.LONG);
+  }
+
+  /**
+   * The program that the build has made, without the launcher, for the sandbox in a state folder.
+   * It has a home folder of its own, and prints its errors to its standard output.
+   */
+  public static Cli sandbox(Path home, Path state) {
+    return new Cli(Cli::built, List.of("--state", state.toString()), Run.LONG)
+        .changing(
+            builder -> {
+              builder.redirectErrorStream(true);
+              builder.environment().put("HOME", home.toString());
+              builder.environment().remove("XDG_STATE_HOME");
+              builder.environment().remove("XDG_CACHE_HOME");
+            });
+  }
+
+  private static ProcessBuilder built() {
+    Path dist = Checkout.ROOT.resolve("cli/target/dist");
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("@" + dist.resolve("jvm/cli"));
+    Path cache = dist.resolve("aot/cli.aot");
+    if (Files.exists(cache)) {
+      command.add("-XX:AOTCache=" + cache);
+    }
+    try {
+      String version = Files.readString(dist.resolve("version")).strip();
+      command.add("-jar");
+      command.add(dist.resolve("lib/setkeeper-cli-" + version + ".jar").toString());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return new ProcessBuilder(command);
+  }
+
+  /** The same command with these options in place of {@link #place}. */
+  public Cli at(String... options) {
+    return new Cli(program, List.of(options), timeout);
+  }
+
+  /** The same command without {@link #place}. */
+  public Cli bare() {
+    return at();
+  }
+
+  /** The same command with additional environment variables. */
+  public Cli with(Map<String, String> variables) {
+    return changing(builder -> builder.environment().putAll(variables));
+  }
+
+  /** The same command with a file as its standard input. */
+  public Cli reading(Path file) {
+    return changing(builder -> builder.redirectInput(file.toFile()));
+  }
+
+  private Cli changing(Consumer<ProcessBuilder> change) {
+    Supplier<ProcessBuilder> changed =
+        () -> {
+          ProcessBuilder builder = program.get();
+          change.accept(builder);
+          return builder;
+        };
+    return new Cli(changed, place, timeout);
+  }
+
+  /** The state folder of the sandbox that {@link #place} names. */
+  public Path state() {
+    if (!place.contains("--state")) {
+      throw new IllegalStateException(place + " names no sandbox");
+    }
+    return Path.of(place.get(place.indexOf("--state") + 1));
+  }
+
+  /** A builder for a call, which the test starts and ends by itself. */
+  public ProcessBuilder builder(List<String> words) {
+    ProcessBuilder builder = program.get();
+    List<String> command = new ArrayList<>(builder.command());
+    command.addAll(words);
+    command.addAll(place);
+    return builder.command(command);
+  }
+
+  public ProcessBuilder builder(String... words) {
+    return builder(List.of(words));
+  }
+
+  /** Runs a call until it ends. */
+  public Run run(List<String> words) {
+    return Run.of(builder(words), timeout);
+  }
+
+  public Run run(String... words) {
+    return run(List.of(words));
+  }
+
+  /** Returns the output of a call that must succeed, without the white space around it. */
+  public String ok(String... words) {
+    return run(words).succeeded().out().strip();
+  }
+
+  /** Starts a sandbox and waits until its set is healthy: the recipe's, unless files are named. */
+  public String up(String... options) {
+    List<String> words =
+        new ArrayList<>(List.of("up", "--detach", "--mongod", MONGOD, "--timeout", "180"));
+    words.addAll(List.of(options));
+    return ok(words.toArray(String[]::new));
+  }
+
+  /** Returns the status of the set as JSON, healthy or not. */
+  public String status() {
+    Run status = run("status", "-o", "json");
+    return (status.exitCode() == 1 ? status : status.succeeded()).out();
+  }
+
+  /** Kills a call as soon as it prints a line with this text. Fails if no such line comes. */
+  public void killAt(String text, String... words) {
+    List<String> lines = linesUntil(line -> line.contains(text), LINE_TIMEOUT, words);
+    if (lines.isEmpty() || !lines.getLast().contains(text)) {
+      throw new AssertionError(
+          "%s did not print '%s':%n%s".formatted(List.of(words), text, String.join("\n", lines)));
+    }
+  }
+
+  /**
+   * Runs a call until a line meets a condition, the time is up or the call ends. Then kills it, and
+   * returns its lines on both streams up to there.
+   */
+  public List<String> linesUntil(Predicate<String> last, Duration limit, String... words) {
+    try {
+      Process process = builder(words).redirectErrorStream(true).start();
+      CompletableFuture<Void> late =
+          CompletableFuture.runAsync(
+              () -> Background.kill(process),
+              CompletableFuture.delayedExecutor(limit.toNanos(), NANOSECONDS));
+      try (BufferedReader output = process.inputReader(UTF_8)) {
+        process.getOutputStream().close();
+        List<String> lines = new ArrayList<>();
+        for (String line = output.readLine(); line != null; line = output.readLine()) {
+          lines.add(line);
+          if (last.test(line)) {
+            break;
+          }
+        }
+        return lines;
+      } finally {
+        late.cancel(true);
+        Background.kill(process);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
