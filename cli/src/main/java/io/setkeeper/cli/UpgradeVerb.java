@@ -1,17 +1,15 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.operations.SetClient;
-import io.setkeeper.operations.upgrade.UpgradeCommand;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.upgrade.UpgradeOperation;
+import io.setkeeper.operations.upgrade.UpgradeRequest;
 import io.setkeeper.operations.upgrade.UpgradeTarget;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.mongod.SandboxPrograms;
-import io.setkeeper.status.StatusReader;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -62,15 +60,7 @@ final class UpgradeVerb implements Callable<Integer> {
           "In a sandbox: the mongod of that release. By default, it is downloaded from MongoDB or conda-forge.")
   private Optional<String> mongod = Optional.empty();
 
-  @Option(names = "--dry-run", description = "Prints the steps, and changes nothing.")
-  private boolean dryRun;
-
-  @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      converter = Timeout.class,
-      description = "How long to wait for a set that does not get on. The default is 10m.")
-  private Duration timeout = Duration.ofMinutes(10);
+  @Mixin private StepOptions steps = new StepOptions();
 
   UpgradeVerb(PrintWriter out) {
     this.out = out;
@@ -87,7 +77,8 @@ final class UpgradeVerb implements Callable<Integer> {
           "Name the release: --to 8.0; or finish an upgrade: --finish; or return: --back");
     }
     Optional<UpgradeTarget> target = to.map(this::target);
-    return set.with(ClusterRights.TO_UPGRADE, opened -> upgrade(opened, target));
+    return set.with(
+        ClusterRights.TO_UPGRADE, opened -> steps.run(opened, on -> operation(on, target), out));
   }
 
   private UpgradeTarget target(String version) {
@@ -101,37 +92,17 @@ final class UpgradeVerb implements Callable<Integer> {
                     "Write a release such as 8.0, or a version such as 8.0.10"));
   }
 
-  private int upgrade(SetOption.Opened opened, Optional<UpgradeTarget> target)
-      throws InterruptedException {
-    try (StatusReader observer = observer(opened)) {
-      UpgradeCommand command =
-          new UpgradeCommand(
-              new SetClient(opened.kube(), opened.place(), opened.set(), observer),
-              (release, to) -> {
-                if (opened.place() instanceof SandboxPlace sandbox) {
-                  new SandboxPrograms(sandbox.folder(), mongod, out::println).provide(release, to);
-                }
-              },
-              timeout,
-              out::println);
-      if (back) {
-        command.goBack(image, dryRun);
-      } else {
-        command.upgrade(target, finish, dryRun);
-      }
-      return ExitCode.OK;
+  private Operation operation(OperationTarget on, Optional<UpgradeTarget> target) {
+    if (back) {
+      return UpgradeOperation.back(on, image);
     }
-  }
-
-  private static StatusReader observer(SetOption.Opened opened) {
-    try {
-      return StatusReader.of(
-          opened.kube(),
-          opened.place(),
-          opened.set(),
-          Access.at(opened.place(), opened.set(), Environment.ofProcess()));
-    } catch (IllegalArgumentException e) {
-      throw Access.unusable(e);
-    }
+    return UpgradeOperation.of(
+        on,
+        new UpgradeRequest(
+            target,
+            finish,
+            on.place() instanceof SandboxPlace sandbox
+                ? new SandboxPrograms(sandbox, mongod, out::println)::provide
+                : (_, _) -> {}));
   }
 }

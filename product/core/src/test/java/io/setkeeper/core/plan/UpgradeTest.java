@@ -54,35 +54,23 @@ class UpgradeTest {
   }
 
   @Test
-  void theWayBackIsOpenUntilTheFeaturesAreRaised() {
-    assertThat(Upgrade.canGoBack(at(V6, V5), V5)).isTrue();
-    assertThat(Upgrade.canGoBack(at(V6, V6), V5)).isFalse();
-    assertThat(Upgrade.canGoBack(new Compatibility(V6, V5, true), V5)).isFalse();
+  void featuresThatAreOrderedAreWaitedFor() {
+    assertThat(next(Optional.empty(), Optional.of(at(V6, V5))))
+        .isEqualTo(new Next.Do<>(new UpgradeStep.RaiseFeatures(V6)));
+    assertThat(next(Optional.of("6.0"), Optional.of(at(V6, V5))))
+        .isEqualTo(new Next.Wait<>(UpgradePlanReason.FEATURES_ORDERED.with("Setting it")));
   }
 
   @Test
-  void aStepBeginsOnlyOnAHealthySetWhosePodsStay() {
-    List<UpgradeStep> left = List.of(new UpgradeStep.ReplacePods(V6));
-    SetState healthy = new SetState(Optional.empty(), Optional.empty(), Optional.empty());
-    SetState syncing =
-        new SetState(Optional.empty(), Optional.empty(), Optional.of("mongo-2 syncs"));
-    SetState moving = rollOut(Optional.empty());
-
-    assertThat(Next.of(healthy, left)).isEqualTo(new Next.Do<>(left.getFirst()));
-    assertThat(Next.of(syncing, left)).isEqualTo(new Next.Wait<>(RollOutReason.SET_NOT_HEALTHY.with("mongo-2 syncs")));
-    assertThat(Next.of(moving, left)).isEqualTo(new Next.Wait<>(RollOutReason.PODS_REPLACED.with(1, 3)));
-    assertThat(Next.of(healthy, List.of())).isEqualTo(new Next.Finished<>());
+  void aHealthySetWhoseReleaseIsNotKnownIsNotTakenForUpgraded() {
+    assertThat(next(Optional.empty(), Optional.empty()))
+        .isEqualTo(new Next.Refuse<>(UpgradePlanReason.RELEASE_UNKNOWN.with()));
   }
 
-  @Test
-  void aPodThatCantGetReadyHaltsThePlan() {
-    assertThat(Next.of(rollOut(Optional.of("there is no such image")), List.of()))
-        .isEqualTo(new Next.Halt<>(RollOutReason.POD_FAILS.with("there is no such image")));
-  }
-
-  private static SetState rollOut(Optional<String> halted) {
-    return new SetState(
-        Optional.of(new SetState.RollOut(1, 3, halted)), Optional.empty(), Optional.empty());
+  private static Next<UpgradeStep> next(Optional<String> order, Optional<Compatibility> versions) {
+    Upgrade upgrade = new Upgrade(V6, true, false, order, "Setting it");
+    SetState healthy = new SetState(Optional.empty(), versions, Optional.empty());
+    return upgrade.next(healthy, upgrade.left(healthy));
   }
 
   private static Compatibility at(MongoVersion release, MongoVersion features) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class FormerRelease {
   static final String IMAGE = "upgrade.setkeeper.io/former-image";
 
-  /** The release series: an image's name does not always tell it. */
+  /** The release series: an image's name does not always show it. */
   static final String SERIES = "upgrade.setkeeper.io/former-release";
 
   /** The change that removes the notes. */

@@ -1,6 +1,6 @@
 /**
- * The verb {@code upgrade}. It carries out the plan of {@link io.setkeeper.core.plan.Upgrade} on a
- * set's objects.
+ * The upgrade to another release of MongoDB, and the way back. They carry out the plans {@link
+ * io.setkeeper.core.plan.Upgrade} and {@link io.setkeeper.core.plan.Rollback}.
  */
 @NullMarked
 package io.setkeeper.operations.upgrade;

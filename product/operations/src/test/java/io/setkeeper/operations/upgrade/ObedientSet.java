@@ -14,8 +14,11 @@ import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.ImageVersion;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.testkit.FakeApi;
@@ -23,10 +26,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A healthy set of one member that follows each patch of its StatefulSet at once. */
-final class ObedientSet {
+public final class ObedientSet {
   private final FakeApi api;
   private final List<String> history = new ArrayList<>();
   private String image = "registry:5000/mongo:5.0-focal";
@@ -37,7 +41,7 @@ final class ObedientSet {
   private boolean sharded;
   private int handled;
 
-  ObedientSet(FakeApi api) {
+  public ObedientSet(FakeApi api) {
     this.api = api;
   }
 
@@ -59,7 +63,33 @@ final class ObedientSet {
     return history;
   }
 
-  ObservedSet look() {
+  /** A client whose preconditions have a kernel that every release accepts. */
+  static UpgradeClient client(Supplier<ObservedSet> reader, StatefulSetPatches patches) {
+    return new UpgradeClient(
+        reader,
+        seen ->
+            new Preconditions(
+                seen,
+                new PodTemplate(seen.statefulSet().at("/spec/template/spec"), ConfigMaps.NONE),
+                false,
+                List.of(),
+                new Kernels(List.of("6.8.0"))),
+        patches,
+        () -> {});
+  }
+
+  /** A pod of this StatefulSet. */
+  public static ObjectNode pod(int ordinal, String revision, boolean isReady) {
+    return Json.parse(
+        """
+        {"metadata": {"name": "db-%d", "uid": "pod-%d", "ownerReferences": [{"uid": "u"}],
+                      "labels": {"controller-revision-hash": "%s"}},
+         "status": {"conditions": [{"type": "Ready", "status": "%s"}]}}
+        """
+            .formatted(ordinal, ordinal, revision, isReady ? "True" : "False"));
+  }
+
+  public ObservedSet read() {
     List<String> requests =
         api.requests().stream().filter(request -> request.startsWith("PATCH")).toList();
     for (; handled < requests.size(); handled++) {
@@ -86,7 +116,7 @@ final class ObedientSet {
   private ObjectNode statefulSet() {
     return Json.parse(
         """
-        {"metadata": {"name": "db", "namespace": "shop", "resourceVersion": "1", "generation": 1},
+        {"metadata": {"name": "db", "namespace": "shop", "uid": "u", "resourceVersion": "1", "generation": 1},
          "spec": {"replicas": 1, "template": {"spec": {"containers": [
            {"name": "mongo", "image": "%s", "command": ["mongod", "--replSet", "rs0", "%s"]},
            {"name": "keeper", "image": "setkeeper/keeper", "readinessProbe": {}}]}}},

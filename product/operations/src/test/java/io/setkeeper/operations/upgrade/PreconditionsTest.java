@@ -21,7 +21,7 @@ class PreconditionsTest {
   private static final MongoVersion V8 = new MongoVersion(8, 0);
 
   private final Trial trial = new Trial();
-  private final ObservedSet set = new ObedientSet(trial.api()).look();
+  private final ObservedSet set = new ObedientSet(trial.api()).read();
   private final ObjectNode pod = set.statefulSet().withObject("/spec/template/spec");
 
   @AfterEach
@@ -41,9 +41,8 @@ class PreconditionsTest {
 
     assertThat(on().obstacles(new MongoVersion(5, 0))).isEmpty();
     assertThat(on().obstacles(V6))
-        .singleElement()
-        .asString()
-        .contains("livenessProbe", "mongo:6.0");
+        .containsExactly(
+            UpgradeReason.MISSING_SHELL.with("livenessProbe", "mongo", "registry:5000/mongo:6.0"));
   }
 
   @Test
@@ -55,7 +54,7 @@ class PreconditionsTest {
     assertThat(on().warnings(V6))
         .singleElement()
         .asString()
-        .contains("/etc/mongod.conf", "not checked");
+        .contains("OPTIONS_NOT_CHECKED", "/etc/mongod.conf");
   }
 
   @ParameterizedTest
@@ -72,12 +71,12 @@ class PreconditionsTest {
   void aKernelThatMongoDb8RefusesIsNamed(String kernel, boolean isNamed) {
     assertThat(on("6.8.0", kernel).warnings(V8))
         .hasSize(isNamed ? 1 : 0)
-        .allMatch(note -> note.contains("has " + kernel));
+        .allMatch(UpgradeReason.REFUSED_KERNEL.with(kernel)::equals);
     assertThat(on(kernel).warnings(V6)).isEmpty();
   }
 
   @Test
-  void whoMayNotReadTheNodesIsToldToLookAtThem() {
-    assertThat(on().warnings(V8)).singleElement().asString().contains("kubectl get nodes");
+  void whoMayNotReadTheNodesGetsANoteAboutThem() {
+    assertThat(on().warnings(V8)).containsExactly(UpgradeReason.KERNELS_UNKNOWN.with());
   }
 }

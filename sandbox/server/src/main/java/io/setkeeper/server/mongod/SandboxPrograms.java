@@ -1,12 +1,12 @@
 package io.setkeeper.server.mongod;
 
 import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.operations.upgrade.UpgradeCommand;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.upgrade.UpgradeReason;
 import io.setkeeper.operations.upgrade.UpgradeTarget;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.Releases;
-import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.SandboxPlace;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -17,11 +17,13 @@ import java.util.function.Consumer;
  * @param chosen the value of {@code --mongod} for the target; empty to download it
  * @param out receives lines for the user
  */
-public record SandboxPrograms(StateFolder state, Optional<String> chosen, Consumer<String> out) {
+public record SandboxPrograms(SandboxPlace sandbox, Optional<String> chosen, Consumer<String> out) {
   /** Provides the program of a release, beside the one that runs now. */
   public void provide(MongoVersion release, UpgradeTarget target) {
-    Releases releases = Releases.of(state);
-    releases.add(real(resolve(MongodMemory.word(state, Optional.empty()))));
+    Releases releases = Releases.of(sandbox.folder());
+    releases.add(
+        real(
+            resolve(MongodMemory.word(sandbox.folder(), Optional.empty(), sandbox.environment()))));
     releases.add(program(release, target));
   }
 
@@ -38,13 +40,13 @@ public record SandboxPrograms(StateFolder state, Optional<String> chosen, Consum
   }
 
   private MongodProgram resolve(String word) {
-    return new MongodChoice(word).resolve(Environment.ofProcess(), out);
+    return new MongodChoice(word).resolve(sandbox.environment(), out);
   }
 
   private static MongodProgram.Native real(MongodProgram program) {
     return switch (program) {
       case MongodProgram.Native real -> real;
-      case MongodProgram.StandIn() -> throw UpgradeCommand.standIn();
+      case MongodProgram.StandIn() -> throw new BlockedException(UpgradeReason.STAND_IN.with());
     };
   }
 }

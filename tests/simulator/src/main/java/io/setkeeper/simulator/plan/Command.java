@@ -51,9 +51,13 @@ public final class Command {
     return command;
   }
 
-  /** Upgrades a set now, and does not go back. */
-  public static void upgrade(SimulatedCluster cluster) {
-    Upgrading task = new Upgrading(cluster, false, false);
+  /**
+   * Upgrades a set now.
+   *
+   * @param changesMind whether the user goes back when all pods are replaced
+   */
+  public static void upgrade(SimulatedCluster cluster, boolean changesMind) {
+    Upgrading task = new Upgrading(cluster, false, changesMind);
     new Command(cluster, cluster.random().split(), PlanMutation.NONE, task).run();
   }
 
@@ -66,7 +70,7 @@ public final class Command {
   private void run() {
     if (cluster.api().isUp()) {
       task.attend();
-      proceed(task);
+      proceed(task.called());
     }
     boolean killed = random.happens(0.05);
     cluster.timeline().after(killed ? random.between(5_000, 40_000) : EVERY, this::run);

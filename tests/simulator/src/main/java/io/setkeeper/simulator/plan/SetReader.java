@@ -3,6 +3,7 @@ package io.setkeeper.simulator.plan;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.simulator.kubernetes.Nodes;
 import io.setkeeper.simulator.kubernetes.PodRun;
@@ -55,16 +56,16 @@ record SetReader(SimulatedCluster cluster) {
   }
 
   private boolean neverGetsReady(PodRun pod) {
-    return nodes().isBad(pod) || isTooOld(pod);
+    return nodes().isBad(pod) || !opens(pod.release(), pod);
   }
 
-  /** Whether a pod's mongod can't open its own data, or that of the primary. */
-  boolean isTooOld(PodRun pod) {
+  /** Whether a release opens a pod's data, and that of the primary. */
+  boolean opens(MongoVersion release, PodRun pod) {
     return Stream.concat(
             Stream.of(pod.volume()), cluster.primary().map(SimulatedMongod::volume).stream())
         .map(volume -> volume.oplog())
         .map(Entry::features)
-        .anyMatch(features -> !pod.release().opens(features));
+        .allMatch(release::opens);
   }
 
   private Nodes nodes() {

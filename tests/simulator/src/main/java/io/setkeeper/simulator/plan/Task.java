@@ -18,6 +18,11 @@ interface Task<S> {
     return Next.of(set, left);
   }
 
+  /** The task that the user calls now. It is another one after a change of mind. */
+  default Task<?> called() {
+    return this;
+  }
+
   /** Begins a step. */
   void begin(S step);
 
@@ -26,7 +31,7 @@ interface Task<S> {
     return false;
   }
 
-  /** Does what the user does beside the command, such as to change his mind. */
+  /** Does what the user does beside the command, such as a change of mind or of a manifest. */
   default void attend() {}
 
   /** Undoes what a user would not leave behind who gives up in the middle. */

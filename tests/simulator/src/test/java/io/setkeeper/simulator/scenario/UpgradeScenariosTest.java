@@ -12,13 +12,14 @@ import org.junit.jupiter.api.Test;
 
 /** The scenarios of an upgrade to the next major release. */
 class UpgradeScenariosTest {
+  private static final MongoVersion V5 = new MongoVersion(5, 0);
   private static final MongoVersion V6 = new MongoVersion(6, 0);
 
   @Test
   void thePlanReplacesEveryPodAndThenRaisesTheFeatures() {
     Story story = Story.ofAWholeSet(SimulationSettings.calm());
 
-    Command.upgrade(story.cluster());
+    Command.upgrade(story.cluster(), false);
     story.until("the features are raised", () -> features(story).equals(V6));
     story.untilWhole();
 
@@ -41,12 +42,29 @@ class UpgradeScenariosTest {
     story.until("the features are raised", () -> features(story).equals(V6));
   }
 
+  @Test
+  void aUserWhoGoesBackGetsTheFormerReleaseWithItsFeatures() {
+    Story story = Story.ofAWholeSet(SimulationSettings.calm());
+
+    Command.upgrade(story.cluster(), true);
+    story.until("all pods are upgraded", () -> allRun(story, V6));
+    story.until("all pods are back", () -> allRun(story, V5));
+    story.untilWhole();
+
+    assertThat(features(story)).isEqualTo(V5);
+  }
+
+  private static boolean allRun(Story story, MongoVersion release) {
+    return story.cluster().nodes().areAllReady()
+        && story.cluster().nodes().pods().stream().allMatch(pod -> pod.release().equals(release));
+  }
+
   private static MongoVersion features(Story story) {
     return story
         .cluster()
         .primary()
         .map(SimulatedMongod::volume)
         .map(volume -> volume.oplog().features())
-        .orElse(new MongoVersion(5, 0));
+        .orElse(V5);
   }
 }

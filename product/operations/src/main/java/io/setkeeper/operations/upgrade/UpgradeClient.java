@@ -1,0 +1,35 @@
+package io.setkeeper.operations.upgrade;
+
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.SetClient;
+import io.setkeeper.operations.StatefulSetPatches;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The reads and writes of an upgrade, and of the way back.
+ *
+ * @param preconditions reads what must hold before the pods are replaced
+ */
+record UpgradeClient(
+    Supplier<ObservedSet> reader,
+    Function<ObservedSet, Preconditions> preconditions,
+    StatefulSetPatches patches,
+    Runnable closer) {
+
+  static UpgradeClient open(OperationTarget target) {
+    SetClient client = target.openAsUser(target.access());
+    return new UpgradeClient(
+        client::look,
+        set ->
+            new Preconditions(
+                set,
+                client.template(set),
+                target.place().isLocal(),
+                client.warnings(set),
+                Kernels.of(target.kube(), set)),
+        target.patches(),
+        client::close);
+  }
+}

@@ -1,0 +1,192 @@
+package io.setkeeper.operations.upgrade;
+
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.Upgrade;
+import io.setkeeper.core.plan.UpgradePlanReason;
+import io.setkeeper.core.plan.UpgradeStep;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.ReplacementTime;
+import io.setkeeper.operations.StepResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The procedure that carries out an {@link Upgrade}. */
+final class UpgradeProcedure implements Procedure {
+  private final UpgradeClient client;
+  private final UpgradeRequest request;
+  private Optional<UpgradeTarget> target;
+
+  UpgradeProcedure(UpgradeClient client, UpgradeRequest request) {
+    this.client = client;
+    this.request = request;
+    this.target = request.target();
+  }
+
+  @Override
+  public ObservedSet read() {
+    return client.reader().get();
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    check(set);
+    Compatibility now = versions(set);
+    List<UpgradeStep> left = upgrade(set).left(set.forPlan());
+    StepReason stops = UpgradeReason.STOPS_AT_FAILURE.with();
+    return new Plan(
+        List.of(UpgradeReason.PRESENT_RELEASE.with(now.release(), now.features())),
+        left.stream().map(step -> describe(step, set)).toList(),
+        List.of(),
+        List.of(),
+        left.isEmpty() ? List.of(OperationReason.NOTHING_TO_DO.with(), stops) : List.of(stops));
+  }
+
+  private Plan.Step describe(UpgradeStep step, ObservedSet set) {
+    return switch (step) {
+      case UpgradeStep.ReplacePods(MongoVersion by) -> {
+        Preconditions checks = client.preconditions().apply(set);
+        Duration time = ReplacementTime.time(set.podObjects()).multipliedBy(set.pods());
+        yield new Plan.Step(
+            UpgradeReason.WILL_REPLACE_PODS.with(
+                set.pods(), target(set).image(by, set.image()), time),
+            checks.obstacles(by),
+            checks.warnings(by));
+      }
+      case UpgradeStep.RaiseFeatures(MongoVersion to) ->
+          new Plan.Step(UpgradeReason.WILL_RAISE_FEATURES.with(to));
+    };
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet set) {
+    check(set);
+    return List.of();
+  }
+
+  private void check(ObservedSet set) {
+    if (set.status().mongodb().standIn()) {
+      throw new BlockedException(UpgradeReason.STAND_IN.with());
+    }
+    if (set.primary().isEmpty()) {
+      StepReason why = UpgradeReason.NO_PRIMARY.with(set.status().obstacle());
+      throw new BlockedException(new StepResult.Blocked(why, true, List.of()));
+    }
+    Optional<StepReason> refusal = upgrade(set).refusal(set.forPlan());
+    if (refusal.isPresent()) {
+      throw new BlockedException(refusal.get());
+    }
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    Upgrade upgrade = upgrade(set);
+    SetState state = set.forPlan();
+    return carryOut(
+        upgrade.next(state, upgrade.left(state)),
+        set,
+        client.patches(),
+        step -> apply(step, set),
+        () -> List.of(outcome(set), MongodImage.advice(set)));
+  }
+
+  private StepResult apply(UpgradeStep step, ObservedSet set) {
+    return switch (step) {
+      case UpgradeStep.ReplacePods(MongoVersion by) -> replacePods(by, set);
+      case UpgradeStep.RaiseFeatures(MongoVersion to) -> {
+        client
+            .patches()
+            .annotate(set, Map.of(Annotations.COMPATIBILITY, Optional.of(to.toString())));
+        yield new StepResult.Applied(UpgradeReason.RAISING_FEATURES.with(to));
+      }
+    };
+  }
+
+  private StepResult replacePods(MongoVersion by, ObservedSet set) {
+    String image = target(set).image(by, set.image());
+    if (image.equals(set.image())) {
+      return StepResult.Blocked.refused(
+          UpgradeReason.WRONG_IMAGE.with(image, versions(set).release(), by));
+    }
+    Preconditions checks = client.preconditions().apply(set);
+    List<StepReason> obstacles = checks.obstacles(by);
+    if (!obstacles.isEmpty()) {
+      List<StepReason> others = obstacles.subList(1, obstacles.size());
+      return new StepResult.Blocked(
+          UpgradeReason.CANT_REPLACE.with(by, obstacles.getFirst()),
+          false,
+          others.isEmpty() ? List.of(UpgradeReason.SET_STAYS.with()) : others);
+    }
+    request.provide().accept(by, target(set));
+    client.patches().replacePods(set, MongodImage.patch(set, image), FormerRelease.of(set));
+    return new StepResult.Applied(UpgradeReason.REPLACING_PODS.with(image), checks.warnings(by));
+  }
+
+  private StepReason outcome(ObservedSet set) {
+    Compatibility now = versions(set);
+    if (now.isAt(now.release())) {
+      return UpgradeReason.FINISHED.with(now.release());
+    }
+    return now.sharded()
+        ? UpgradeReason.UNFINISHED_SHARD.with(now.release(), now.raiseThroughMongos())
+        : UpgradeReason.UNFINISHED.with(now.release());
+  }
+
+  /** The way back gives the pods the former image, and removes its note only in the end. */
+  @Override
+  public int progress(ObservedSet set) {
+    Optional<String> present = Optional.of(set.image());
+    boolean isBack = FormerRelease.image(set).equals(present);
+    // An image without a version is noted with one, and that may be the wanted image itself.
+    return isBack && !target(set).exactImage(set.image()).equals(present) ? 0 : 1;
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet set) {
+    if (set.forPlan().rollOut().isEmpty()
+        && set.annotation(Annotations.COMPATIBILITY).isPresent()) {
+      return List.of(UpgradeReason.SIDECAR_RAISES.with(Annotations.COMPATIBILITY));
+    }
+    StepReason again = OperationReason.RUN_AGAIN.with();
+    return List.of(
+        FormerRelease.image(set).isPresent() ? UpgradeReason.OR_RETURN.with(again) : again);
+  }
+
+  private Upgrade upgrade(ObservedSet set) {
+    return new Upgrade(
+        target(set).release(),
+        request.finish(),
+        target(set).exactImage(set.image()).filter(it -> !it.equals(set.image())).isPresent(),
+        set.annotation(Annotations.COMPATIBILITY),
+        set.status().keeper().decision());
+  }
+
+  /** If the user names no target, it is the release that runs at the first read. */
+  private UpgradeTarget target(ObservedSet set) {
+    if (target.isEmpty()) {
+      MongoVersion release = versions(set).release();
+      target =
+          Optional.of(new UpgradeTarget(release, release.toString(), Optional.of(set.image())));
+    }
+    return target.orElseThrow();
+  }
+
+  private static Compatibility versions(ObservedSet set) {
+    return set.versions()
+        .orElseThrow(() -> new BlockedException(UpgradePlanReason.RELEASE_UNKNOWN.with()));
+  }
+
+  @Override
+  public void close() {
+    client.closer().run();
+  }
+}

@@ -1,0 +1,53 @@
+package io.setkeeper.operations.upgrade;
+
+import io.setkeeper.core.plan.StepReason;
+
+/** The reason codes of an upgrade, and of the way back. */
+public enum UpgradeReason implements StepReason.Code {
+  STAND_IN(""),
+  NO_PRIMARY("obstacle"),
+  WRONG_IMAGE("image release wanted"),
+  CANT_REPLACE("release obstacle"),
+  SET_STAYS(""),
+
+  REFUSED_OPTION("release option origin"),
+  MISSING_SHELL("caller shell image"),
+  LAST_ERROR_DEFAULTS(""),
+  NEEDS_AVX(""),
+  KERNELS_UNKNOWN(""),
+  REFUSED_KERNEL("kernel"),
+  OPTIONS_NOT_CHECKED("gap release"),
+
+  PRESENT_RELEASE("release features"),
+  WILL_REPLACE_PODS("pods image time"),
+  WILL_RAISE_FEATURES("features"),
+  STOPS_AT_FAILURE(""),
+
+  REPLACING_PODS("image"),
+  RAISING_FEATURES("features"),
+  SIDECAR_RAISES("annotation"),
+  OR_RETURN("advice"),
+
+  FINISHED("release"),
+  UNFINISHED("release"),
+  UNFINISHED_SHARD("release how"),
+  IMAGE_FIELD("container image"),
+  IMAGE_VALUE("image"),
+
+  NO_FORMER_IMAGE(""),
+  IMAGE_WITHOUT_RELEASE("image"),
+  WILL_RETURN("image"),
+  ORDER_WITHDRAWN("annotation order"),
+  RETURNED("image");
+
+  private final String facts;
+
+  UpgradeReason(String facts) {
+    this.facts = facts;
+  }
+
+  @Override
+  public String facts() {
+    return facts;
+  }
+}

@@ -1,0 +1,259 @@
+package io.setkeeper.operations.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.RollOutReason;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.UpgradePlanReason;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
+import io.setkeeper.status.problem.Problem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An upgrade of a set whose Kubernetes does at once what it is asked for. */
+class UpgradeProcedureTest {
+  private static final String PODS = "/api/v1/namespaces/shop/pods";
+  private static final String MONGO = "registry:5000/mongo:";
+  private static final MongoVersion V5 = new MongoVersion(5, 0);
+  private static final MongoVersion V6 = new MongoVersion(6, 0);
+  private static final MongoVersion V7 = new MongoVersion(7, 0);
+
+  @TempDir private Path folder = Path.of("");
+  private final Trial trial = new Trial();
+  private final ObedientSet set = new ObedientSet(trial.api());
+  private Supplier<ObservedSet> reader = set::read;
+
+  @AfterEach
+  void close() {
+    trial.close();
+  }
+
+  private UpgradeProcedure procedure(String to, boolean finish) throws IOException {
+    Optional<UpgradeTarget> target =
+        MongoVersion.parse(to).map(release -> new UpgradeTarget(release, to, Optional.empty()));
+    return new UpgradeProcedure(
+        ObedientSet.client(reader, trial.patches(folder)),
+        new UpgradeRequest(target, finish, (_, _) -> {}));
+  }
+
+  private List<StepResult> upgrade(String to, boolean finish) throws IOException {
+    return Trial.results(procedure(to, finish));
+  }
+
+  private static StepResult refused(StepReason why) {
+    return StepResult.Blocked.refused(why);
+  }
+
+  @Test
+  void eachMajorReleaseIsRunAndItsFeaturesAreSetBeforeTheNextOne() throws IOException {
+    assertThat(upgrade("7.0", false))
+        .containsExactly(
+            new StepResult.Begun(List.of()),
+            new StepResult.Applied(UpgradeReason.REPLACING_PODS.with(MONGO + "6.0")),
+            new StepResult.Applied(UpgradeReason.RAISING_FEATURES.with(V6)),
+            new StepResult.Applied(UpgradeReason.REPLACING_PODS.with(MONGO + "7.0")),
+            new StepResult.Done(
+                List.of(
+                    UpgradeReason.UNFINISHED.with(V7),
+                    OperationReason.UPDATE_MANIFEST.with(
+                        UpgradeReason.IMAGE_FIELD.with("mongo", MONGO + "7.0")))));
+    assertThat(set.history()).containsExactly(MONGO + "6.0", "features 6.0", MONGO + "7.0");
+  }
+
+  @Test
+  void thePlanHasEachStepWithItsObstaclesAndChangesNothing() throws IOException {
+    set.withArgument("--journal");
+
+    Plan plan = procedure("7.0", false).plan(set.read());
+
+    assertThat(plan.state()).containsExactly(UpgradeReason.PRESENT_RELEASE.with(V5, V5));
+    assertThat(plan.steps())
+        .extracting(step -> step.what().code().name() + " " + step.obstacles().size())
+        .containsExactly("WILL_REPLACE_PODS 0", "WILL_RAISE_FEATURES 0", "WILL_REPLACE_PODS 1");
+    assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
+  }
+
+  @Test
+  void theLastFeaturesAreSetOnlyToFinishTheUpgrade() throws IOException {
+    upgrade("6.0", false);
+    assertThat(set.history()).containsExactly(MONGO + "6.0");
+
+    assertThat(upgrade("", true).getLast())
+        .isInstanceOfSatisfying(
+            StepResult.Done.class,
+            done -> assertThat(done.summary()).startsWith(UpgradeReason.FINISHED.with(V6)));
+    assertThat(set.history()).containsExactly(MONGO + "6.0", "features 6.0");
+  }
+
+  @Test
+  void aFormerReleaseIsNoTarget() throws IOException {
+    assertThat(upgrade("4.4", true))
+        .containsExactly(
+            refused(UpgradePlanReason.NEWER_THAN_TARGET.with(V5, new MongoVersion(4, 4))));
+  }
+
+  @Test
+  void anUpgradeThatWouldSetTheFeaturesOfAShardIsRefusedBeforeItsFirstStep() throws IOException {
+    set.asShard();
+    StepResult refusal =
+        refused(UpgradePlanReason.SHARDED.with(UpgradePlanReason.ONE_RELEASE_AT_A_TIME.with()));
+
+    assertThat(upgrade("7.0", false)).containsExactly(refusal);
+    assertThat(upgrade("6.0", true)).containsExactly(refusal);
+    assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
+  }
+
+  @Test
+  void aShardGetsTheNextReleaseAndIsFinishedThroughMongos() throws IOException {
+    set.asShard();
+
+    StepResult last = upgrade("6.0", false).getLast();
+
+    String how = set.read().versions().orElseThrow().raiseThroughMongos();
+    assertThat(last)
+        .isInstanceOfSatisfying(
+            StepResult.Done.class,
+            done ->
+                assertThat(done.summary())
+                    .startsWith(UpgradeReason.UNFINISHED_SHARD.with(V6, how)));
+    assertThat(upgrade("6.0", true))
+        .containsExactly(
+            refused(
+                UpgradePlanReason.SHARDED.with(UpgradePlanReason.RAISE_THROUGH_MONGOS.with(how))));
+    assertThat(set.history()).containsExactly(MONGO + "6.0");
+  }
+
+  @Test
+  void aVersionOfTheSameSeriesTakesOneStep() throws IOException {
+    upgrade("5.0.31", false);
+
+    assertThat(set.history()).containsExactly(MONGO + "5.0.31");
+  }
+
+  @Test
+  void everyChangeNamesTheStateThatItWasBasedOn() throws IOException {
+    upgrade("6.0", false);
+
+    assertThat(trial.api().requests())
+        .filteredOn(request -> request.startsWith("PATCH"))
+        .singleElement()
+        .asString()
+        .contains("\"resourceVersion\":\"1\"", "former-image\":\"registry:5000/mongo:5.0-focal");
+  }
+
+  @Test
+  void anOptionThatTheNextReleaseRefusesStopsTheUpgradeBeforeIt() throws IOException {
+    set.withArgument("--journal");
+
+    StepResult.Blocked blocked = (StepResult.Blocked) upgrade("7.0", false).getLast();
+
+    assertThat(blocked.why().code()).isEqualTo(UpgradeReason.CANT_REPLACE);
+    assertThat(blocked.why().facts().get("obstacle"))
+        .asString()
+        .contains("REFUSED_OPTION", "option=--journal,", "release=7.0");
+    assertThat(blocked.advice()).containsExactly(UpgradeReason.SET_STAYS.with());
+    assertThat(set.history()).containsExactly(MONGO + "6.0", "features 6.0");
+  }
+
+  /** The pods are being replaced, from revision a to c. No node takes a pod of this revision. */
+  private void stopsAtAPodOf(String revision, boolean forGood) {
+    trial.api().with("DELETE " + PODS + "/db-0", "{}");
+    ObservedSet seen = set.read();
+    seen.statefulSet().withObject("/status").put("updateRevision", "c");
+    Problem problem =
+        new Problem(
+            "pod/db-0", Optional.empty(), "no node takes it", "Add a node", List.of(), forGood);
+    ObservedSet stuck =
+        new ObservedSet(
+            seen.statefulSet(),
+            seen.container(),
+            seen.snapshot(),
+            seen.status().with(List.of(problem)),
+            List.of(ObedientSet.pod(0, revision, false)));
+    reader = () -> isDeleted() ? set.read() : stuck;
+  }
+
+  private boolean isDeleted() {
+    return trial.api().requests().stream().anyMatch(it -> it.startsWith("DELETE " + PODS));
+  }
+
+  @Test
+  void anUpgradeThatWaitsKnowsWhyThePodDoesNotStart() throws IOException {
+    stopsAtAPodOf("c", false);
+    UpgradeProcedure procedure = procedure("6.0", false);
+
+    try (Operation operation = new Operation(() -> procedure)) {
+      operation.step();
+
+      assertThat(operation.step())
+          .isEqualTo(new StepResult.Waiting(RollOutReason.PODS_REPLACED.with(1, 1)));
+      assertThat(operation.problems())
+          .extracting(Problem::cause)
+          .containsExactly("no node takes it");
+      assertThat(operation.advice()).containsExactly(OperationReason.RUN_AGAIN.with());
+    }
+    assertThat(isDeleted()).isFalse();
+  }
+
+  @Test
+  void aFailingPodOfTheFormerReleaseKeepsThatRelease() throws IOException {
+    stopsAtAPodOf("a", true);
+
+    assertThat(upgrade("6.0", false).getLast())
+        .isEqualTo(
+            new StepResult.Blocked(
+                RollOutReason.POD_FAILS.with("pod/db-0: no node takes it"),
+                true,
+                List.of(OperationReason.RUN_AGAIN.with())));
+    assertThat(isDeleted()).isFalse();
+  }
+
+  @Test
+  void afterTheStatefulSetWasFixedThePodThatDidNotStartIsReplaced() throws IOException {
+    stopsAtAPodOf("b", false);
+
+    assertThat(upgrade("6.0", false))
+        .contains(new StepResult.Applied(OperationReason.POD_DELETED.with("db-0")))
+        .last()
+        .isInstanceOf(StepResult.Done.class);
+    assertThat(isDeleted()).isTrue();
+  }
+
+  @Test
+  void anImageWithAnotherReleaseThanItsTagSaysIsNamed() throws IOException {
+    set.withWrongImages();
+
+    assertThat(upgrade("6.0", false))
+        .endsWith(refused(UpgradeReason.WRONG_IMAGE.with(MONGO + "6.0", V5, V6)));
+  }
+
+  @Test
+  void anUpgradeStopsWhenSomebodyElseGoesBack() throws IOException {
+    String former = set.read().image();
+    reader =
+        () -> {
+          ObservedSet seen = set.read();
+          if (!set.history().isEmpty()) {
+            seen.statefulSet().withObject("/metadata/annotations").put(FormerRelease.IMAGE, former);
+            seen.statefulSet().withObject("/spec/template/spec/containers/0").put("image", former);
+          }
+          return seen;
+        };
+
+    assertThat(upgrade("6.0", true))
+        .endsWith(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
+    assertThat(set.history()).containsExactly(MONGO + "6.0");
+  }
+}
