@@ -1,0 +1,187 @@
+package io.setkeeper.cli.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.setkeeper.core.plan.RollOutReason;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.StateFolder;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.problem.Problem;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class OperationRunnerTest {
+  private static final Wording WORDING =
+      new Wording(
+          new SandboxPlace(new StateFolder(Path.of("/srv/box")), new Environment(Map.of())),
+          new MongoSet(
+              "shop",
+              "db",
+              "rs0",
+              3,
+              0,
+              "db",
+              "cluster.local",
+              "mongo",
+              27017,
+              false,
+              false,
+              List.of()));
+  private static final StepResult DONE = new StepResult.Done(texts("done"));
+  private static final StepResult WAITING = new StepResult.Waiting(text("db-2 syncs"));
+
+  private final List<String> printed = new ArrayList<>();
+  private Plan plan = new Plan(texts("state"), List.of(), List.of(), List.of(), texts("closing"));
+  private List<Problem> problems = List.of();
+
+  /** A procedure with prepared results. */
+  private record Scripted(Plan plan, List<Problem> problems, Iterator<StepResult> results)
+      implements Procedure {
+    @Override
+    public ObservedSet read() {
+      Snapshot nobody =
+          new Snapshot(
+              "db-0",
+              new StatefulSetView.Absent(),
+              List.of(),
+              List.of(),
+              new SetRecord.None(),
+              new LeaseView.Free(),
+              Map.of());
+      return new ObservedSet(
+          Json.object(), "mongo", nobody, SetStatus.unknown("rs0").with(problems), List.of());
+    }
+
+    @Override
+    public Plan plan(ObservedSet set) {
+      return plan;
+    }
+
+    @Override
+    public StepResult step(ObservedSet set) {
+      return results.next();
+    }
+  }
+
+  /** A reason whose sentence is this text. */
+  private static StepReason text(String text) {
+    return RollOutReason.SET_NOT_HEALTHY.with(text);
+  }
+
+  private static List<StepReason> texts(String... texts) {
+    return Stream.of(texts).map(OperationRunnerTest::text).toList();
+  }
+
+  private OperationRunner runner(Duration timeout) {
+    return new OperationRunner(WORDING, Duration.ofMillis(2), timeout, printed::add);
+  }
+
+  private Operation operation(StepResult... results) {
+    return new Operation(() -> new Scripted(plan, problems, List.of(results).iterator()));
+  }
+
+  @Test
+  void aWaitIsPrintedOnceAndBelowItsStep() throws InterruptedException {
+    StepResult applied = new StepResult.Applied(text("applied"), texts("mind this"));
+
+    runner(Duration.ofHours(1)).run(operation(applied, WAITING, WAITING, WAITING, DONE));
+
+    assertThat(printed)
+        .containsExactly("state", "Note: mind this", "applied", "  db-2 syncs", "done");
+  }
+
+  @Test
+  void afterTheTimeoutItGivesUpWithTheProblemsAndTheAdvice() {
+    problems =
+        List.of(
+            new Problem(
+                "pod/db-0", Optional.empty(), "no node takes it", "Add a node", List.of(), false));
+
+    assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(WAITING, WAITING, DONE)))
+        .isInstanceOfSatisfying(Refusal.class, e -> assertThat(e.isAboutHealth()).isTrue())
+        .hasMessageContainingAll(
+            "The set makes no progress. For 0 s: db-2 syncs",
+            "pod/db-0: no node takes it",
+            "Add a node",
+            "the same command");
+  }
+
+  @Test
+  void aWaitWithARemedyOfItsOwnGetsNoOtherAdvice() {
+    StepResult ending = new StepResult.Waiting(RollOutReason.POD_ENDING.with("db-2"));
+
+    assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(ending, ending, DONE)))
+        .hasMessageContaining("kubectl delete pod db-2")
+        .hasMessageNotContaining("The other members go on");
+  }
+
+  @Test
+  void theTimeoutBeginsAgainWhenTheSetMakesProgress() throws InterruptedException {
+    runner(Duration.ZERO)
+        .run(operation(WAITING, new StepResult.Waiting(text("db-1 syncs")), WAITING, DONE));
+
+    assertThat(printed).endsWith("done");
+  }
+
+  @Test
+  void anUnboundedWaitHasNoTimeout() throws InterruptedException {
+    StepResult syncing = new StepResult.Waiting(text("db-2 syncs"), true);
+
+    runner(Duration.ZERO).run(operation(syncing, syncing, syncing, DONE));
+
+    assertThat(printed).containsExactly("state", "  db-2 syncs", "done");
+  }
+
+  @Test
+  void aBlockedStepEndsTheRun() {
+    StepResult blocked = new StepResult.Blocked(text("refused"), false, texts("do this"));
+
+    assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(blocked, DONE)))
+        .isInstanceOfSatisfying(Refusal.class, e -> assertThat(e.isAboutHealth()).isFalse())
+        .hasMessage("refused\n  do this");
+  }
+
+  @Test
+  void aPlanHasNumberedStepsWithTheirObstaclesAndNotes() {
+    List<Plan.Step> steps =
+        List.of(
+            new Plan.Step(text("one"), texts("its obstacle"), texts("its note")),
+            new Plan.Step(text("two")));
+    plan = new Plan(texts("state"), steps, texts("obstacle"), texts("note"), texts("closing"));
+
+    runner(Duration.ZERO).printPlan(operation());
+
+    assertThat(printed)
+        .containsExactly(
+            "state",
+            "1. one",
+            "   First: its obstacle",
+            "   Note: its note",
+            "2. two",
+            "First: obstacle",
+            "Note: note",
+            "closing");
+  }
+}
