@@ -39,7 +39,7 @@ keeper:
   # Whether Setkeeper runs as a native sidecar, which starts before mongod and ends after it: "auto" (if the API server
   # is Kubernetes 1.32 or later, so that every node is 1.29 or later), "always" or "never".
   nativeSidecar: auto
-  # Additional settings, as environment variables (docs/keeper.md), such as {SETKEEPER_LOG_FORMAT: json}.
+  # Additional settings, as environment variables (docs/reference.md), such as {SETKEEPER_LOG_FORMAT: json}.
   env: {}
   resources: {}
 

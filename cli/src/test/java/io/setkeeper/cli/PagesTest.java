@@ -33,7 +33,18 @@ class PagesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"keeper.md", "simulator.md", "kubernetes.md"})
+  @ValueSource(
+      strings = {
+        "access.md",
+        "architecture.md",
+        "comparison.md",
+        "deploy.md",
+        "e2e.md",
+        "how-it-works.md",
+        "pod-termination.md",
+        "reference.md",
+        "simulator.md"
+      })
   void everyTestThatAPageNamesExists(String name) throws IOException {
     Map<String, List<Path>> classes = testClasses();
 
@@ -52,7 +63,7 @@ class PagesTest {
   void eachFailureOfTheOldSidecarHasARowWithATestAgainstIt() {
     Map<Integer, String> rows =
         FAILURE
-            .matcher(page("keeper.md"))
+            .matcher(page("comparison.md"))
             .results()
             .collect(
                 toMap(row -> Integer.valueOf(row.group(1)), MatchResult::group, String::concat));

@@ -1,24 +1,42 @@
 package io.setkeeper.clients;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests for the links between the documentation pages, and for what they say about the build.
- * {@link ReadmeIT} checks that the README's commands work.
+ * Tests for the links to the documentation pages, from other pages and from the sources, and for
+ * what they say about the build. {@link ReadmeIT} checks that the README's commands work.
  */
 class DocumentsTest {
 
-  private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
+  /** A link without a scheme: its file, which is empty for the same page, and its anchor. */
+  private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]+))?\\)");
+
+  /** A page that a message or a comment names. A section or an alert may follow after a comma. */
+  private static final Pattern MENTION =
+      Pattern.compile("(docs/[\\w/-]+\\.md)(?:, \"?([A-Z][\\w -]*\\w))?");
+
+  private static final Pattern SOURCE =
+      Pattern.compile(".*\\.(java|properties|yaml|tpl|txt|json|xml|sh)");
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+  private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
 
   @Test
   void theReadmesTestCommandIsTheOneThatTheBuildRuns() throws IOException {
@@ -35,14 +53,123 @@ class DocumentsTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void everyLinkLeadsToAFile(Path page) throws IOException {
-    List<Path> targets =
-        LINK.matcher(Files.readString(page))
-            .results()
-            .map(link -> page.resolveSibling(link.group(1)))
-            .toList();
+  void everyLinkLeadsToAFileAndItsAnchor(Path page) {
+    assertThat(LINK.matcher(prose(page)).results())
+        .allSatisfy(
+            link -> {
+              Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+              assertThat(target).exists();
+              if (link.group(2) != null) {
+                assertThat(anchors(target)).as(link.group()).contains(link.group(2));
+              }
+            });
+  }
 
-    assertThat(targets).allSatisfy(target -> assertThat(target).exists());
+  @Test
+  void everyPageAndSectionThatASourceNamesExists() throws IOException {
+    List<MatchResult> mentions =
+        sources().stream().flatMap(file -> MENTION.matcher(text(file)).results()).toList();
+
+    assertThat(mentions)
+        .anyMatch(mention -> "SetkeeperNoPrimary".equals(mention.group(2)))
+        .allSatisfy(
+            mention -> {
+              Path page = Setkeeper.checkout().resolve(mention.group(1));
+              assertThat(page).exists();
+              String section = mention.group(2);
+              if (section != null) {
+                assertThat(text(page))
+                    .withFailMessage("There is no such heading or row: %s", mention.group())
+                    .containsAnyOf("# " + section, "| `" + section + "` |");
+              }
+            });
+  }
+
+  /** These were sections of the page in a released version, so links from outside lead to them. */
+  @Test
+  void theSidecarsIndexKeepsTheAnchorsOfItsFormerSections() {
+    assertThat(anchors(Setkeeper.checkout().resolve("docs/keeper.md")))
+        .contains(
+            "who-may-act",
+            "the-rules",
+            "annotations",
+            "recovery-from-a-lost-majority",
+            "what-it-cant-do",
+            "limits",
+            "endpoints",
+            "the-prestop-hook",
+            "pods-that-end-together",
+            "node-shutdown-and-eviction",
+            "shutdown-time-of-mongod",
+            "without-the-hook",
+            "readiness",
+            "why-is-it-down",
+            "labels-events-and-log",
+            "metrics",
+            "the-record",
+            "settings",
+            "what-the-old-sidecar-did",
+            "differences-from-the-old-sidecar");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"README.md", "README.zh-CN.md"})
+  void theReadmeListsEveryPage(String readme) throws IOException {
+    Path docs = Setkeeper.checkout().resolve("docs");
+
+    assertThat(text(Setkeeper.checkout().resolve(readme)))
+        .contains(
+            pages().stream()
+                .filter(page -> docs.equals(page.getParent()))
+                .map(page -> "](docs/%s) |".formatted(page.getFileName()))
+                .toList());
+  }
+
+  /** The explicit anchors of a page, and those that GitHub makes of its headings. */
+  private static List<String> anchors(Path page) {
+    String prose = prose(page);
+    return Stream.concat(
+            ANCHOR.matcher(prose).results().map(anchor -> anchor.group(1)),
+            HEADING
+                .matcher(prose)
+                .results()
+                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+                .map(heading -> heading.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-')))
+        .toList();
+  }
+
+  private static String prose(Path page) {
+    return CODE_BLOCK.matcher(text(page)).replaceAll("");
+  }
+
+  /** Bytes that are not UTF-8 are replaced: some inputs of tests have other encodings. */
+  private static String text(Path file) {
+    try {
+      return new String(Files.readAllBytes(file), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The source files, without the folders that a build may be writing to. */
+  private static List<Path> sources() throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (String folder : List.of("product", "sandbox", "cli", "tests", "deploy")) {
+      addSources(Setkeeper.checkout().resolve(folder), found);
+    }
+    return found;
+  }
+
+  private static void addSources(Path folder, List<Path> found) throws IOException {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
+      for (Path entry : entries) {
+        if (Files.isDirectory(entry) && !entry.endsWith("target")) {
+          addSources(entry, found);
+        } else if (SOURCE.matcher(entry.toString()).matches()) {
+          found.add(entry);
+        }
+      }
+    }
   }
 
   static List<Path> pages() throws IOException {
