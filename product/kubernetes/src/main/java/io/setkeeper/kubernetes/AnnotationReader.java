@@ -7,6 +7,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -102,7 +103,7 @@ final class AnnotationReader {
 
   private OptionalInt ordinal(String key) {
     OptionalInt ordinal =
-        Fields.ordinal(
+        StatefulSetObject.ordinal(
             key, Annotations.MEMBER.substring(0, Annotations.MEMBER.length() - "-".length()));
     if (ordinal.isEmpty()) {
       fault(

@@ -1,15 +1,16 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A reader of a replica set's objects. It asks the API server each time. */
 public final class ClusterReader {
@@ -30,14 +31,13 @@ public final class ClusterReader {
   public ClusterView read() {
     zones.retry();
     try {
-      Optional<GenericKubernetesResource> statefulSet =
-          api.get(Kind.STATEFUL_SET, scope.statefulSet());
-      List<GenericKubernetesResource> pods = api.list(scope.pods());
+      Optional<ObjectNode> statefulSet = api.get(Kind.STATEFUL_SET, scope.statefulSet());
+      List<ObjectNode> pods = api.list(scope.pods());
       return new ClusterView(
           StateMapper.statefulSet(statefulSet, true),
           StateMapper.pods(pods, scope, zones::of),
           Containers.ends(pods),
-          statefulSet.map(this::claims).orElse(List.of()),
+          statefulSet.map(StatefulSetObject::new).map(this::claims).orElse(List.of()),
           record(),
           lease());
     } catch (ApiFailure e) {
@@ -61,7 +61,7 @@ public final class ClusterReader {
   }
 
   /** Only an initiation needs the claims. If they can't be listed, everything else still works. */
-  private List<Claim> claims(GenericKubernetesResource statefulSet) {
+  private List<Claim> claims(StatefulSetObject statefulSet) {
     try {
       return StateMapper.claims(api.list(Selection.claims(statefulSet)), statefulSet);
     } catch (ApiFailure e) {

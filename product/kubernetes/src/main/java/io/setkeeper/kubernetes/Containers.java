@@ -1,8 +1,10 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.KnownImages;
@@ -15,25 +17,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
-/** The containers of a pod: which one runs mongod, and what its command line says. */
+/**
+ * The containers of a pod: which one runs mongod, and what its command line says. Config files are
+ * not read.
+ */
 final class Containers {
   private Containers() {}
 
   /** The replica set's name, if mongod's command line has it. */
-  static Optional<String> setName(GenericKubernetesResource pod) {
-    return template(pod.get("spec")).member().flatMap(Mongod::setName);
+  static Optional<String> setName(PodObject pod) {
+    return pod.template(ConfigMaps.NONE).member().flatMap(Mongod::setName);
   }
 
   /**
    * Whether the pod's mongod container is running. If it is not known which container runs mongod,
    * any that runs and is no sidecar counts: a recovery must never take a live member for dead.
    */
-  static boolean mongodRuns(GenericKubernetesResource pod) {
-    PodTemplate template = template(pod.get("spec"));
+  static boolean mongodRuns(PodObject pod) {
+    PodTemplate template = pod.template(ConfigMaps.NONE);
     Set<String> mongods =
         template
             .member()
@@ -46,63 +50,45 @@ final class Containers {
                                 !KnownImages.isSidecar(container.image()) && !container.isBackup())
                         .map(Container::name)
                         .collect(Collectors.toUnmodifiableSet()));
-    return Fields.objects(pod, "status", "containerStatuses").stream()
-        .filter(status -> mongods.contains(String.valueOf(status.get("name"))))
-        .anyMatch(status -> status.get("state") instanceof Map<?, ?> s && s.containsKey("running"));
+    return pod.containerStatuses().stream()
+        .filter(status -> mongods.contains(Json.text(status, "name")))
+        .anyMatch(status -> status.path("state").has("running"));
   }
 
   /** The pod's running mongod container; empty if it is not known which one it is. */
-  static Optional<MongodContainer> mongod(GenericKubernetesResource pod) {
-    return template(pod.get("spec"))
+  static Optional<MongodContainer> mongod(PodObject pod) {
+    return pod.template(ConfigMaps.NONE)
         .member()
-        .map(member -> member.container().name())
-        .flatMap(
-            name ->
-                Fields.objects(pod, "status", "containerStatuses").stream()
-                    .filter(status -> name.equals(status.get("name")))
-                    .findFirst())
+        .flatMap(member -> pod.status(member.container().name()))
         .flatMap(Containers::running);
   }
 
-  private static Optional<MongodContainer> running(Map<?, ?> status) {
-    return status.get("imageID") instanceof String image
-            && !image.isEmpty()
-            && status.get("state") instanceof Map<?, ?> state
-            && state.get("running") instanceof Map<?, ?> running
-            && running.get("startedAt") instanceof String since
-        ? Optional.of(new MongodContainer(image, Instant.parse(since)))
-        : Optional.empty();
+  private static Optional<MongodContainer> running(JsonNode status) {
+    return Fields.optional(status, "imageID")
+        .flatMap(
+            image ->
+                Fields.optional(status, "state", "running", "startedAt")
+                    .map(since -> new MongodContainer(image, Instant.parse(since))));
   }
 
   /** The last failure of each pod's mongod, by pod name. Most pods have none. */
-  static Map<String, MongodEnd> ends(List<GenericKubernetesResource> pods) {
+  static Map<String, MongodEnd> ends(List<ObjectNode> pods) {
     Map<String, MongodEnd> ends = new HashMap<>();
-    pods.forEach(pod -> end(pod).ifPresent(end -> ends.put(pod.getMetadata().getName(), end)));
+    pods.forEach(pod -> MongodEnd.of(pod).ifPresent(end -> ends.put(Json.name(pod), end)));
     return ends;
   }
 
-  /** The last failure of a pod's mongod. */
-  static Optional<MongodEnd> end(GenericKubernetesResource pod) {
-    boolean anyHasEnded =
-        Fields.objects(pod, "status", "containerStatuses").stream()
-            .flatMap(status -> Stream.of("state", "lastState").map(status::get))
-            .anyMatch(state -> state instanceof Map<?, ?> s && s.containsKey("terminated"));
-    return anyHasEnded
-        ? MongodEnd.of(JsonMapper.shared().valueToTree(pod.getAdditionalProperties()))
-        : Optional.empty();
-  }
-
   /** Whether one of the pod's containers makes backups. */
-  static boolean hasBackup(GenericKubernetesResource pod) {
-    return template(pod.get("spec")).containers().stream().anyMatch(Container::isBackup);
+  static boolean hasBackup(PodObject pod) {
+    return pod.template(ConfigMaps.NONE).containers().stream().anyMatch(Container::isBackup);
   }
 
   /**
    * The containers that manage a replica set, found by their images, each as {@code name (image)}.
    * An init container does not count, because it has ended by now, unless it is a native sidecar.
    */
-  static List<String> keepers(GenericKubernetesResource pod) {
-    return template(pod.get("spec")).allContainers().stream()
+  static List<String> sidecars(PodObject pod) {
+    return pod.template(ConfigMaps.NONE).allContainers().stream()
         .filter(
             container ->
                 container.list().equals("containers")
@@ -110,15 +96,5 @@ final class Containers {
         .filter(container -> KnownImages.isSidecar(container.image()))
         .map(container -> "%s (%s)".formatted(container.name(), container.image()))
         .toList();
-  }
-
-  /**
-   * The reader of a pod's containers. It does not read config files.
-   *
-   * @param spec the pod's spec, or that of a template
-   */
-  static PodTemplate template(@Nullable Object spec) {
-    return new PodTemplate(
-        JsonMapper.shared().valueToTree(spec == null ? Map.of() : spec), ConfigMaps.NONE);
   }
 }

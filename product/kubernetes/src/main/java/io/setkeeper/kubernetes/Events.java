@@ -1,14 +1,14 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A writer of Events (v1) on the set's objects, which {@code kubectl describe} shows. A repeated
@@ -83,7 +84,7 @@ public final class Events {
     String name =
         "%s.%08x".formatted(about, String.join("\n", kind.name(), reason, text).hashCode());
     try {
-      Optional<GenericKubernetesResource> before = api.get(Kind.EVENT, name);
+      Optional<ObjectNode> before = api.get(Kind.EVENT, name);
       if (before.isPresent()) {
         again(name, before.get());
       } else {
@@ -102,7 +103,7 @@ public final class Events {
    * Creates the Event. If another sidecar creates the same one at the same moment, counts it
    * instead.
    */
-  private void createOrCount(String name, GenericKubernetesResource event) throws ApiFailure {
+  private void createOrCount(String name, ObjectNode event) throws ApiFailure {
     try {
       api.create(Kind.EVENT, event);
     } catch (ApiFailure e) {
@@ -113,44 +114,32 @@ public final class Events {
     }
   }
 
-  private void again(String name, GenericKubernetesResource before) throws ApiFailure {
-    int count = Fields.number(before, "count").orElse(1) + 1;
+  private void again(String name, ObjectNode before) throws ApiFailure {
+    int count = Fields.number(before, 1, "count") + 1;
     api.merge(Kind.EVENT, name, Map.of("count", count, "lastTimestamp", now()));
   }
 
-  private GenericKubernetesResource event(
+  private ObjectNode event(
       Kind kind, String about, String name, Type type, String reason, String message)
       throws ApiFailure {
-    GenericKubernetesResource event = new GenericKubernetesResource();
-    event.setApiVersion(Kind.EVENT.apiVersion());
-    event.setKind(Kind.EVENT.kind());
-    event.setMetadata(
-        new ObjectMetaBuilder().withName(name).withNamespace(api.namespace()).build());
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("involvedObject", reference(kind, about));
-    fields.put("type", type.word);
-    fields.put("reason", reason);
-    fields.put("message", message);
-    fields.put("firstTimestamp", now());
-    fields.put("lastTimestamp", now());
-    fields.put("count", 1);
-    fields.put("source", Map.of("component", COMPONENT));
-    fields.put("reportingComponent", COMPONENT);
-    fields.put("reportingInstance", pod);
-    event.setAdditionalProperties(fields);
+    ObjectNode event =
+        Meta.create(Kind.EVENT.apiVersion(), Kind.EVENT.kind(), api.namespace(), name);
+    event.set("involvedObject", reference(kind, about));
+    event.put("type", type.word).put("reason", reason).put("message", message);
+    event.put("firstTimestamp", now()).put("lastTimestamp", now()).put("count", 1);
+    event.putObject("source").put("component", COMPONENT);
+    event.put("reportingComponent", COMPONENT).put("reportingInstance", pod);
     return event;
   }
 
   /**
    * A reference to the object. Without the UID, {@code kubectl describe} does not find the Event.
    */
-  private Map<String, String> reference(Kind kind, String name) throws ApiFailure {
-    Map<String, String> reference = new LinkedHashMap<>();
-    reference.put("apiVersion", kind.apiVersion());
-    reference.put("kind", kind.kind());
-    reference.put("namespace", api.namespace());
-    reference.put("name", name);
-    api.get(kind, name).ifPresent(object -> reference.put("uid", object.getMetadata().getUid()));
+  private ObjectNode reference(Kind kind, String name) throws ApiFailure {
+    ObjectNode reference =
+        Json.object().put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
+    reference.put("namespace", api.namespace()).put("name", name);
+    api.get(kind, name).ifPresent(object -> reference.put("uid", Json.uid(object)));
     return reference;
   }
 

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The cached objects of one kind, which a watch keeps up to date. If the watch breaks, it is opened
@@ -16,6 +18,7 @@ import java.util.function.LongSupplier;
  */
 final class Informer implements AutoCloseable {
   private final SharedIndexInformer<GenericKubernetesResource> informer;
+  private final TreeStore store;
   private final LongSupplier nanos;
   private volatile long openAt;
   private final String unread;
@@ -28,15 +31,18 @@ final class Informer implements AutoCloseable {
    */
   Informer(
       Kind kind,
-      String namespace,
+      NamespacedApi api,
       SharedIndexInformer<GenericKubernetesResource> unstarted,
       LongSupplier nanos,
       Runnable onChange) {
+    String namespace = api.namespace();
+    this.store = new TreeStore(api::tree);
     this.nanos = nanos;
     this.openAt = nanos.getAsLong();
     this.unread = kind.resource() + " of namespace " + namespace + " have not been read yet";
     this.informer =
         unstarted
+            .itemStore(store)
             .exceptionHandler(
                 (started, e) -> {
                   trouble = Optional.of(words(kind, namespace, e));
@@ -87,8 +93,9 @@ final class Informer implements AutoCloseable {
     return trouble;
   }
 
-  List<GenericKubernetesResource> objects() {
-    return informer.getStore().list();
+  /** The cached objects. Other threads read the same trees, so do not change them. */
+  List<ObjectNode> objects() {
+    return store.values().map(store::tree).toList();
   }
 
   @Override
@@ -107,16 +114,14 @@ final class Informer implements AutoCloseable {
   }
 
   /**
-   * Whether an update counts as a change. Each attempt to initiate writes the same record again,
-   * and that must not start the next attempt.
+   * Whether an update of the record counts as a change. Each attempt to initiate writes the same
+   * record again, and that must not start the next attempt.
    */
-  static boolean isNews(
-      Kind kind, GenericKubernetesResource before, GenericKubernetesResource after) {
-    return kind != Kind.CONFIG_MAP
-        || !before.getAdditionalProperties().equals(after.getAdditionalProperties());
+  static boolean isNews(JsonNode before, JsonNode after) {
+    return !before.path("data").equals(after.path("data"));
   }
 
-  private static ResourceEventHandler<GenericKubernetesResource> handler(
+  private ResourceEventHandler<GenericKubernetesResource> handler(
       Kind kind, Runnable onChange, Runnable onList) {
     return new ResourceEventHandler<>() {
       @Override
@@ -131,7 +136,7 @@ final class Informer implements AutoCloseable {
 
       @Override
       public void onUpdate(GenericKubernetesResource before, GenericKubernetesResource after) {
-        if (isNews(kind, before, after)) {
+        if (kind != Kind.CONFIG_MAP || isNews(store.tree(before), store.tree(after))) {
           onChange.run();
         }
       }

@@ -9,7 +9,9 @@ import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -54,19 +56,18 @@ public final class InformerCache implements AutoCloseable {
     this.statefulSet =
         new Informer(
             Kind.STATEFUL_SET,
-            scope.namespace(),
+            api,
             api.informer(Kind.STATEFUL_SET, scope.statefulSet()),
             nanos,
             () -> {
               statefulSetCache.watched();
               onChange.run();
             });
-    this.pods =
-        new Informer(Kind.POD, scope.namespace(), api.informer(scope.pods()), nanos, onChange);
+    this.pods = new Informer(Kind.POD, api, api.informer(scope.pods()), nanos, onChange);
     this.configMap =
         new Informer(
             Kind.CONFIG_MAP,
-            scope.namespace(),
+            api,
             api.informer(Kind.CONFIG_MAP, scope.recordName()),
             nanos,
             onChange);
@@ -101,7 +102,8 @@ public final class InformerCache implements AutoCloseable {
   /** Whether a process beside a pod's mongod makes backups, as the watch shows the pod. */
   public boolean hasBackup(String pod) {
     return pods.objects().stream()
-        .filter(object -> object.getMetadata().getName().equals(pod))
+        .filter(object -> Json.name(object).equals(pod))
+        .map(PodObject::new)
         .anyMatch(Containers::hasBackup);
   }
 

@@ -1,17 +1,18 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.setkeeper.core.reconcile.LeaseAge;
 import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The Lease for the initiation of the set (coordination.k8s.io/v1). */
 final class Leases {
@@ -21,18 +22,18 @@ final class Leases {
 
   private Leases() {}
 
-  static LeaseView read(Optional<GenericKubernetesResource> lease) {
-    Optional<String> holder = lease.flatMap(l -> Fields.text(l, "spec", "holderIdentity"));
+  static LeaseView read(Optional<ObjectNode> lease) {
+    Optional<String> holder = lease.flatMap(l -> Fields.optional(l, "spec", "holderIdentity"));
     if (holder.isEmpty()) {
       return new LeaseView.Free();
     }
-    Optional<String> renewed = lease.flatMap(l -> Fields.text(l, "spec", "renewTime"));
-    OptionalInt seconds = Fields.number(lease.get(), "spec", "leaseDurationSeconds");
-    if (renewed.isEmpty() || seconds.isEmpty()) {
+    Optional<String> renewed = lease.flatMap(l -> Fields.optional(l, "spec", "renewTime"));
+    JsonNode seconds = Json.at(lease.get(), "spec", "leaseDurationSeconds");
+    if (renewed.isEmpty() || !seconds.isNumber()) {
       return new LeaseView.Free();
     }
     try {
-      Instant until = Instant.parse(renewed.get()).plusSeconds(seconds.getAsInt());
+      Instant until = Instant.parse(renewed.get()).plusSeconds(seconds.asInt());
       return new LeaseView.Held(holder.get(), until);
     } catch (DateTimeParseException e) {
       return new LeaseView.Unknown("its renewTime is not a time: " + renewed.get());
@@ -40,26 +41,20 @@ final class Leases {
   }
 
   /** The Lease as its new holder writes it, with times by its own clock. */
-  static GenericKubernetesResource taken(
-      SetScope scope, Optional<GenericKubernetesResource> before, String pod, Instant now) {
-    GenericKubernetesResource lease = new GenericKubernetesResource();
-    lease.setApiVersion(Kind.LEASE.apiVersion());
-    lease.setKind(Kind.LEASE.kind());
-    ObjectMetaBuilder metadata =
-        new ObjectMetaBuilder().withName(scope.recordName()).withNamespace(scope.namespace());
-    before.ifPresent(b -> metadata.withResourceVersion(b.getMetadata().getResourceVersion()));
-    lease.setMetadata(metadata.build());
-    lease.setAdditionalProperty(
-        "spec",
-        Map.of(
-            "holderIdentity",
-            pod,
-            "leaseDurationSeconds",
-            LeaseAge.DURATION.toSeconds(),
-            "acquireTime",
-            MICRO_TIME.format(now),
-            "renewTime",
-            MICRO_TIME.format(now)));
+  static ObjectNode taken(SetScope scope, Optional<ObjectNode> before, String pod, Instant now) {
+    ObjectNode lease =
+        Meta.create(
+            Kind.LEASE.apiVersion(), Kind.LEASE.kind(), scope.namespace(), scope.recordName());
+    before.ifPresent(
+        it ->
+            Json.with(lease, "metadata")
+                .put("resourceVersion", Json.text(it, "metadata", "resourceVersion")));
+    lease
+        .putObject("spec")
+        .put("holderIdentity", pod)
+        .put("leaseDurationSeconds", LeaseAge.DURATION.toSeconds())
+        .put("acquireTime", MICRO_TIME.format(now))
+        .put("renewTime", MICRO_TIME.format(now));
     return lease;
   }
 }

@@ -2,9 +2,6 @@ package io.setkeeper.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
-import io.fabric8.kubernetes.api.model.ListMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -40,28 +37,18 @@ record Lister(KubernetesClient client, String namespace) {
   private static final int LONGEST_ERROR = 4096;
 
   /**
-   * Lists the selected objects.
+   * Lists the selected objects, and returns all pages as one.
    *
    * @throws KubernetesClientException if the API server refuses, or its answer is not complete
    */
-  GenericKubernetesResourceList list(Selection selection) {
-    List<GenericKubernetesResource> items = new ArrayList<>();
-    ListMeta metadata = new ListMeta();
-    String next = "";
-    do {
-      ListPage page = page(selection, next);
-      page.items().forEach(item -> items.add(object(item)));
-      metadata.setResourceVersion(page.resourceVersion());
-      next = page.next();
-    } while (!next.isEmpty());
-    GenericKubernetesResourceList list = new GenericKubernetesResourceList();
-    list.setMetadata(metadata);
-    list.setItems(items);
-    return list;
-  }
-
-  private GenericKubernetesResource object(ObjectNode item) {
-    return client.getKubernetesSerialization().convertValue(item, GenericKubernetesResource.class);
+  ListPage list(Selection selection) {
+    ListPage page = page(selection, "");
+    List<ObjectNode> items = new ArrayList<>(page.items());
+    while (!page.next().isEmpty()) {
+      page = page(selection, page.next());
+      items.addAll(page.items());
+    }
+    return new ListPage(items, page.resourceVersion(), "");
   }
 
   private ListPage page(Selection selection, String token) {

@@ -12,16 +12,18 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.impl.ListerWatcher;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The objects of one namespace on the API server. Every failure is an {@link ApiFailure} with a
- * message for people. Every list and watch names one object or a {@link Selection}, so no caller
- * holds what belongs to others.
+ * The objects of one namespace on the API server, as JSON trees. Every failure is an {@link
+ * ApiFailure} with a message for people. Every list and watch names one object or a {@link
+ * Selection}, so no caller holds what belongs to others.
  */
 final class NamespacedApi {
   private final KubernetesClient client;
@@ -35,14 +37,13 @@ final class NamespacedApi {
   }
 
   /** Reads one object; empty if it does not exist. */
-  Optional<GenericKubernetesResource> get(Kind kind, String name) throws ApiFailure {
-    return call("get", kind, name, () -> resources(kind).withName(name).get());
+  Optional<ObjectNode> get(Kind kind, String name) throws ApiFailure {
+    return call("get", kind, name, () -> resources(kind).withName(name).get()).map(this::tree);
   }
 
   /** Lists the selected objects. */
-  List<GenericKubernetesResource> list(Selection selection) throws ApiFailure {
-    return call("list", selection.kind(), "", () -> lister.list(selection).getItems())
-        .orElseThrow();
+  List<ObjectNode> list(Selection selection) throws ApiFailure {
+    return call("list", selection.kind(), "", () -> lister.list(selection).items()).orElseThrow();
   }
 
   /** An informer of the selected objects. It has not started yet. */
@@ -59,16 +60,16 @@ final class NamespacedApi {
     return resources(kind).withField("metadata.name", name).runnableInformer(0);
   }
 
-  GenericKubernetesResource create(Kind kind, GenericKubernetesResource object) throws ApiFailure {
-    String name = object.getMetadata().getName();
-    return call("create", kind, name, () -> resources(kind).resource(object).create())
+  ObjectNode create(Kind kind, ObjectNode object) throws ApiFailure {
+    return call("create", kind, Json.name(object), () -> resource(kind, object).create())
+        .map(this::tree)
         .orElse(object);
   }
 
   /** Replaces an object. Fails with 409 if the object no longer has the given resourceVersion. */
-  GenericKubernetesResource replace(Kind kind, GenericKubernetesResource object) throws ApiFailure {
-    String name = object.getMetadata().getName();
-    return call("update", kind, name, () -> resources(kind).resource(object).update())
+  ObjectNode replace(Kind kind, ObjectNode object) throws ApiFailure {
+    return call("update", kind, Json.name(object), () -> resource(kind, object).update())
+        .map(this::tree)
         .orElse(object);
   }
 
@@ -77,6 +78,19 @@ final class NamespacedApi {
     String json = client.getKubernetesSerialization().asJson(patch);
     PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
     call("patch", kind, name, () -> resources(kind).withName(name).patch(merge, json));
+  }
+
+  /** Converts one of the client's untyped objects. */
+  ObjectNode tree(GenericKubernetesResource object) {
+    return client.getKubernetesSerialization().convertValue(object, ObjectNode.class);
+  }
+
+  private Resource<GenericKubernetesResource> resource(Kind kind, ObjectNode object) {
+    return resources(kind)
+        .resource(
+            client
+                .getKubernetesSerialization()
+                .convertValue(object, GenericKubernetesResource.class));
   }
 
   private NonNamespaceOperation<

@@ -3,6 +3,7 @@ package io.setkeeper.kubernetes;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.time.Duration;
 import java.util.Map;
@@ -51,6 +52,7 @@ public final class OwnPod {
   public Fate fate() {
     try {
       return api.get(Kind.POD, name)
+          .map(PodObject::new)
           .map(pod -> StateMapper.grace(pod).<Fate>map(Fate.Ends::new).orElseGet(Fate.Stays::new))
           .orElseGet(() -> new Fate.Ends(Duration.ZERO));
     } catch (ApiFailure e) {

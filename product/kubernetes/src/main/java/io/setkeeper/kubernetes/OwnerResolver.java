@@ -1,9 +1,11 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +54,7 @@ public sealed interface OwnerResolver {
     try {
       return new NamespacedApi(client, namespace)
           .get(Kind.POD, pod)
-          .map(object -> of(object, pod, podLabels))
+          .map(object -> of(new PodObject(object), pod, podLabels))
           .orElseGet(
               () ->
                   new None(
@@ -64,22 +66,20 @@ public sealed interface OwnerResolver {
     }
   }
 
-  private static OwnerResolver of(
-      GenericKubernetesResource object, String pod, Map<String, String> podLabels) {
-    Optional<String> owner = Fields.statefulSet(object);
+  private static OwnerResolver of(PodObject object, String pod, Map<String, String> podLabels) {
+    Optional<String> owner = object.statefulSet();
     if (owner.isEmpty()) {
       return new None(
           "pod %s has no StatefulSet: the sidecar must be a container of a StatefulSet's pods"
               .formatted(pod));
     }
-    Map<String, String> labels =
-        Optional.ofNullable(object.getMetadata().getLabels()).orElse(Map.of());
-    if (!labels.entrySet().containsAll(podLabels.entrySet())) {
+    Map<String, String> labels = Meta.labels(object.tree());
+    if (!Fields.matches(podLabels, labels)) {
       return new None(
           "MONGO_SIDECAR_POD_LABELS selects pods with %s, but pod %s has %s: set it to labels that the pods of StatefulSet %s have"
               .formatted(text(podLabels), pod, text(labels), owner.get()));
     }
-    List<String> sidecars = Containers.keepers(object);
+    List<String> sidecars = Containers.sidecars(object);
     if (sidecars.size() > 1) {
       return new None(
           "pod %s has more than one sidecar that manages the set, and they would undo each other's changes: containers %s; remove all but one of them from StatefulSet %s"
@@ -88,8 +88,8 @@ public sealed interface OwnerResolver {
     return new Known(
         owner.get(),
         Containers.setName(object),
-        Fields.text(object, "spec", "subdomain"),
-        Containers.end(object));
+        Fields.optional(object.tree(), "spec", "subdomain"),
+        MongodEnd.of(object.tree()));
   }
 
   private static String text(Map<String, String> labels) {

@@ -1,13 +1,10 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.manifests.model.Kind;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The cached pods of a StatefulSet, which a watch keeps up to date. If the watch breaks, it is
@@ -34,27 +31,13 @@ public final class PodInformer implements AutoCloseable {
     return SetScopes.read(client, namespace, statefulSet)
         .map(
             object -> {
+              NamespacedApi api = new NamespacedApi(client, namespace);
+              Selection selection = Selection.pods(statefulSet, object.selector());
               Informer pods =
-                  new Informer(
-                      Kind.POD,
-                      namespace,
-                      new NamespacedApi(client, namespace)
-                          .informer(Selection.pods(statefulSet, labels(object))),
-                      System::nanoTime,
-                      onChange);
+                  new Informer(Kind.POD, api, api.informer(selection), System::nanoTime, onChange);
               pods.start();
               return new PodInformer(SetScopes.scope(object, namespace), pods);
             });
-  }
-
-  private static Map<String, String> labels(GenericKubernetesResource statefulSet) {
-    return statefulSet.get("spec", "selector", "matchLabels") instanceof Map<?, ?> labels
-        ? labels.entrySet().stream()
-            .collect(
-                Collectors.toUnmodifiableMap(
-                    entry -> String.valueOf(entry.getKey()),
-                    entry -> String.valueOf(entry.getValue())))
-        : Map.of();
   }
 
   /** The pods; empty until the first list has arrived. */

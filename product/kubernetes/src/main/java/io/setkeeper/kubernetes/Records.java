@@ -1,9 +1,9 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +14,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The set's record as a ConfigMap. The ConfigMap has no owner, so it outlives the StatefulSet. */
 final class Records {
@@ -53,8 +55,8 @@ final class Records {
 
   private Records() {}
 
-  static SetRecord read(GenericKubernetesResource configMap) {
-    String version = configMap.getMetadata().getResourceVersion();
+  static SetRecord read(JsonNode configMap) {
+    String version = Json.text(configMap, "metadata", "resourceVersion");
     String state = data(configMap, STATE);
     return switch (state) {
       case INITIATING -> initiating(configMap, version);
@@ -66,7 +68,7 @@ final class Records {
     };
   }
 
-  private static SetRecord initiating(GenericKubernetesResource configMap, String version) {
+  private static SetRecord initiating(JsonNode configMap, String version) {
     String pod = data(configMap, POD);
     String uid = data(configMap, POD_UID);
     return pod.isEmpty() || uid.isEmpty()
@@ -74,7 +76,7 @@ final class Records {
         : new SetRecord.Initiating(version, pod, uid, list(configMap, CLAIM_UIDS));
   }
 
-  private static SetRecord initiated(GenericKubernetesResource configMap, String version) {
+  private static SetRecord initiated(JsonNode configMap, String version) {
     String highest = data(configMap, HIGHEST_ID);
     String id = data(configMap, REPLICA_SET_ID);
     if (id.isEmpty()) {
@@ -93,7 +95,7 @@ final class Records {
   }
 
   /** The reserved {@code _id}s. Empty if they can't be read: they count as used then. */
-  private static Optional<SetRecord.SetApart> reserved(GenericKubernetesResource configMap) {
+  private static Optional<SetRecord.SetApart> reserved(JsonNode configMap) {
     String from = data(configMap, SET_APART_FROM);
     Matcher config = CONFIG.matcher(data(configMap, SET_APART_FOR));
     return isId(from) && config.matches()
@@ -106,7 +108,7 @@ final class Records {
   }
 
   /** 0 if it can't be read: the next sidecar whose mongod is primary writes it again. */
-  private static long oldestVersion(GenericKubernetesResource configMap) {
+  private static long oldestVersion(JsonNode configMap) {
     String version = data(configMap, CONFIGS_FROM);
     return version.matches("[0-9]{1,18}") ? Long.parseLong(version) : 0;
   }
@@ -115,18 +117,18 @@ final class Records {
     return text.matches("[0-9]{1,10}") && Long.parseLong(text) <= Integer.MAX_VALUE;
   }
 
-  private static List<String> list(GenericKubernetesResource configMap, String key) {
+  private static List<String> list(JsonNode configMap, String key) {
     return Stream.of(data(configMap, key).split(",", -1)).filter(it -> !it.isEmpty()).toList();
   }
 
-  private static List<String> orders(GenericKubernetesResource configMap) {
+  private static List<String> orders(JsonNode configMap) {
     return data(configMap, ORDERS).lines().filter(line -> !line.isBlank()).toList();
   }
 
-  private static SetRecord broken(GenericKubernetesResource configMap, String what) {
+  private static SetRecord broken(JsonNode configMap, String what) {
     return new SetRecord.Unknown(
         "ConfigMap %s, the set's record, is broken: %s; repair it, or delete it if the set was never"
-                .formatted(configMap.getMetadata().getName(), what)
+                .formatted(Json.name(configMap), what)
             + " initiated");
   }
 
@@ -135,19 +137,19 @@ final class Records {
    *
    * @param replaced the resourceVersion that it replaces; empty to create it
    */
-  static GenericKubernetesResource write(
-      SetScope scope, SetRecord record, Optional<String> replaced) {
-    GenericKubernetesResource configMap = new GenericKubernetesResource();
-    configMap.setApiVersion(Kind.CONFIG_MAP.apiVersion());
-    configMap.setKind(Kind.CONFIG_MAP.kind());
-    ObjectMetaBuilder metadata =
-        new ObjectMetaBuilder()
-            .withName(scope.recordName())
-            .withNamespace(scope.namespace())
-            .addToLabels("app.kubernetes.io/managed-by", "setkeeper");
-    replaced.ifPresent(it -> metadata.withResourceVersion(it).addToAnnotations(REPLACES, it));
-    configMap.setMetadata(metadata.build());
-    configMap.setAdditionalProperty("data", new TreeMap<>(data(record)));
+  static ObjectNode write(SetScope scope, SetRecord record, Optional<String> replaced) {
+    ObjectNode configMap =
+        Meta.create(
+            Kind.CONFIG_MAP.apiVersion(),
+            Kind.CONFIG_MAP.kind(),
+            scope.namespace(),
+            scope.recordName());
+    ObjectNode metadata = Json.with(configMap, "metadata");
+    metadata.putObject("labels").put("app.kubernetes.io/managed-by", "setkeeper");
+    replaced.ifPresent(
+        it -> metadata.put("resourceVersion", it).putObject("annotations").put(REPLACES, it));
+    ObjectNode data = configMap.putObject("data");
+    new TreeMap<>(data(record)).forEach(data::put);
     return configMap;
   }
 
@@ -187,7 +189,7 @@ final class Records {
     return new IllegalArgumentException("a record that can't be written: " + record);
   }
 
-  private static String data(GenericKubernetesResource configMap, String key) {
-    return Fields.text(configMap, "data", key).orElse("");
+  private static String data(JsonNode configMap, String key) {
+    return Json.text(configMap, "data", key);
   }
 }

@@ -1,7 +1,7 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -21,7 +21,7 @@ record Selection(
   /** The pods with the labels and a name of the StatefulSet. Other sets may share the labels. */
   static Selection pods(String statefulSet, Map<String, String> labels) {
     return new Selection(
-        Kind.POD, labels, name -> Fields.ordinal(name, statefulSet).isPresent(), false);
+        Kind.POD, labels, name -> StatefulSetObject.ordinal(name, statefulSet).isPresent(), false);
   }
 
   /**
@@ -32,12 +32,14 @@ record Selection(
    * restored, or left by an earlier StatefulSet may lack the selector's labels, and its ordinal may
    * be far above {@code replicas}. So neither labels nor a range of ordinals narrow the request.
    */
-  static Selection claims(GenericKubernetesResource statefulSet) {
+  static Selection claims(StatefulSetObject statefulSet) {
     List<String> prefixes = StateMapper.claimPrefixes(statefulSet);
     return new Selection(
         Kind.PERSISTENT_VOLUME_CLAIM,
         Map.of(),
-        name -> prefixes.stream().anyMatch(prefix -> Fields.ordinal(name, prefix).isPresent()),
+        name ->
+            prefixes.stream()
+                .anyMatch(prefix -> StatefulSetObject.ordinal(name, prefix).isPresent()),
         true);
   }
 }

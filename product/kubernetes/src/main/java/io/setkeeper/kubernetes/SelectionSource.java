@@ -2,6 +2,7 @@ package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListMeta;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.Watcher;
@@ -34,7 +35,16 @@ record SelectionSource(
   /** Returns all pages as one. */
   @Override
   public CompletableFuture<GenericKubernetesResourceList> submitList(ListOptions options) {
-    return CompletableFuture.supplyAsync(() -> lister.list(selection), THREADS);
+    return CompletableFuture.supplyAsync(this::list, THREADS);
+  }
+
+  private GenericKubernetesResourceList list() {
+    ListPage all = lister.list(selection);
+    GenericKubernetesResourceList list = new GenericKubernetesResourceList();
+    list.setMetadata(new ListMeta());
+    list.getMetadata().setResourceVersion(all.resourceVersion());
+    list.setItems(all.items().stream().map(TreeStore::wrap).toList());
+    return list;
   }
 
   @Override

@@ -1,16 +1,16 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** A reader of a replica set's scope from the API server. */
@@ -32,36 +32,31 @@ public final class SetScopes {
     return read(client, namespace, statefulSet).map(object -> scope(object, namespace));
   }
 
-  /**
-   * The scope of a StatefulSet that was read already.
-   *
-   * @param statefulSet the object in JSON
-   */
-  public static SetScope of(String statefulSet) {
-    GenericKubernetesResource object =
-        Serialization.unmarshal(statefulSet, GenericKubernetesResource.class);
-    return scope(object, Objects.requireNonNullElse(object.getMetadata().getNamespace(), ""));
+  /** The scope of a StatefulSet that was read already. */
+  public static SetScope of(StatefulSetObject statefulSet) {
+    return scope(statefulSet, Json.namespace(statefulSet.tree()));
   }
 
-  static Optional<GenericKubernetesResource> read(
+  static Optional<StatefulSetObject> read(
       KubernetesClient client, String namespace, String statefulSet) {
     try {
-      return new NamespacedApi(client, namespace).get(Kind.STATEFUL_SET, statefulSet);
+      return new NamespacedApi(client, namespace)
+          .get(Kind.STATEFUL_SET, statefulSet)
+          .map(StatefulSetObject::new);
     } catch (ApiFailure e) {
       throw new IllegalStateException(e.words(), e);
     }
   }
 
-  static SetScope scope(GenericKubernetesResource statefulSet, String namespace) {
-    String name = statefulSet.getMetadata().getName();
-    PodTemplate template = Containers.template(statefulSet.get("spec", "template", "spec"));
+  static SetScope scope(StatefulSetObject statefulSet, String namespace) {
+    String name = statefulSet.name();
+    PodTemplate template = statefulSet.template(ConfigMaps.NONE);
     return new SetScope(
         namespace,
         name,
         Map.of(),
         variable(template, SidecarContract.SERVICE)
-            .or(() -> Fields.text(statefulSet, "spec", "serviceName"))
-            .orElse(name),
+            .orElse(statefulSet.service().isEmpty() ? name : statefulSet.service()),
         variable(template, List.of("KUBERNETES_CLUSTER_DOMAIN")).orElse(DEFAULT_DOMAIN),
         variable(template, List.of("MONGO_PORT"))
             .filter(port -> port.matches("[1-9][0-9]{0,4}"))

@@ -1,27 +1,27 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The mapping from Kubernetes' objects to core's values. */
 final class StateMapper {
-  /** The API server's default for terminationGracePeriodSeconds. */
-  private static final long DEFAULT_GRACE_SECONDS = 30;
-
   /** The finalizer of an object that is deleted without those that it owns: the pods stay. */
   private static final String ORPHAN = "orphan";
 
@@ -31,28 +31,23 @@ final class StateMapper {
   private StateMapper() {}
 
   /** The state of the StatefulSet, given the object that the API server or a watch has, if any. */
-  static StatefulSetView statefulSet(Optional<GenericKubernetesResource> object, boolean fresh) {
-    return object
-        .<StatefulSetView>map(there -> statefulSet(there, fresh))
-        .orElseGet(StatefulSetView.Absent::new);
+  static StatefulSetView statefulSet(Optional<ObjectNode> object, boolean fresh) {
+    return object.map(there -> statefulSet(there, fresh)).orElseGet(StatefulSetView.Absent::new);
   }
 
-  static StatefulSetView statefulSet(GenericKubernetesResource object, boolean fresh) {
-    Map<String, String> annotations =
-        Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of());
-    Optional<String> keyFile =
-        Fields.text(
-            object, "spec", "template", "metadata", "annotations", UnfinishedPlans.KEY_FILE);
+  static StatefulSetView statefulSet(JsonNode object, boolean fresh) {
+    StatefulSetObject statefulSet = new StatefulSetObject(object);
+    Map<String, String> annotations = Fields.strings(object, "metadata", "annotations");
+    String keyFile = Meta.annotation(Json.at(object, "spec", "template"), UnfinishedPlans.KEY_FILE);
     return new StatefulSetView.Known(
-        object.getMetadata().getNamespace(),
-        object.getMetadata().getName(),
-        // the API server's default (apps/v1)
-        Fields.number(object, "spec", "replicas").orElse(1),
-        Fields.number(object, "spec", "ordinals", "start").orElse(0),
-        Fields.deleting(object) && !object.getMetadata().getFinalizers().contains(ORPHAN),
+        Json.namespace(object),
+        statefulSet.name(),
+        statefulSet.replicas(),
+        statefulSet.firstOrdinal(),
+        Json.terminating(object) && !Meta.finalizers(object).contains(ORPHAN),
         fresh,
         AnnotationReader.read(annotations),
-        UnfinishedPlans.of(annotations.keySet(), keyFile.orElse("")));
+        UnfinishedPlans.of(annotations.keySet(), keyFile));
   }
 
   /**
@@ -61,59 +56,39 @@ final class StateMapper {
    * @param zoneOf returns a node's zone, given its name; for pods that are not labelled with it
    */
   static List<Pod> pods(
-      List<GenericKubernetesResource> objects,
-      SetScope scope,
-      Function<String, Optional<String>> zoneOf) {
+      List<ObjectNode> objects, SetScope scope, Function<String, Optional<String>> zoneOf) {
     return objects.stream()
-        .filter(
-            object -> Fields.statefulSet(object).filter(scope.statefulSet()::equals).isPresent())
-        .flatMap(object -> pod(object, scope, zoneOf).stream())
+        .map(PodObject::new)
+        .filter(pod -> pod.statefulSet().filter(scope.statefulSet()::equals).isPresent())
+        .flatMap(pod -> pod(pod, scope, zoneOf).stream())
         .sorted(Comparator.comparingInt(Pod::ordinal))
         .toList();
   }
 
   private static Optional<Pod> pod(
-      GenericKubernetesResource object, SetScope scope, Function<String, Optional<String>> zoneOf) {
-    String name = object.getMetadata().getName();
-    OptionalInt ordinal = Fields.ordinal(name, scope.statefulSet());
+      PodObject pod, SetScope scope, Function<String, Optional<String>> zoneOf) {
+    OptionalInt ordinal = StatefulSetObject.ordinal(pod.name(), scope.statefulSet());
     if (ordinal.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
         new Pod(
-            name,
+            pod.name(),
             ordinal.getAsInt(),
-            object.getMetadata().getUid(),
-            scope.host(name),
-            Fields.text(object, "status", "podIP"),
-            Containers.mongodRuns(object),
-            grace(object),
-            Zones.of(object).or(() -> Fields.text(object, "spec", "nodeName").flatMap(zoneOf)),
-            isReadyPrimary(object),
-            Containers.mongod(object)));
-  }
-
-  /** Whether the pod is Ready and its sidecar has labelled it as primary. */
-  private static boolean isReadyPrimary(GenericKubernetesResource pod) {
-    boolean isReady =
-        Fields.objects(pod, "status", "conditions").stream()
-            .anyMatch(c -> "Ready".equals(c.get("type")) && "True".equals(c.get("status")));
-    return isReady && PRIMARY.equals(role(pod));
-  }
-
-  /** The state of the pod's member, as its sidecar last reported it ({@link OwnPod#ROLE}). */
-  private static @Nullable String role(GenericKubernetesResource pod) {
-    return Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.<String, String>of())
-        .get(OwnPod.ROLE);
+            Json.uid(pod.tree()),
+            scope.host(pod.name()),
+            pod.ip(),
+            Containers.mongodRuns(pod),
+            grace(pod),
+            Zones.of(pod.tree()).or(() -> pod.node().flatMap(zoneOf)),
+            pod.isReady() && pod.label(OwnPod.ROLE).equals(PRIMARY),
+            Containers.mongod(pod)));
   }
 
   /** The pod's grace period; empty while the pod is not terminating. */
-  static Optional<Duration> grace(GenericKubernetesResource pod) {
-    if (Fields.deleting(pod)) {
-      return Optional.of(
-          Duration.ofSeconds(
-              Objects.requireNonNullElse(
-                  pod.getMetadata().getDeletionGracePeriodSeconds(), DEFAULT_GRACE_SECONDS)));
+  static Optional<Duration> grace(PodObject pod) {
+    if (pod.isTerminating()) {
+      return Optional.of(pod.grace(PodObject.DEFAULT_GRACE));
     }
     return isEndedByKubelet(pod) ? Optional.of(PreStopCheck.GRACE_BY_KUBELET) : Optional.empty();
   }
@@ -122,19 +97,15 @@ final class StateMapper {
    * Whether the node shuts down or has evicted the pod. The kubelet reports that before it ends the
    * containers.
    */
-  private static boolean isEndedByKubelet(GenericKubernetesResource pod) {
-    return Fields.text(pod, "status", "phase").filter("Failed"::equals).isPresent()
-        || Fields.objects(pod, "status", "conditions").stream()
-            .anyMatch(
-                c ->
-                    "DisruptionTarget".equals(c.get("type"))
-                        && "True".equals(c.get("status"))
-                        && "TerminationByKubelet".equals(c.get("reason")));
+  private static boolean isEndedByKubelet(PodObject pod) {
+    return pod.phase().equals("Failed")
+        || pod.condition("DisruptionTarget")
+            .filter(condition -> Json.text(condition, "reason").equals("TerminationByKubelet"))
+            .isPresent();
   }
 
   /** The claims from the StatefulSet's templates: {@code <template>-<statefulset>-<ordinal>}. */
-  static List<Claim> claims(
-      List<GenericKubernetesResource> objects, GenericKubernetesResource statefulSet) {
+  static List<Claim> claims(List<ObjectNode> objects, StatefulSetObject statefulSet) {
     List<String> prefixes = claimPrefixes(statefulSet);
     return objects.stream()
         .flatMap(object -> prefixes.stream().flatMap(prefix -> claim(object, prefix).stream()))
@@ -143,22 +114,16 @@ final class StateMapper {
   }
 
   /** The names of the StatefulSet's claims without the ordinal, one for each template. */
-  static List<String> claimPrefixes(GenericKubernetesResource statefulSet) {
-    String name = statefulSet.getMetadata().getName();
-    return Fields.objects(statefulSet, "spec", "volumeClaimTemplates").stream()
-        .flatMap(
-            template ->
-                template.get("metadata") instanceof Map<?, ?> metadata
-                    ? Stream.of(metadata.get("name") + "-" + name)
-                    : Stream.empty())
+  static List<String> claimPrefixes(StatefulSetObject statefulSet) {
+    return statefulSet.claimTemplates().stream()
+        .map(template -> Json.name(template) + "-" + statefulSet.name())
         .toList();
   }
 
-  private static Optional<Claim> claim(GenericKubernetesResource object, String prefix) {
-    String name = object.getMetadata().getName();
-    OptionalInt ordinal = Fields.ordinal(name, prefix);
+  private static Optional<Claim> claim(JsonNode object, String prefix) {
+    OptionalInt ordinal = StatefulSetObject.ordinal(Json.name(object), prefix);
     return ordinal.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Claim(name, ordinal.getAsInt(), object.getMetadata().getUid()));
+        : Optional.of(new Claim(Json.name(object), ordinal.getAsInt(), Json.uid(object)));
   }
 }

@@ -1,6 +1,5 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.LeaseView;
@@ -9,6 +8,7 @@ import io.setkeeper.manifests.model.Kind;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The writer of a replica set's record and Lease. */
 public final class StateWriter {
@@ -47,7 +47,7 @@ public final class StateWriter {
               + " initiated before MongoDB 3.2, and Setkeeper can't manage it");
     }
     try {
-      GenericKubernetesResource written =
+      ObjectNode written =
           switch (from) {
             case SetRecord.None none ->
                 api.create(Kind.CONFIG_MAP, Records.write(scope, to, Optional.empty()));
@@ -72,21 +72,20 @@ public final class StateWriter {
     };
   }
 
-  private GenericKubernetesResource replace(String resourceVersion, SetRecord to)
-      throws ApiFailure {
+  private ObjectNode replace(String resourceVersion, SetRecord to) throws ApiFailure {
     return api.replace(Kind.CONFIG_MAP, Records.write(scope, to, Optional.of(resourceVersion)));
   }
 
   /** Takes the Lease or renews it. Stale if another pod holds it. */
   public Outcome takeLease() {
     try {
-      Optional<GenericKubernetesResource> before = api.get(Kind.LEASE, scope.recordName());
+      Optional<ObjectNode> before = api.get(Kind.LEASE, scope.recordName());
       if (cluster.measured(Leases.read(before), clock.instant()) instanceof LeaseView.Held held
           && !held.pod().equals(pod)
           && clock.instant().isBefore(held.until())) {
         return new Outcome.Stale(held.pod() + " holds the Lease until " + held.until());
       }
-      GenericKubernetesResource lease = Leases.taken(scope, before, pod, clock.instant());
+      ObjectNode lease = Leases.taken(scope, before, pod, clock.instant());
       if (before.isPresent()) {
         api.replace(Kind.LEASE, lease);
       } else {

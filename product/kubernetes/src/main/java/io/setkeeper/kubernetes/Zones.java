@@ -1,13 +1,13 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The zones of the nodes. From 1.35 on, Kubernetes copies a node's zone to the labels of its pods.
@@ -31,10 +31,8 @@ final class Zones {
   }
 
   /** The zone in the labels of a pod or a node. */
-  static Optional<String> of(GenericKubernetesResource object) {
-    return Optional.ofNullable(
-        Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.<String, String>of())
-            .get(LABEL));
+  static Optional<String> of(JsonNode object) {
+    return Optional.ofNullable(Meta.labels(object).get(LABEL));
   }
 
   /** The zone of a node; empty if it has none or is not known. */

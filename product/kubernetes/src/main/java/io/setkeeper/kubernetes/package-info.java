@@ -3,9 +3,8 @@
  * record and the Lease, from watches or straight from the API server. It writes only the record,
  * the Lease, Events, and the label and annotations of its own pod.
  *
- * <p>It makes no decisions and retries nothing. Objects are read untyped ({@code
- * GenericKubernetesResource}), because the typed models cost ten megabytes of the sidecar's memory
- * (measured).
+ * <p>It makes no decisions and retries nothing. Objects are read untyped and converted to JSON
+ * trees when they arrive, because the typed models cost ten megabytes of the sidecar's memory.
  */
 @NullMarked
 package io.setkeeper.kubernetes;

@@ -2,10 +2,11 @@ package io.setkeeper.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.setkeeper.manifests.model.PodObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class ContainersTest {
   @ParameterizedTest
@@ -28,7 +29,7 @@ class ContainersTest {
 
   @Test
   void aPodWhoseMongodWaitsForItsImageDoesNotRun() {
-    GenericKubernetesResource pod =
+    ObjectNode pod =
         Yaml.object(
             """
             kind: Pod
@@ -42,11 +43,12 @@ class ContainersTest {
               - {name: mongo, state: {waiting: {reason: ErrImagePull}}}
               - {name: sidecar, state: {running: {}}}
             """);
-    assertThat(Containers.mongodRuns(pod)).isFalse();
+    assertThat(Containers.mongodRuns(new PodObject(pod))).isFalse();
   }
 
-  private static GenericKubernetesResource pod(String container) {
-    return Yaml.object(
-        "{kind: Pod, metadata: {name: p}, spec: {containers: [%s]}}".formatted(container));
+  private static PodObject pod(String container) {
+    return new PodObject(
+        Yaml.object(
+            "{kind: Pod, metadata: {name: p}, spec: {containers: [%s]}}".formatted(container)));
   }
 }

@@ -20,7 +20,7 @@ class InClusterTest {
     assertThat(pod)
         .isInstanceOfSatisfying(
             GenericKubernetesResource.class,
-            generic -> assertThat(Fields.text(generic, "status", "podIP")).contains("10.0.0.1"));
+            generic -> assertThat(generic.<String>get("status", "podIP")).isEqualTo("10.0.0.1"));
   }
 
   @Test

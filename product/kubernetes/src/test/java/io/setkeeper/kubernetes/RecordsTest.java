@@ -2,12 +2,11 @@ package io.setkeeper.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.RecoveryOrder;
 import io.setkeeper.core.state.SetRecord;
-import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class RecordsTest {
   private static final SetScope SCOPE =
@@ -29,20 +29,20 @@ class RecordsTest {
   @Test
   void aRecordThatIsWrittenAgainDiffersInMoreThanItsResourceVersion() {
     SetRecord record = new SetRecord.Initiating("7", "mongo-0", "uid", List.of("a"));
-    assertThat(Records.write(SCOPE, record, Optional.of("8")).getMetadata().getAnnotations())
+    assertThat(
+            Records.write(SCOPE, record, Optional.of("8")).at("/metadata/annotations").toString())
         .isNotEqualTo(
-            Records.write(SCOPE, record, Optional.of("7")).getMetadata().getAnnotations());
+            Records.write(SCOPE, record, Optional.of("7")).at("/metadata/annotations").toString());
   }
 
   @Test
   void aRecordThatIsWrittenAgainStartsNoPass() {
     SetRecord record = new SetRecord.Initiating("7", "mongo-0", "uid", List.of("a"));
-    GenericKubernetesResource before = Records.write(SCOPE, record, Optional.of("7"));
-    GenericKubernetesResource again = Records.write(SCOPE, record, Optional.of("8"));
-    GenericKubernetesResource other =
-        Records.write(SCOPE, new SetRecord.Initiated("", "a", 2), Optional.of("8"));
-    assertThat(Informer.isNews(Kind.CONFIG_MAP, before, again)).isFalse();
-    assertThat(Informer.isNews(Kind.CONFIG_MAP, before, other)).isTrue();
+    ObjectNode before = Records.write(SCOPE, record, Optional.of("7"));
+    ObjectNode again = Records.write(SCOPE, record, Optional.of("8"));
+    ObjectNode other = Records.write(SCOPE, new SetRecord.Initiated("", "a", 2), Optional.of("8"));
+    assertThat(Informer.isNews(before, again)).isFalse();
+    assertThat(Informer.isNews(before, other)).isTrue();
   }
 
   @Test
@@ -80,13 +80,13 @@ class RecordsTest {
             .departing("mongo-2")
             .departing("mongo-0");
     assertThat(readBack(record)).isEqualTo(record);
-    assertThat(Records.write(SCOPE, record, Optional.empty()).getAdditionalProperties().toString())
-        .contains("departures=mongo-0,mongo-2");
+    assertThat(Records.write(SCOPE, record, Optional.empty()).at("/data/departures").asString())
+        .isEqualTo("mongo-0,mongo-2");
   }
 
   @Test
   void aRecordInTheFirstFormatIsRead() {
-    GenericKubernetesResource first =
+    ObjectNode first =
         Yaml.object(
             """
             data:
@@ -97,8 +97,7 @@ class RecordsTest {
               setApartFor: "3/17"
               orders: mongo-2@3/17 without mongo-0
             """);
-    first.setMetadata(
-        new ObjectMetaBuilder().withName("mongo-setkeeper").withResourceVersion("7").build());
+    first.putObject("metadata").put("name", "mongo-setkeeper").put("resourceVersion", "7");
     assertThat(Records.read(first))
         .isEqualTo(
             new SetRecord.Initiated(
@@ -113,12 +112,12 @@ class RecordsTest {
 
   @Test
   void unreadableReservedIdsCountAsUsed() {
-    GenericKubernetesResource broken =
+    ObjectNode broken =
         Yaml.object(
             """
             {data: {state: initiated, replicaSetId: a, highestId: "6", setApartFrom: "5", setApartFor: "3"}}
             """);
-    broken.setMetadata(new ObjectMetaBuilder().withName("mongo-setkeeper").build());
+    broken.putObject("metadata").put("name", "mongo-setkeeper");
     assertThat(Records.read(broken))
         .isInstanceOfSatisfying(
             SetRecord.Initiated.class,
@@ -130,10 +129,10 @@ class RecordsTest {
 
   @Test
   void theRecordHasNoOwnerBecauseItOutlivesTheStatefulSet() {
-    GenericKubernetesResource written =
+    ObjectNode written =
         Records.write(SCOPE, new SetRecord.Initiated("", "id", 0), Optional.empty());
-    assertThat(written.getMetadata().getOwnerReferences()).isEmpty();
-    assertThat(written.getMetadata().getName()).isEqualTo("mongo-setkeeper");
+    assertThat(Meta.owners(written)).isEmpty();
+    assertThat(Json.name(written)).isEqualTo("mongo-setkeeper");
   }
 
   @Test
@@ -159,8 +158,8 @@ class RecordsTest {
           {data: {state: initiating, pod: mongo-0}}                 | pod or podUid is missing
           """)
   void aBrokenRecordIsUnknownAndNotMissing(String rest, String what) {
-    GenericKubernetesResource broken = Yaml.object(rest);
-    broken.setMetadata(new ObjectMetaBuilder().withName("mongo-setkeeper").build());
+    ObjectNode broken = Yaml.object(rest);
+    broken.putObject("metadata").put("name", "mongo-setkeeper");
     assertThat(Records.read(broken))
         .isEqualTo(
             new SetRecord.Unknown(

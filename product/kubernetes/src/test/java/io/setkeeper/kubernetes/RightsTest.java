@@ -169,7 +169,7 @@ class RightsTest {
     NamespacedApi namespace = new NamespacedApi(client, "default");
     var objects =
         kind == Kind.POD ? namespace.informer(SCOPE.pods()) : namespace.informer(kind, "mongo");
-    try (Informer watch = new Informer(kind, "default", objects, System::nanoTime, () -> {})) {
+    try (Informer watch = new Informer(kind, namespace, objects, System::nanoTime, () -> {})) {
       watch.start();
       PATIENCE.until(
           () ->

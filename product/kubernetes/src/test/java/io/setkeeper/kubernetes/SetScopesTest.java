@@ -2,13 +2,16 @@ package io.setkeeper.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import org.junit.jupiter.api.Test;
 
 class SetScopesTest {
   private static SetScope scope(String env) {
     return SetScopes.scope(
-        Yaml.object(
-            """
+        new StatefulSetObject(
+            Yaml.object(
+                """
             metadata: {name: db}
             spec:
               serviceName: db-headless
@@ -18,7 +21,7 @@ class SetScopesTest {
                   - {name: mongod}
                   - {name: sidecar, env: [%s]}
             """
-                .formatted(env)),
+                    .formatted(env))),
         "shop");
   }
 
@@ -49,9 +52,11 @@ class SetScopesTest {
   void aStatefulSetInJsonHasTheSameScope() {
     SetScope scope =
         SetScopes.of(
-            """
+            new StatefulSetObject(
+                Json.parse(
+                    """
             {"metadata": {"name": "db", "namespace": "shop"}, "spec": {"serviceName": "members"}}
-            """);
+            """)));
 
     assertThat(scope.host("db-0")).hasToString("db-0.members.shop.svc.cluster.local:27017");
   }

@@ -2,17 +2,20 @@ package io.setkeeper.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class StateMapperTest {
   private static final SetScope SCOPE =
@@ -20,8 +23,8 @@ class StateMapperTest {
 
   @Test
   void aPodIsInItsNodesZone() {
-    GenericKubernetesResource pod = Yaml.pod(1);
-    pod.getAdditionalProperties().put("spec", Map.of("nodeName", "node-7"));
+    ObjectNode pod = Yaml.pod(1);
+    pod.putObject("spec").put("nodeName", "node-7");
     assertThat(StateMapper.pods(List.of(pod), SCOPE, node -> Optional.of("zone of " + node)))
         .extracting(Pod::zone)
         .containsExactly(Optional.of("zone of node-7"));
@@ -29,8 +32,8 @@ class StateMapperTest {
 
   @Test
   void aPodThatIsLabelledWithItsZoneNeedsNoNode() {
-    GenericKubernetesResource pod = Yaml.pod(1);
-    pod.getMetadata().setLabels(Map.of("topology.kubernetes.io/zone", "b"));
+    ObjectNode pod = Yaml.pod(1);
+    Json.with(pod, "metadata", "labels").put("topology.kubernetes.io/zone", "b");
     assertThat(StateMapper.pods(List.of(pod), SCOPE, StateMapperTest::nowhere))
         .extracting(Pod::zone)
         .containsExactly(Optional.of("b"));
@@ -61,18 +64,18 @@ class StateMapperTest {
 
   @Test
   void aPodOfAnotherOwnerDoesNotBelongToTheSet() {
-    GenericKubernetesResource stray = Yaml.pod(1);
-    stray.getMetadata().getOwnerReferences().getFirst().setName("other");
+    ObjectNode stray = Yaml.pod(1);
+    Meta.owners(stray).getFirst().put("name", "other");
     assertThat(StateMapper.pods(List.of(stray), SCOPE, StateMapperTest::nowhere)).isEmpty();
   }
 
   @Test
   void aPodWhoseStatefulSetWasDeletedWithoutItStillBelongsToTheSet() {
-    GenericKubernetesResource orphan = Yaml.pod(1);
-    orphan.getMetadata().setOwnerReferences(List.of());
+    ObjectNode orphan = Yaml.pod(1);
+    Json.with(orphan, "metadata").remove("ownerReferences");
     assertThat(StateMapper.pods(List.of(orphan), SCOPE, StateMapperTest::nowhere)).isEmpty();
 
-    orphan.getMetadata().setLabels(Map.of("statefulset.kubernetes.io/pod-name", "mongo-1"));
+    Json.with(orphan, "metadata", "labels").put("statefulset.kubernetes.io/pod-name", "mongo-1");
     assertThat(StateMapper.pods(List.of(orphan), SCOPE, StateMapperTest::nowhere))
         .extracting(Pod::name)
         .containsExactly("mongo-1");
@@ -81,10 +84,10 @@ class StateMapperTest {
   @ParameterizedTest
   @CsvSource({"orphan, false", "foregroundDeletion, true"})
   void aStatefulSetThatIsDeletedWithoutItsPodsDoesNotEndThem(String finalizer, boolean deleting) {
-    GenericKubernetesResource set =
+    ObjectNode set =
         Yaml.object("{kind: StatefulSet, metadata: {name: mongo, namespace: shop}, spec: {}}");
-    set.getMetadata().setDeletionTimestamp("2026-11-23T07:00:00Z");
-    set.getMetadata().setFinalizers(List.of(finalizer));
+    Json.with(set, "metadata").put("deletionTimestamp", "2026-11-23T07:00:00Z");
+    Json.with(set, "metadata").putArray("finalizers").add(finalizer);
     assertThat(StateMapper.statefulSet(set, true))
         .isInstanceOfSatisfying(
             StatefulSetView.Known.class, it -> assertThat(it.deleting()).isEqualTo(deleting));
@@ -92,8 +95,8 @@ class StateMapperTest {
 
   @Test
   void aDeletedPodIsTerminating() {
-    GenericKubernetesResource pod = Yaml.pod(1);
-    pod.getMetadata().setDeletionTimestamp("2026-11-23T07:00:00Z");
+    ObjectNode pod = Yaml.pod(1);
+    Json.with(pod, "metadata").put("deletionTimestamp", "2026-11-23T07:00:00Z");
     assertThat(StateMapper.pods(List.of(pod), SCOPE, StateMapperTest::nowhere))
         .allMatch(Pod::terminating);
   }
@@ -133,17 +136,17 @@ class StateMapperTest {
 
   @Test
   void claimsAreFoundByTheirTemplateEvenWithoutAPod() {
-    GenericKubernetesResource set =
+    ObjectNode set =
         Yaml.object(
             """
             kind: StatefulSet
             metadata: {name: mongo}
             spec: {volumeClaimTemplates: [{metadata: {name: data}}]}
             """);
-    List<GenericKubernetesResource> claims =
+    List<ObjectNode> claims =
         List.of(
             claim("data-mongo-4"), claim("data-mongo-x"), claim("logs-mongo-0"), claim("other"));
-    assertThat(StateMapper.claims(claims, set))
+    assertThat(StateMapper.claims(claims, new StatefulSetObject(set)))
         .containsExactly(new Claim("data-mongo-4", 4, "uid-data-mongo-4"));
   }
 
@@ -151,7 +154,7 @@ class StateMapperTest {
     return Optional.empty();
   }
 
-  private static GenericKubernetesResource claim(String name) {
+  private static ObjectNode claim(String name) {
     return Yaml.object(
         "{kind: PersistentVolumeClaim, metadata: {name: %1$s, uid: uid-%1$s}}".formatted(name));
   }
@@ -163,11 +166,10 @@ class StateMapperTest {
     "setkeeper.io/paused, 1a2b, ''"
   })
   void theMarksOfAPlanSayThatItHasNotEnded(String annotation, String keyFile, String command) {
-    GenericKubernetesResource set = Yaml.pod(1);
-    set.getMetadata().setAnnotations(Map.of(annotation, "false"));
-    Map<String, ?> metadata =
-        Map.of("annotations", Map.of("rotate.setkeeper.io/key-file", keyFile));
-    set.getAdditionalProperties().put("spec", Map.of("template", Map.of("metadata", metadata)));
+    ObjectNode set = Yaml.pod(1);
+    Json.with(set, "metadata", "annotations").put(annotation, "false");
+    Json.with(set, "spec", "template", "metadata", "annotations")
+        .put("rotate.setkeeper.io/key-file", keyFile);
 
     assertThat(StateMapper.statefulSet(set, true))
         .isInstanceOfSatisfying(

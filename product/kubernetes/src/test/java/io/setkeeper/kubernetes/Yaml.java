@@ -2,20 +2,22 @@ package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Untyped objects from YAML manifests. */
+/** JSON trees from YAML manifests. */
 final class Yaml {
   private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
   private Yaml() {}
 
-  static GenericKubernetesResource object(String yaml) {
+  static ObjectNode object(String yaml) {
     // Without this line, text that begins with a brace is parsed as JSON.
-    return SERIALIZATION.unmarshal("---\n" + yaml, GenericKubernetesResource.class);
+    return SERIALIZATION.convertValue(
+        SERIALIZATION.unmarshal("---\n" + yaml, GenericKubernetesResource.class), ObjectNode.class);
   }
 
   /** A pod of the recipe's StatefulSet. */
-  static GenericKubernetesResource pod(int ordinal) {
+  static ObjectNode pod(int ordinal) {
     return object(
         """
         apiVersion: v1

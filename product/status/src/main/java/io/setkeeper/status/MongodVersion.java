@@ -2,6 +2,7 @@ package io.setkeeper.status;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -47,18 +48,18 @@ public record MongodVersion(List<String> versions, boolean standIn) {
         pods.stream()
             .flatMap(
                 pod ->
-                    mongods(set, pod, "status", "containerStatuses")
-                        .flatMap(m -> version(set, pod, m)))
+                    new PodObject(pod)
+                        .status(set.container()).stream().flatMap(m -> version(set, pod, m)))
             .distinct()
             .sorted()
             .toList(),
         pods.stream()
-            .flatMap(pod -> mongods(set, pod, "status", "containerStatuses"))
+            .flatMap(pod -> new PodObject(pod).status(set.container()).stream())
             .anyMatch(status -> Json.text(status, "imageID").startsWith(STANDIN_ID)));
   }
 
-  private static Stream<ObjectNode> mongods(MongoSet set, JsonNode pod, String... path) {
-    return Fields.objects(pod, path).stream()
+  private static Stream<ObjectNode> mongods(MongoSet set, JsonNode pod) {
+    return Fields.objects(pod, "spec", "containers").stream()
         .filter(container -> Json.text(container, "name").equals(set.container()));
   }
 
@@ -66,7 +67,7 @@ public record MongodVersion(List<String> versions, boolean standIn) {
     String id = Json.text(status, "imageID");
     return id.startsWith(STANDIN_ID) || id.startsWith(MONGOD_ID)
         ? Stream.of(id.substring(id.indexOf('@') + 1))
-        : Stream.concat(Stream.of(status), mongods(set, pod, "spec", "containers"))
+        : Stream.concat(Stream.of(status), mongods(set, pod))
             .map(container -> Json.text(container, "image"))
             .flatMap(MongodVersion::ofTag)
             .limit(1);

@@ -2,14 +2,13 @@ package io.setkeeper.status;
 
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
-import java.time.InstantSource;
 import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.remote.cluster.Kube;
@@ -21,7 +20,7 @@ import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.backup.BackupContainer;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.ProblemReader;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +39,8 @@ public final class StatusReader implements AutoCloseable {
   private final InstantSource clock;
   private Optional<Snapshot> last = Optional.empty();
 
-  private StatusReader(Kube kube, Place place, MongoSet set, SetReader reader, InstantSource clock) {
+  private StatusReader(
+      Kube kube, Place place, MongoSet set, SetReader reader, InstantSource clock) {
     this.clock = clock;
     this.problems = new ProblemReader(kube, place, set.namespace());
     this.kube = kube;
@@ -60,7 +60,8 @@ public final class StatusReader implements AutoCloseable {
   }
 
   /** Does the same with another clock. */
-  public static StatusReader of(Kube kube, Place place, MongoSet set, MongodAccess access, InstantSource clock) {
+  public static StatusReader of(
+      Kube kube, Place place, MongoSet set, MongodAccess access, InstantSource clock) {
     return new StatusReader(kube, place, set, SetReader.open(kube, place, set, access), clock);
   }
 
@@ -77,7 +78,7 @@ public final class StatusReader implements AutoCloseable {
             .collect(toUnmodifiableMap(Json::name, c -> Json.text(c, "status", "phase")));
     Optional<? extends JsonNode> statefulSet =
         kube.find(Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name()));
-    int wanted = statefulSet.map(it -> Fields.number(it, 1, "spec", "replicas")).orElse(0);
+    int wanted = statefulSet.map(it -> new StatefulSetObject(it).replicas()).orElse(0);
     Snapshot snapshot = reader.tellingSnapshot();
     last = Optional.of(snapshot);
     SetStatus status =

@@ -1,8 +1,8 @@
 package io.setkeeper.sandbox;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.sandbox.kinds.Kinds;
-import io.setkeeper.sandbox.kube.Meta;
 import io.setkeeper.sandbox.store.ObjectStore;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;

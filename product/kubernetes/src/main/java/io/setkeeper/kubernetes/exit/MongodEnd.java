@@ -2,10 +2,10 @@ package io.setkeeper.kubernetes.exit;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
-import io.setkeeper.manifests.template.PodTemplate;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -25,19 +25,18 @@ public record MongodEnd(
     Container container, String id, int exitCode, String cause, String log, boolean isRestarted) {
 
   /** Reads a pod. Empty if its mongod has not failed, or if it is not known what runs mongod. */
-  public static Optional<MongodEnd> of(JsonNode pod) {
-    if (Fields.objects(pod, "status", "containerStatuses").stream().noneMatch(MongodEnd::failed)) {
+  public static Optional<MongodEnd> of(JsonNode tree) {
+    PodObject pod = new PodObject(tree);
+    if (pod.containerStatuses().stream().noneMatch(MongodEnd::failed)) {
       return Optional.empty();
     }
-    return new PodTemplate(pod.path("spec"), ConfigMaps.NONE)
+    return pod.template(ConfigMaps.NONE)
         .member()
         .map(Mongod::container)
         .flatMap(
             container ->
-                Fields.objects(pod, "status", "containerStatuses").stream()
-                    .filter(status -> Json.text(status, "name").equals(container.name()))
+                pod.status(container.name())
                     .filter(MongodEnd::failed)
-                    .findFirst()
                     .map(status -> of(container, status)));
   }
 

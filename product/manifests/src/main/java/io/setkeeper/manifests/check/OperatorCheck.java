@@ -2,6 +2,7 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public final class OperatorCheck implements Check {
   /** The operator that a StatefulSet belongs to. */
   public static Optional<String> operator(JsonNode statefulSet) {
     Map<String, String> labels = Fields.strings(statefulSet, "metadata", "labels");
-    return Fields.objects(statefulSet, "metadata", "ownerReferences").stream()
+    return Meta.owners(statefulSet).stream()
         .filter(owner -> OWNERS.contains(Json.text(owner, "kind")))
         .map(owner -> "%s %s".formatted(Json.text(owner, "kind"), Json.text(owner, "name")))
         .findFirst()

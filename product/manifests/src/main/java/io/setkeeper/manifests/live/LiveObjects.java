@@ -1,7 +1,7 @@
 package io.setkeeper.manifests.live;
 
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Step;
@@ -73,10 +73,8 @@ public final class LiveObjects {
             && Json.text(item.tree(), "metadata", "labels", MANAGER).equals("setkeeper");
     return record
         ? Optional.of("the sidecar")
-        : Fields.objects(item.tree(), "metadata", "ownerReferences").stream()
-            .filter(owner -> Fields.flag(owner, "controller"))
-            .flatMap(o -> bundle.find(Json.text(o, "kind"), Json.text(o, "name"), item).stream())
-            .map(Item::toString)
-            .findFirst();
+        : Meta.controller(item.tree())
+            .flatMap(owner -> bundle.find(Meta.kind(owner), Json.text(owner, "name"), item))
+            .map(Item::toString);
   }
 }

@@ -36,16 +36,15 @@ public record DeclaredSet(
    */
   public static Optional<DeclaredSet> of(Item item, Bundle bundle) {
     PodTemplate template =
-        new PodTemplate(
-            item.tree().at(Pods.POD), name -> bundle.find("ConfigMap", name, item).map(Item::tree));
+        new StatefulSetObject(item.tree())
+            .template(name -> bundle.find("ConfigMap", name, item).map(Item::tree));
     return template.member().map(member -> of(item, template, member));
   }
 
   private static DeclaredSet of(Item item, PodTemplate template, Mongod member) {
     SortedMap<String, String> labels =
         sorted(Fields.strings(item.tree(), "spec", "template", "metadata", "labels"));
-    SortedMap<String, String> selector =
-        sorted(Fields.strings(item.tree(), "spec", "selector", "matchLabels"));
+    SortedMap<String, String> selector = sorted(new StatefulSetObject(item.tree()).selector());
     return new DeclaredSet(
         item,
         template,
@@ -71,7 +70,7 @@ public record DeclaredSet(
 
   /** The number of pods. */
   public int replicas() {
-    return Fields.number(item.tree(), 1, "spec", "replicas");
+    return new StatefulSetObject(item.tree()).replicas();
   }
 
   /** The pod's spec. */
@@ -105,7 +104,7 @@ public record DeclaredSet(
 
   /** The governing Service's name; empty if none is named. */
   public String service() {
-    return Json.text(item.tree(), "spec", "serviceName");
+    return new StatefulSetObject(item.tree()).service();
   }
 
   /** The port of the mongods. */
@@ -124,6 +123,6 @@ public record DeclaredSet(
 
   /** The templates of the claims. */
   public List<? extends JsonNode> claims() {
-    return Fields.objects(item.tree(), "spec", "volumeClaimTemplates");
+    return new StatefulSetObject(item.tree()).claimTemplates();
   }
 }

@@ -1,8 +1,8 @@
 package io.setkeeper.remote.cluster;
 
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.Refusal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -129,8 +129,8 @@ public final class Creation {
   }
 
   private static String kept(Manifest manifest, JsonNode there) {
-    int now = Fields.number(there, 1, "spec", "replicas");
-    int wanted = Fields.number(manifest.object(), 1, "spec", "replicas");
+    int now = new StatefulSetObject(there).replicas();
+    int wanted = new StatefulSetObject(manifest.object()).replicas();
     return manifest.ref().type().equals(Kind.STATEFUL_SET) && now != wanted
         ? " kept with %d replicas, not %d".formatted(now, wanted)
         : " kept";

@@ -2,9 +2,10 @@ package io.setkeeper.remote.cluster;
 
 import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.SetScopes;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -53,38 +54,37 @@ public record MongoSet(
 
   /** The pod template of a StatefulSet, with mongod's config file if it is in a ConfigMap. */
   public static PodTemplate template(Kube kube, JsonNode statefulSet) {
-    return new PodTemplate(
-        Json.at(statefulSet, "spec", "template", "spec"),
-        name -> configMap(kube, Json.namespace(statefulSet), name));
+    return new StatefulSetObject(statefulSet)
+        .template(name -> configMap(kube, Json.namespace(statefulSet), name));
   }
 
   /** Does the same without reading config files. */
   public static Optional<MongoSet> of(JsonNode statefulSet) {
-    JsonNode pod = Json.at(statefulSet, "spec", "template", "spec");
-    return of(statefulSet, new PodTemplate(pod, ConfigMaps.NONE));
+    return of(statefulSet, new StatefulSetObject(statefulSet).template(ConfigMaps.NONE));
   }
 
   private static Optional<MongoSet> of(JsonNode statefulSet, PodTemplate template) {
-    return template.member().filter(Mongod::mayBeMember).map(member -> of(statefulSet, member));
+    return template
+        .member()
+        .filter(Mongod::mayBeMember)
+        .map(member -> of(new StatefulSetObject(statefulSet), member));
   }
 
-  private static MongoSet of(JsonNode statefulSet, Mongod member) {
-    SetScope scope = SetScopes.of(statefulSet.toString());
+  private static MongoSet of(StatefulSetObject statefulSet, Mongod member) {
+    SetScope scope = SetScopes.of(statefulSet);
     return new MongoSet(
         scope.namespace(),
         scope.statefulSet(),
         member.setName().orElse(scope.statefulSet()),
-        Fields.number(statefulSet, 1, "spec", "replicas"),
-        Fields.number(statefulSet, 0, "spec", "ordinals", "start"),
+        statefulSet.replicas(),
+        statefulSet.firstOrdinal(),
         scope.service(),
         scope.domain(),
         member.container().name(),
         member.port(),
         member.demandsTls(),
         member.demandsLogin(),
-        Fields.objects(statefulSet, "spec", "volumeClaimTemplates").stream()
-            .map(Json::name)
-            .toList());
+        statefulSet.claimTemplates().stream().map(Json::name).toList());
   }
 
   private static Optional<? extends JsonNode> configMap(Kube kube, String namespace, String name) {
@@ -101,7 +101,7 @@ public record MongoSet(
    * @param configMaps those of the pod's namespace; mongod's config file may be in one
    */
   public static Optional<Integer> portOf(JsonNode pod, ConfigMaps configMaps) {
-    return new PodTemplate(pod.path("spec"), configMaps).member().map(Mongod::port);
+    return new PodObject(pod).template(configMaps).member().map(Mongod::port);
   }
 
   /** The replica sets in a namespace. */

@@ -3,6 +3,7 @@ package io.setkeeper.remote.cluster;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -43,21 +44,21 @@ public record PodInfo(
       Comparator.<PodInfo>comparingInt(pod -> pod.name().length()).thenComparing(PodInfo::name);
 
   /** Reads a pod. */
-  public static PodInfo of(JsonNode pod) {
-    List<String> names = names(pod);
-    List<ObjectNode> statuses =
-        Stream.of("containerStatuses", "initContainerStatuses")
-            .flatMap(field -> Fields.objects(pod, "status", field).stream())
-            .filter(status -> names.contains(Json.text(status, "name")))
-            .toList();
+  public static PodInfo of(JsonNode tree) {
+    PodObject pod = new PodObject(tree);
+    List<String> names = names(tree);
     List<Container> containers =
-        names.stream().map(name -> container(name, find(statuses, name))).toList();
+        names.stream().map(name -> container(name, pod.status(name))).toList();
     return new PodInfo(
-        Json.name(pod),
-        (int) statuses.stream().filter(s -> s.path("ready").asBoolean(false)).count(),
+        pod.name(),
+        (int)
+            names.stream()
+                .flatMap(name -> pod.status(name).stream())
+                .filter(status -> Fields.flag(status, "ready"))
+                .count(),
         status(pod, containers),
-        Json.text(pod, "status", "podIP"),
-        Json.text(pod, "metadata", "labels", OwnPod.ROLE),
+        pod.ip().orElse(""),
+        pod.label(OwnPod.ROLE),
         containers);
   }
 
@@ -72,10 +73,6 @@ public record PodInfo(
                 .filter(c -> Json.text(c, "restartPolicy").equals("Always")))
         .map(c -> Json.text(c, "name"))
         .toList();
-  }
-
-  private static Optional<ObjectNode> find(List<ObjectNode> statuses, String name) {
-    return statuses.stream().filter(s -> Json.text(s, "name").equals(name)).findFirst();
   }
 
   private static Container container(String name, Optional<ObjectNode> status) {
@@ -100,15 +97,15 @@ public record PodInfo(
         : OptionalLong.empty();
   }
 
-  private static String status(JsonNode pod, List<Container> containers) {
-    if (Json.has(pod, "metadata", "deletionTimestamp")) {
+  private static String status(PodObject pod, List<Container> containers) {
+    if (pod.isTerminating()) {
       return "Terminating";
     }
     return containers.stream()
         .map(Container::waiting)
         .filter(waiting -> !waiting.isEmpty())
         .findFirst()
-        .orElseGet(() -> Json.text(pod, "status", "phase"));
+        .orElseGet(pod::phase);
   }
 
   /** Whether the pod runs and every container is ready. */

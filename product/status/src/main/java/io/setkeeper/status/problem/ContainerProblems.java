@@ -4,6 +4,7 @@ import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.kubernetes.exit.MongodEnd;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -28,9 +29,7 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
   record Run(String pod, String container, int restarts) {}
 
   Stream<Problem> of(JsonNode pod) {
-    return Stream.of("initContainerStatuses", "containerStatuses")
-        .flatMap(field -> Fields.objects(pod, "status", field).stream())
-        .flatMap(status -> of(pod, status).stream());
+    return new PodObject(pod).allStatuses().stream().flatMap(status -> of(pod, status).stream());
   }
 
   private Optional<Problem> of(JsonNode pod, JsonNode status) {

@@ -2,6 +2,7 @@ package io.setkeeper.status.problem;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -35,10 +36,10 @@ record ProbeProblems(SetObjects set, Commands commands) {
   }
 
   Stream<Problem> of(JsonNode pod) {
-    return Stream.of("initContainerStatuses", "containerStatuses")
-        .flatMap(field -> Fields.objects(pod, "status", field).stream())
-        .filter(status -> Json.has(status, "state", "running") && !Fields.flag(status, "ready"))
-        .flatMap(status -> of(pod, status).stream());
+    return new PodObject(pod)
+        .allStatuses().stream()
+            .filter(status -> Json.has(status, "state", "running") && !Fields.flag(status, "ready"))
+            .flatMap(status -> of(pod, status).stream());
   }
 
   private Optional<Problem> of(JsonNode pod, JsonNode status) {

@@ -1,8 +1,9 @@
 package io.setkeeper.status.problem;
 
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
@@ -46,11 +47,12 @@ public record SetObjects(
 
   private static SetObjects read(Kube kube, String namespace, JsonNode statefulSet) {
     List<JsonNode> pods =
-        kube.list(Kind.POD, namespace).stream().filter(pod -> owns(statefulSet, pod)).toList();
+        kube.list(Kind.POD, namespace).stream()
+            .filter(new StatefulSetObject(statefulSet)::owns)
+            .toList();
     Set<String> used =
         pods.stream()
-            .flatMap(pod -> Fields.objects(pod, "spec", "volumes").stream())
-            .map(volume -> Json.text(volume, "persistentVolumeClaim", "claimName"))
+            .flatMap(pod -> new PodObject(pod).claims().stream())
             .collect(Collectors.toSet());
     return new SetObjects(
         statefulSet,
@@ -70,14 +72,9 @@ public record SetObjects(
     }
   }
 
-  private static boolean owns(JsonNode statefulSet, JsonNode pod) {
-    return Fields.objects(pod, "metadata", "ownerReferences").stream()
-        .anyMatch(owner -> Json.text(owner, "uid").equals(Json.uid(statefulSet)));
-  }
-
   /** The number of pods that the StatefulSet wants. */
   public int replicas() {
-    return Fields.number(statefulSet, 1, "spec", "replicas");
+    return new StatefulSetObject(statefulSet).replicas();
   }
 
   /** The StatefulSet's name, as kubectl takes it. */

@@ -1,9 +1,9 @@
 package io.setkeeper.sandbox.api;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.kube.DisruptionBudget;
-import io.setkeeper.sandbox.kube.Pods;
 import io.setkeeper.sandbox.store.DeleteOptions;
 import io.setkeeper.sandbox.store.Mode;
 import io.setkeeper.sandbox.store.ObjectStore;
@@ -47,7 +47,9 @@ final class Evictions {
    */
   private synchronized void evict(Target target, DeleteOptions options, Mode mode) {
     ObjectNode pod = store.get(Kinds.POD, target.namespace(), target.name());
-    if (!Json.terminating(pod) && !Pods.ended(pod) && !Pods.phase(pod).equals("Pending")) {
+    if (!Json.terminating(pod)
+        && !new PodObject(pod).hasEnded()
+        && !new PodObject(pod).phase().equals("Pending")) {
       askBudget(pod);
     }
     DeleteOptions thisPod = options.onlyUid(options.uid().orElse(Json.uid(pod)));
@@ -78,7 +80,7 @@ final class Evictions {
     boolean unreadyMayGo =
         count.isMet()
             || Json.text(budget, "spec", "unhealthyPodEvictionPolicy").equals("AlwaysAllow");
-    return count.allowed() > 0 || (unreadyMayGo && !Pods.ready(pod));
+    return count.allowed() > 0 || (unreadyMayGo && !new PodObject(pod).isRunningAndReady());
   }
 
   private List<ObjectNode> beside(ObjectNode pod, ResourceType type) {

@@ -1,6 +1,7 @@
 package io.setkeeper.sandbox.api;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.Reason;
@@ -10,9 +11,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -97,19 +95,13 @@ final class Logs {
           .formatted(container, Json.name(pod));
     }
     String waiting =
-        status(pod, container)
+        new PodObject(pod)
+            .status(container)
             .map(status -> Json.text(status, "state", "waiting", "reason"))
             .filter(reason -> !reason.isEmpty())
             .orElse("ContainerCreating");
     return "container \"%s\" in pod \"%s\" is waiting to start: %s"
         .formatted(container, Json.name(pod), waiting);
-  }
-
-  private static Optional<JsonNode> status(ObjectNode pod, String container) {
-    return Stream.of("containerStatuses", "initContainerStatuses")
-        .flatMap(field -> Json.at(pod, "status", field).valueStream())
-        .filter(status -> Json.text(status, "name").equals(container))
-        .findFirst();
   }
 
   /**
@@ -119,7 +111,7 @@ final class Logs {
     return store
         .find(Kinds.POD, target.namespace(), target.name())
         .filter(now -> Json.uid(now).equals(Json.uid(pod)))
-        .flatMap(now -> status(now, container))
+        .flatMap(now -> new PodObject(now).status(container))
         .filter(status -> !Json.has(status, "state", "terminated"))
         .isPresent();
   }

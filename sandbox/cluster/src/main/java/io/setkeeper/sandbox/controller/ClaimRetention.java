@@ -1,7 +1,7 @@
 package io.setkeeper.sandbox.controller;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kube.Meta;
+import io.setkeeper.manifests.json.Meta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

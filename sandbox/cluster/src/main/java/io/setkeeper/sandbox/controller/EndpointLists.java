@@ -2,8 +2,8 @@ package io.setkeeper.sandbox.controller;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kube.Meta;
-import io.setkeeper.sandbox.kube.Pods;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,8 +49,8 @@ final class EndpointLists {
     return view.pods().stream()
         .filter(p -> Json.namespace(p).equals(Json.namespace(service)))
         .filter(p -> Fields.matches(selector, Meta.labels(p)))
-        .filter(p -> Pods.ip(p).isPresent() && !Pods.ended(p))
-        .sorted(Comparator.comparing(p -> Pods.ip(p).orElse("")))
+        .filter(p -> new PodObject(p).ip().isPresent() && !new PodObject(p).hasEnded())
+        .sorted(Comparator.comparing(p -> new PodObject(p).ip().orElse("")))
         .toList();
   }
 
@@ -106,11 +106,11 @@ final class EndpointLists {
   }
 
   private static boolean ready(ObjectNode service, ObjectNode pod) {
-    return publishes(service) || (Pods.ready(pod) && !Json.terminating(pod));
+    return publishes(service) || (new PodObject(pod).isRunningAndReady() && !Json.terminating(pod));
   }
 
   private static ObjectNode address(ObjectNode service, ObjectNode pod) {
-    ObjectNode address = Json.object().put("ip", Pods.ip(pod).orElse(""));
+    ObjectNode address = Json.object().put("ip", new PodObject(pod).ip().orElse(""));
     hostname(service, pod).ifPresent(name -> address.put("hostname", name));
     address.put("nodeName", Json.text(pod, "spec", "nodeName"));
     address.set("targetRef", target(pod));
@@ -179,10 +179,10 @@ final class EndpointLists {
     ArrayNode list = slice.putArray("endpoints");
     for (ObjectNode pod : pods) {
       ObjectNode endpoint = list.addObject();
-      endpoint.putArray("addresses").add(Pods.ip(pod).orElse(""));
+      endpoint.putArray("addresses").add(new PodObject(pod).ip().orElse(""));
       Json.with(endpoint, "conditions")
           .put("ready", ready(service, pod))
-          .put("serving", Pods.ready(pod))
+          .put("serving", new PodObject(pod).isRunningAndReady())
           .put("terminating", Json.terminating(pod));
       hostname(service, pod).ifPresent(name -> endpoint.put("hostname", name));
       endpoint.put("nodeName", Json.text(pod, "spec", "nodeName"));

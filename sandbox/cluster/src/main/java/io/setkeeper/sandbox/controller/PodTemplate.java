@@ -2,7 +2,8 @@ package io.setkeeper.sandbox.controller;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kube.Meta;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,8 +31,8 @@ final class PodTemplate {
     }
     Json.with(metadata, "labels")
         .put("apps.kubernetes.io/pod-index", Integer.toString(ordinal))
-        .put(Revisions.LABEL, old ? revisions.current() : revisions.update())
-        .put("statefulset.kubernetes.io/pod-name", name);
+        .put(PodObject.REVISION, old ? revisions.current() : revisions.update())
+        .put(PodObject.POD_NAME, name);
     metadata.putArray("ownerReferences").add(Meta.reference(view.set(), true));
     pod.set("spec", spec(view, template, ordinal));
     return pod;

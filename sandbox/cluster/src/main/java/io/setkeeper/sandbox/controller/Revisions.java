@@ -2,7 +2,8 @@ package io.setkeeper.sandbox.controller;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kube.Meta;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -23,8 +24,6 @@ record Revisions(String current, String update, JsonNode currentTemplate) {
   /** The characters of Kubernetes' hashes. Without vowels, no words can appear. */
   private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
 
-  static final String LABEL = "controller-revision-hash";
-
   static Revisions of(SetView view) {
     String update = view.name() + "-" + hash(view.template());
     String current = Fields.optional(view.set(), "status", "currentRevision").orElse(update);
@@ -40,7 +39,7 @@ record Revisions(String current, String update, JsonNode currentTemplate) {
   }
 
   static String of(JsonNode pod) {
-    return Meta.labels(pod).getOrDefault(LABEL, "");
+    return new PodObject(pod).revision();
   }
 
   /** The ControllerRevision that stores the latest template, if it must still be created. */

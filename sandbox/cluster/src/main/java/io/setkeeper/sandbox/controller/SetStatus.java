@@ -2,7 +2,7 @@ package io.setkeeper.sandbox.controller;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kube.Pods;
+import io.setkeeper.manifests.model.PodObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +28,7 @@ final class SetStatus {
     List<ObjectNode> pods = view.own();
     List<ObjectNode> live = pods.stream().filter(p -> !Json.terminating(p)).toList();
     int replicas = pods.size();
-    int ready = count(pods, Pods::ready);
+    int ready = count(pods, it -> new PodObject(it).isRunningAndReady());
     int updated = count(live, p -> Revisions.of(p).equals(revisions.update()));
     int current = count(live, p -> Revisions.of(p).equals(revisions.current()));
     // The update is complete when all pods are ready and have the new revision. That revision then
@@ -47,19 +47,13 @@ final class SetStatus {
 
   /** Whether the pod has been ready for at least {@code minReadySeconds}. */
   static boolean available(SetView view, JsonNode pod) {
-    return Pods.ready(pod) && !availableAt(view, pod).isAfter(view.now());
+    return new PodObject(pod).isRunningAndReady() && !availableAt(view, pod).isAfter(view.now());
   }
 
   /** The time from which a ready pod counts as available. */
   static Instant availableAt(SetView view, JsonNode pod) {
     Duration wanted = Duration.ofSeconds(view.minReadySeconds());
-    return Fields.objects(pod, "status", "conditions").stream()
-        .filter(c -> Json.text(c, "type").equals("Ready"))
-        .flatMap(c -> Fields.optional(c, "lastTransitionTime").stream())
-        .map(Instant::parse)
-        .findFirst()
-        .orElse(Instant.EPOCH)
-        .plus(wanted);
+    return new PodObject(pod).readySince().orElse(Instant.EPOCH).plus(wanted);
   }
 
   private static int count(List<ObjectNode> pods, Predicate<ObjectNode> which) {

@@ -2,7 +2,8 @@ package io.setkeeper.sandbox.controller;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kube.Meta;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -35,16 +36,16 @@ record SetView(
   }
 
   String service() {
-    return Json.text(set, "spec", "serviceName");
+    return new StatefulSetObject(set).service();
   }
 
   int replicas() {
-    return Fields.number(set, 1, "spec", "replicas");
+    return new StatefulSetObject(set).replicas();
   }
 
   /** The ordinal of the first pod. */
   int start() {
-    return Fields.number(set, 0, "spec", "ordinals", "start");
+    return new StatefulSetObject(set).firstOrdinal();
   }
 
   boolean wants(int ordinal) {
@@ -74,7 +75,7 @@ record SetView(
   }
 
   List<ObjectNode> claimTemplates() {
-    return Fields.objects(set, "spec", "volumeClaimTemplates");
+    return new StatefulSetObject(set).claimTemplates();
   }
 
   String podName(int ordinal) {
@@ -91,11 +92,7 @@ record SetView(
 
   /** The ordinal in a pod's name; empty if the name does not belong to this set. */
   OptionalInt ordinal(JsonNode pod) {
-    String prefix = name() + "-";
-    String name = Json.name(pod);
-    String number = name.startsWith(prefix) ? name.substring(prefix.length()) : "";
-    boolean plain = number.matches("0|[1-9][0-9]{0,8}");
-    return plain ? OptionalInt.of(Integer.parseInt(number)) : OptionalInt.empty();
+    return StatefulSetObject.ordinal(Json.name(pod), name());
   }
 
   /** The pod with this ordinal, if the set manages one. */

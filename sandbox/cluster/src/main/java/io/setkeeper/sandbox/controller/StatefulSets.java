@@ -2,8 +2,8 @@ package io.setkeeper.sandbox.controller;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kube.Meta;
-import io.setkeeper.sandbox.kube.Pods;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -116,7 +116,7 @@ final class StatefulSets {
     if (Json.terminating(pod)) {
       return false;
     }
-    if (Pods.ended(pod)) {
+    if (new PodObject(pod).hasEnded()) {
       Note note =
           note(
               Note.Type.Warning,
@@ -125,7 +125,7 @@ final class StatefulSets {
       changes.add(delete(pod, List.of(note)));
       return false;
     }
-    if (Pods.ready(pod) && !SetStatus.available(view, pod)) {
+    if (new PodObject(pod).isRunningAndReady() && !SetStatus.available(view, pod)) {
       changes.add(new Change.LookAgain(SetStatus.availableAt(view, pod)));
     }
     return SetStatus.available(view, pod);
@@ -185,7 +185,8 @@ final class StatefulSets {
     for (ObjectNode pod : condemned) {
       // An unready pod is not deleted while a pod below it is unhealthy. Until then it blocks the
       // pods below it.
-      boolean held = !Pods.ready(pod) && !firstUnhealthy.equals(Optional.of(pod));
+      boolean held =
+          !new PodObject(pod).isRunningAndReady() && !firstUnhealthy.equals(Optional.of(pod));
       if (!Json.terminating(pod) && !(view.ordered() && held)) {
         changes.add(delete(pod, List.of(deleted(pod))));
       }
@@ -216,7 +217,7 @@ final class StatefulSets {
   }
 
   private static boolean healthy(ObjectNode pod) {
-    return Pods.ready(pod) && !Json.terminating(pod);
+    return new PodObject(pod).isRunningAndReady() && !Json.terminating(pod);
   }
 
   private int ordinal(ObjectNode pod) {

@@ -2,9 +2,9 @@ package io.setkeeper.sandbox.controller;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.sandbox.kube.Meta;
-import io.setkeeper.sandbox.kube.Pods;
+import io.setkeeper.manifests.model.PodObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,8 +96,10 @@ final class Volumes {
    */
   private boolean used(ObjectNode claim) {
     return view.pods().stream()
-        .filter(pod -> Json.namespace(pod).equals(Json.namespace(claim)) && !Pods.ended(pod))
-        .anyMatch(pod -> Pods.claims(pod).contains(Json.name(claim)));
+        .filter(
+            pod ->
+                Json.namespace(pod).equals(Json.namespace(claim)) && !new PodObject(pod).hasEnded())
+        .anyMatch(pod -> new PodObject(pod).claims().contains(Json.name(claim)));
   }
 
   private Optional<ObjectNode> volumeOf(ObjectNode claim) {

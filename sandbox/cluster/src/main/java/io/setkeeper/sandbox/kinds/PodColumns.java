@@ -6,8 +6,8 @@ import static io.setkeeper.sandbox.kinds.Columns.orNone;
 import static io.setkeeper.sandbox.kinds.Columns.text;
 import static io.setkeeper.sandbox.kinds.Columns.wide;
 
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.store.Column;
 import java.time.Instant;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ final class PodColumns {
   private PodColumns() {}
 
   private static List<ObjectNode> containers(ObjectNode pod) {
-    return Fields.objects(pod.path("status"), "containerStatuses");
+    return new PodObject(pod).containerStatuses();
   }
 
   private static String ready(ObjectNode pod) {

@@ -2,6 +2,7 @@ package io.setkeeper.sandbox.kinds;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.store.Causes;
 import io.setkeeper.sandbox.store.Rules;
 import java.util.List;
@@ -96,9 +97,7 @@ final class PodRules implements Rules {
    */
   @Override
   public long graceSeconds(ObjectNode pod) {
-    boolean over = List.of("Succeeded", "Failed").contains(Json.text(pod, "status", "phase"));
-    return over || Json.text(pod, "spec", "nodeName").isEmpty()
-        ? 0
-        : Json.number(pod, 30, "spec", "terminationGracePeriodSeconds");
+    PodObject view = new PodObject(pod);
+    return view.hasEnded() || view.node().isEmpty() ? 0 : view.specifiedGrace().toSeconds();
   }
 }

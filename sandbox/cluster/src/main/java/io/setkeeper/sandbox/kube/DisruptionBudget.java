@@ -1,6 +1,9 @@
 package io.setkeeper.sandbox.kube;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.sandbox.store.Selector;
 import java.util.List;
 import java.util.OptionalLong;
@@ -29,11 +32,14 @@ public record DisruptionBudget(long expected, long desired, long healthy) {
    */
   public static DisruptionBudget of(JsonNode budget, List<ObjectNode> pods, List<ObjectNode> sets) {
     List<ObjectNode> own = pods.stream().filter(pod -> selects(budget, pod)).toList();
-    long healthy = own.stream().filter(pod -> Pods.ready(pod) && !Json.terminating(pod)).count();
+    long healthy =
+        own.stream()
+            .filter(pod -> new PodObject(pod).isRunningAndReady() && !Json.terminating(pod))
+            .count();
     long replicas =
         sets.stream()
             .filter(set -> own.stream().anyMatch(pod -> Meta.controlledBy(pod, set)))
-            .mapToLong(set -> Json.number(set, 1, "spec", "replicas"))
+            .mapToLong(set -> new StatefulSetObject(set).replicas())
             .sum();
     OptionalLong unavailable = pods(Json.at(budget, "spec", "maxUnavailable"), replicas);
     if (unavailable.isPresent()) {

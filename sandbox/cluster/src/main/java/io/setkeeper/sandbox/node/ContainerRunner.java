@@ -2,10 +2,10 @@ package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.sandbox.controller.Note;
 import io.setkeeper.sandbox.controller.Signal;
-import io.setkeeper.sandbox.kube.Meta;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.kube.Meta;
-import io.setkeeper.sandbox.kube.Pods;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
@@ -51,8 +51,8 @@ final class HostNames {
   }
 
   private static void pod(StringBuilder file, ObjectNode service, ObjectNode pod) {
-    String address = Pods.ip(pod).orElse("");
-    if (address.isEmpty() || Pods.ended(pod)) {
+    String address = new PodObject(pod).ip().orElse("");
+    if (address.isEmpty() || new PodObject(pod).hasEnded()) {
       return;
     }
     String name = Json.name(service);
@@ -64,7 +64,7 @@ final class HostNames {
       }
     }
     boolean published = Fields.flag(service, "spec", "publishNotReadyAddresses");
-    if (published || (Pods.ready(pod) && !Json.terminating(pod))) {
+    if (published || (new PodObject(pod).isRunningAndReady() && !Json.terminating(pod))) {
       line(file, address, name, Json.namespace(pod));
     }
   }

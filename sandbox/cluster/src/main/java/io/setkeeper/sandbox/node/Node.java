@@ -2,13 +2,13 @@ package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.controller.Change;
 import io.setkeeper.sandbox.controller.Loop;
 import io.setkeeper.sandbox.controller.Recorder;
 import io.setkeeper.sandbox.controller.Writer;
 import io.setkeeper.sandbox.kinds.Kinds;
-import io.setkeeper.sandbox.kube.Meta;
-import io.setkeeper.sandbox.kube.Pods;
 import io.setkeeper.sandbox.store.DeleteOptions;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.ResourceType;
@@ -194,7 +194,7 @@ public final class Node implements AutoCloseable {
         boolean ours = Json.text(pod, "spec", "nodeName").equals(context.settings().name());
         if (Json.terminating(pod)) {
           end(pod, runner);
-        } else if (runner.isEmpty() && ours && !Pods.ended(pod)) {
+        } else if (runner.isEmpty() && ours && !new PodObject(pod).hasEnded()) {
           begin(pod);
         }
       }
@@ -210,7 +210,8 @@ public final class Node implements AutoCloseable {
 
   private void end(ObjectNode pod, Optional<PodRunner> runner) {
     if (runner.isPresent()) {
-      runner.get().terminate(Duration.ofSeconds(Pods.graceSeconds(pod)));
+      PodObject view = new PodObject(pod);
+      runner.get().terminate(view.grace(view.specifiedGrace()));
       return;
     }
     try {

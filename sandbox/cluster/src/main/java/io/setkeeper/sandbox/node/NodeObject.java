@@ -1,8 +1,8 @@
 package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.sandbox.kinds.Kinds;
-import io.setkeeper.sandbox.kube.Meta;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.Part;
 import java.time.Clock;

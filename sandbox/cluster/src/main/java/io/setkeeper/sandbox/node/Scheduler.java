@@ -1,10 +1,10 @@
 package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.controller.Change;
 import io.setkeeper.sandbox.controller.Note;
-import io.setkeeper.sandbox.kube.Meta;
-import io.setkeeper.sandbox.kube.Pods;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ final class Scheduler {
 
   private static List<Change> one(
       ObjectNode pod, Map<String, ObjectNode> claims, String node, Instant now) {
-    for (String claim : Pods.claims(pod)) {
+    for (String claim : new PodObject(pod).claims()) {
       Optional<ObjectNode> found =
           Optional.ofNullable(claims.get(Json.namespace(pod) + "/" + claim));
       if (found.isEmpty()) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.sandbox.Yaml;
 import io.setkeeper.sandbox.api.TestServer.Answer;
 import io.setkeeper.sandbox.kinds.Kinds;
-import io.setkeeper.sandbox.kube.Meta;
 import io.setkeeper.sandbox.store.DeleteOptions;
 import io.setkeeper.sandbox.store.Part;
 import java.nio.file.Path;

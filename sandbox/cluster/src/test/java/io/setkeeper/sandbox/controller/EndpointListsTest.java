@@ -3,8 +3,8 @@ package io.setkeeper.sandbox.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.sandbox.Yaml;
-import io.setkeeper.sandbox.kube.Meta;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,8 +1,8 @@
 package io.setkeeper.sandbox.controller;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.sandbox.Yaml;
-import io.setkeeper.sandbox.kube.Meta;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.Yaml;
 import io.setkeeper.sandbox.kinds.Kinds;
-import io.setkeeper.sandbox.kube.Pods;
 import io.setkeeper.sandbox.store.Part;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -380,7 +380,7 @@ class NodeIT {
         "");
     awaitRunning();
     soon().until(() -> node.container("/ready").equals("true"));
-    assertThat(node.pod().map(Pods::ready)).contains(false);
+    assertThat(node.pod().map(it -> new PodObject(it).isRunningAndReady())).contains(false);
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.setkeeper.sandbox.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.Yaml;
-import io.setkeeper.sandbox.kube.Pods;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,13 +37,16 @@ class PodStatusTest {
   @Test
   void aPodIsReadyWhenAllItsContainersAre() {
     ContainerSnapshot ready = container(RUNNING).with(true, true);
-    assertThat(Pods.ready(pod(List.of(ready, ready)))).isTrue();
-    assertThat(Pods.ready(pod(List.of(ready, container(RUNNING))))).isFalse();
+    assertThat(new PodObject(pod(List.of(ready, ready))).isRunningAndReady()).isTrue();
+    assertThat(new PodObject(pod(List.of(ready, container(RUNNING)))).isRunningAndReady())
+        .isFalse();
   }
 
   @Test
   void aPodIsPendingUntilAllContainersWereStarted() {
-    assertThat(Pods.phase(pod(List.of(container(RUNNING), ContainerSnapshot.fresh("side", "x")))))
+    assertThat(
+            new PodObject(pod(List.of(container(RUNNING), ContainerSnapshot.fresh("side", "x"))))
+                .phase())
         .isEqualTo("Pending");
   }
 
@@ -53,7 +56,7 @@ class PodStatusTest {
         container(RUNNING)
             .again(KILLED, new ContainerState.Waiting("CrashLoopBackOff", "back-off 10s"));
     ObjectNode pod = pod(List.of(crashed));
-    assertThat(Pods.phase(pod)).isEqualTo("Running");
+    assertThat(new PodObject(pod).phase()).isEqualTo("Running");
     assertThat(pod.at("/status/containerStatuses/0/state/waiting/reason").asString())
         .isEqualTo("CrashLoopBackOff");
     assertThat(pod.at("/status/containerStatuses/0/lastState/terminated/message").asString())
@@ -63,15 +66,15 @@ class PodStatusTest {
   @Test
   void aCrashedPodThatIsNeverRestartedHasFailed() {
     ObjectNode never = Yaml.parse("spec: {restartPolicy: Never}");
-    assertThat(Pods.phase(pod(never, List.of(), List.of(container(KILLED)), NOW)))
+    assertThat(new PodObject(pod(never, List.of(), List.of(container(KILLED)), NOW)).phase())
         .isEqualTo("Failed");
   }
 
   @Test
   void aPodWaitsForItsInitContainers() {
     ObjectNode pod = pod(Json.object(), List.of(container(RUNNING)), List.of(), NOW);
-    assertThat(Pods.phase(pod)).isEqualTo("Pending");
-    assertThat(Pods.condition(pod, "Initialized")).isFalse();
+    assertThat(new PodObject(pod).phase()).isEqualTo("Pending");
+    assertThat(new PodObject(pod).condition("Initialized")).isEmpty();
   }
 
   @Test

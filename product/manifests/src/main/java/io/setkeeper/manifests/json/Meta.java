@@ -1,7 +1,5 @@
-package io.setkeeper.sandbox.kube;
+package io.setkeeper.manifests.json;
 
-import io.setkeeper.manifests.json.Fields;
-import io.setkeeper.manifests.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

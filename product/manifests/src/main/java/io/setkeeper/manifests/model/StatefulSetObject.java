@@ -1,0 +1,83 @@
+package io.setkeeper.manifests.model;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A read-only view of a StatefulSet. A field that is missing has the API server's default. */
+public record StatefulSetObject(JsonNode tree) {
+
+  /** The ordinal in {@code <prefix>-<ordinal>}, as the names of pods and claims have it. */
+  public static OptionalInt ordinal(String name, String prefix) {
+    String digits = name.startsWith(prefix + "-") ? name.substring(prefix.length() + 1) : "";
+    return digits.matches("0|[1-9][0-9]{0,8}")
+        ? OptionalInt.of(Integer.parseInt(digits))
+        : OptionalInt.empty();
+  }
+
+  public String name() {
+    return Json.name(tree);
+  }
+
+  /** The number of pods that the StatefulSet wants. */
+  public int replicas() {
+    return Fields.number(tree, 1, "spec", "replicas");
+  }
+
+  /** The ordinal of the first pod. */
+  public int firstOrdinal() {
+    return Fields.number(tree, 0, "spec", "ordinals", "start");
+  }
+
+  /** The name of the governing Service; empty if none is named. */
+  public String service() {
+    return Json.text(tree, "spec", "serviceName");
+  }
+
+  /** The labels by which the StatefulSet selects its pods. */
+  public Map<String, String> selector() {
+    return Fields.strings(tree, "spec", "selector", "matchLabels");
+  }
+
+  /** What the pods run. */
+  public PodTemplate template(ConfigMaps configMaps) {
+    return new PodTemplate(tree.at(Pods.POD), configMaps);
+  }
+
+  public List<ObjectNode> claimTemplates() {
+    return Fields.objects(tree, "spec", "volumeClaimTemplates");
+  }
+
+  /** Whether an object, such as a pod, names this StatefulSet as an owner. */
+  public boolean owns(JsonNode object) {
+    return Meta.owners(object).stream().anyMatch(it -> Json.text(it, "uid").equals(Json.uid(tree)));
+  }
+
+  /** Whether the status describes the present spec. */
+  public boolean isSeenByController() {
+    return Fields.number(tree, 0, "status", "observedGeneration")
+        >= Fields.number(tree, 0, "metadata", "generation");
+  }
+
+  /** The revision that all pods had when the last rollout was complete. */
+  public String currentRevision() {
+    return Json.text(tree, "status", "currentRevision");
+  }
+
+  /** The revision of the template that the controller has seen last. */
+  public String updateRevision() {
+    return Json.text(tree, "status", "updateRevision");
+  }
+
+  /** The number of pods that have the {@link #updateRevision}. */
+  public int updatedReplicas() {
+    return Fields.number(tree, 0, "status", "updatedReplicas");
+  }
+}
