@@ -1,5 +1,8 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.manifests.template.PodTemplate;
+import java.util.Optional;
 import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.mongodb.backup.BackupReport;
 
@@ -9,8 +12,17 @@ import io.setkeeper.mongodb.backup.BackupReport;
  * @param sentence what can be restored, and what the last proof said
  */
 public record BackupStatus(BackupReport report, String sentence) {
-  /** The state that a report describes. */
-  public static BackupStatus of(String set, BackupReport report, ReportText text) {
-    return new BackupStatus(report, text.of(set, report));
+  /**
+   * The state that a report describes.
+   *
+   * @param template the pod template, whose flags may show a role in a sharded cluster
+   * @param primary what the primary reports; its data may show such a role, too
+   */
+  static BackupStatus of(
+      String set, BackupReport report, PodTemplate template, Optional<Compatibility> primary, ReportText text) {
+    boolean sharded =
+        template.member().filter(it -> it.has("--shardsvr", "--configsvr")).isPresent()
+            || primary.filter(Compatibility::sharded).isPresent();
+    return new BackupStatus(report, sharded ? text.ofSharded(set, report) : text.of(set, report));
   }
 }

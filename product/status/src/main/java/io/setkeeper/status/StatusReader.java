@@ -2,6 +2,7 @@ package io.setkeeper.status;
 
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
@@ -84,7 +85,7 @@ public final class StatusReader implements AutoCloseable {
     SetStatus status =
         Assessment.of(set, snapshot, pods, clock.instant(), place::rssMiB)
             .with(MongodVersion.of(set, own))
-            .with(statefulSet.filter(it -> BackupContainer.isIn(it)).map(_ -> backup(own)));
+            .with(statefulSet.filter(it -> BackupContainer.isIn(it)).map(it -> backup(it, own, snapshot)));
     return new StatusSnapshot(
         wanted,
         pods,
@@ -107,10 +108,12 @@ public final class StatusReader implements AutoCloseable {
     return reader.send(pod, request);
   }
 
-  private BackupStatus backup(List<JsonNode> own) {
+  private BackupStatus backup(JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
     return BackupStatus.of(
         set.setName(),
         BackupContainer.report(own.stream()),
+MongoSet.template(kube, statefulSet),
+snapshot.ownMongod() instanceof Mongod.InSet in ? in.compatibility() : Optional.empty(),
         new ReportText(clock.instant(), ZoneId.systemDefault()));
   }
 

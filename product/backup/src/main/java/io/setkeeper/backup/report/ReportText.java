@@ -43,16 +43,30 @@ public record ReportText(Instant now, ZoneId zone) {
       String why = report.trouble().isEmpty() ? "the first copy is on its way" : report.trouble();
       return "%s can't be restored yet: %s.".formatted(set, why);
     }
-    String trouble =
-        report.trouble().isEmpty() ? "" : " No new copy: %s.".formatted(report.trouble());
     return "%s can be restored to any second %s.%s%s%s%s"
         .formatted(
             set,
             seconds(report.window().get()),
             proof(report),
             gap(report),
-            trouble,
+            trouble(report),
             earlier(report.earlier()));
+  }
+
+  /** The same for a shard or for config servers, which are backed up but not restored. */
+  public String ofSharded(String set, BackupReport report) {
+    return "%s belongs to a sharded cluster, so it can't be restored (docs/backup.md, Shards). %s%s"
+        .formatted(
+            set,
+            report
+                .window()
+                .map(it -> "It is backed up " + seconds(it) + "." + proof(report) + gap(report))
+                .orElse("It has no complete backup yet."),
+            trouble(report));
+  }
+
+  private static String trouble(BackupReport report) {
+    return report.trouble().isEmpty() ? "" : " No new copy: %s.".formatted(report.trouble());
   }
 
   private String seconds(Window window) {

@@ -1,0 +1,55 @@
+package io.setkeeper.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.backup.report.ReportText;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.Window;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BackupStatusTest {
+  @Test
+  void aSetOutsideAShardedClusterCanBeRestored() {
+    assertThat(sentence("--quiet", false)).startsWith("rs0 can be restored to any second since today 00:01:00.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--shardsvr, false", "--configsvr, false", "--quiet, true"})
+  void aSetWithARoleInItsFlagsOrInItsDataIsBackedUpButCannotBeRestored(String flag, boolean inData) {
+    assertThat(sentence(flag, inData))
+        .isEqualTo(
+            "rs0 belongs to a sharded cluster, so it can't be restored (docs/backup.md, Shards)."
+                + " It is backed up since today 00:01:00. No proof yet: it follows the second copy."
+                + " No new copy: the disk is full.");
+  }
+
+  private static String sentence(String flag, boolean shardedData) {
+    Instant now = Instant.ofEpochSecond(120);
+    BackupReport report =
+        new BackupReport(now, List.of(new Window(60, 120)), Optional.empty(), Optional.empty(), "the disk is full");
+    String spec =
+        """
+        {"containers": [{"name": "m", "command": ["mongod", "--replSet", "rs0", "%s"]}]}
+        """
+            .formatted(flag);
+    MongoVersion version = new MongoVersion(8, 0);
+    return BackupStatus.of(
+            "rs0",
+            report,
+            new PodTemplate(Json.parse(spec), ConfigMaps.NONE),
+            Optional.of(new Compatibility(version, version, false, shardedData)),
+            new ReportText(now, ZoneOffset.UTC))
+        .sentence();
+  }
+}
