@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A listener that makes Events of what a person should know about the backups. It looks at the last
- * report in each pass, so it also notices that no further one comes. A warning is repeated once a
- * day, because Kubernetes keeps Events for an hour.
+ * A listener that makes Events of what a person should know about the backups. It reads the last
+ * report in each pass, so it also notices when the reports stop. A warning is repeated once a day,
+ * because Kubernetes keeps Events for an hour.
  */
 final class BackupEvents implements ControlLoop.Listener {
   private static final Logger log = LoggerFactory.getLogger(BackupEvents.class);
@@ -62,11 +62,11 @@ final class BackupEvents implements ControlLoop.Listener {
 
   @Override
   public void taken(Reconciliation step, Instant passBegun) {
-    look();
+    check();
   }
 
   /** Compares the last report with the one before. */
-  void look() {
+  void check() {
     Optional<BackupReport> report = latest.get();
     Instant now = clock.instant();
     begun = report.isPresent() ? begun.or(() -> Optional.of(now)) : Optional.empty();
@@ -74,8 +74,8 @@ final class BackupEvents implements ControlLoop.Listener {
         it -> {
           before.ifPresent(
               old -> {
-                tellProof(old, it);
-                tellGap(old, it);
+                reportProof(old, it);
+                reportGap(old, it);
               });
           warn("backup-proof-missing", unproved(it, now), now);
           warn("backup-proof-failed", it.proof().flatMap(BackupEvents::failure), now);
@@ -85,7 +85,7 @@ final class BackupEvents implements ControlLoop.Listener {
     before = report;
   }
 
-  private void tellProof(BackupReport old, BackupReport report) {
+  private void reportProof(BackupReport old, BackupReport report) {
     Optional<Instant> known = old.proof().map(ProofResult::ended);
     report
         .proof()
@@ -111,7 +111,7 @@ final class BackupEvents implements ControlLoop.Listener {
   }
 
   /** After a gap, the last window is another one. */
-  private void tellGap(BackupReport old, BackupReport report) {
+  private void reportGap(BackupReport old, BackupReport report) {
     List<Window> windows = report.windows();
     if (windows.size() > 1
         && old.window().filter(it -> it.from() < windows.getLast().from()).isPresent()) {

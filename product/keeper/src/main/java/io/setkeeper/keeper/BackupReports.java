@@ -1,8 +1,8 @@
 package io.setkeeper.keeper;
 
 import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.keeper.http.EndpointResponse;
 import io.setkeeper.keeper.http.Endpoints;
-import io.setkeeper.keeper.http.Reply;
 import io.setkeeper.mongodb.backup.BackupReport;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -49,10 +49,10 @@ final class BackupReports implements Endpoints.Receiver {
    * this pod stays then: the newest report counts.
    */
   @Override
-  public synchronized Reply receive(String text) {
+  public synchronized EndpointResponse receive(String text) {
     Optional<BackupReport> report = BackupReport.parse(text);
     if (report.isEmpty() && !text.isEmpty()) {
-      return Reply.refused("this is no report of a backup process");
+      return EndpointResponse.refused("this is no report of a backup process");
     }
     isKnown = true;
     latest = report;
@@ -60,10 +60,10 @@ final class BackupReports implements Endpoints.Receiver {
     if (report.isPresent() && !text.equals(written)) {
       Outcome outcome = writeOnPod.apply(report.get().json());
       if (!(outcome instanceof Outcome.Done)) {
-        return Reply.unavailable("the report can't be written on the pod: " + outcome);
+        return EndpointResponse.unavailable("the report can't be written on the pod: " + outcome);
       }
       written = text;
     }
-    return Reply.ok("noted");
+    return EndpointResponse.ok("noted");
   }
 }

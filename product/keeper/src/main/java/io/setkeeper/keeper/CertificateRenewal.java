@@ -65,7 +65,7 @@ final class CertificateRenewal implements ControlLoop.Listener {
   private void run() {
     try {
       while (true) {
-        look();
+        check();
         Thread.sleep(INTERVAL);
       }
     } catch (InterruptedException e) {
@@ -74,7 +74,7 @@ final class CertificateRenewal implements ControlLoop.Listener {
   }
 
   /** Compares the certificates, and does what is due. */
-  void look() {
+  void check() {
     Instant now = clock.instant();
     Optional<CertificateView> file = readFile.get();
     if (!file.equals(inFile)) {

@@ -16,7 +16,7 @@ import io.setkeeper.keeper.prestop.ArbiterRule;
 import io.setkeeper.keeper.prestop.ExitPreparation;
 import io.setkeeper.keeper.prestop.PodTermination;
 import io.setkeeper.keeper.prestop.PreStopHook;
-import io.setkeeper.keeper.settings.Settings;
+import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.Events;
 import io.setkeeper.kubernetes.InformerCache;
 import io.setkeeper.kubernetes.OwnPod;
@@ -36,7 +36,7 @@ import java.util.Optional;
  * @param backups the reports of this pod's backup process
  */
 record ControllerWiring(
-    Settings settings,
+    SidecarSettings settings,
     KubernetesClient client,
     SetFinder.Found set,
     InstantSource clock,

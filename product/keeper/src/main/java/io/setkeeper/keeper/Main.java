@@ -3,8 +3,8 @@ package io.setkeeper.keeper;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.keeper.log.LineLogging;
 import io.setkeeper.keeper.log.LogContext;
-import io.setkeeper.keeper.settings.Settings;
 import io.setkeeper.keeper.settings.SettingsReader;
+import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.InCluster;
 import io.setkeeper.mongodb.settings.UnusableSettings;
 import org.slf4j.LoggerFactory;
@@ -21,7 +21,7 @@ public final class Main {
 
   /** Takes no arguments: all settings come from the environment. */
   public static void main(String[] arguments) {
-    Settings settings;
+    SidecarSettings settings;
     try {
       settings = SettingsReader.read(System.getenv());
     } catch (UnusableSettings e) {
@@ -35,7 +35,7 @@ public final class Main {
     shutdown.exit(run(settings, shutdown));
   }
 
-  private static int run(Settings settings, Shutdown shutdown) {
+  private static int run(SidecarSettings settings, Shutdown shutdown) {
     try (KubernetesClient client =
         InCluster.client(settings.serviceAccount(), settings.api().host(), settings.api().port())) {
       return new Sidecar(settings, client, shutdown).run();

@@ -21,7 +21,7 @@ final class ServedCertificate {
 
   /**
    * @param read reads it from mongod; empty if mongod does not answer
-   * @param showExpiry is told when it expires
+   * @param showExpiry receives the time at which it expires
    */
   ServedCertificate(Supplier<Optional<CertificateView>> read, Consumer<Instant> showExpiry) {
     this.read = read;

@@ -9,9 +9,9 @@ import io.setkeeper.core.reconcile.Readiness;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.keeper.http.EndpointResponse;
 import io.setkeeper.keeper.http.Endpoints;
 import io.setkeeper.keeper.http.Health;
-import io.setkeeper.keeper.http.Reply;
 import io.setkeeper.keeper.identity.OwnMongod;
 import io.setkeeper.keeper.identity.SetFinder;
 import io.setkeeper.keeper.log.LogContext;
@@ -22,7 +22,7 @@ import io.setkeeper.keeper.metrics.SidecarMetrics;
 import io.setkeeper.keeper.prestop.ArbiterRule;
 import io.setkeeper.keeper.prestop.PodTermination;
 import io.setkeeper.keeper.prestop.PreStopHook;
-import io.setkeeper.keeper.settings.Settings;
+import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.Events;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.kubernetes.OwnerResolver;
@@ -46,7 +46,7 @@ final class Sidecar {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final int UNUSABLE = 2;
 
-  private final Settings settings;
+  private final SidecarSettings settings;
   private final KubernetesClient client;
   private final Shutdown shutdown;
   private final InstantSource clock = InstantSource.system();
@@ -65,7 +65,7 @@ final class Sidecar {
   private final BackupReports backups;
   private String lastProblem = "";
 
-  Sidecar(Settings settings, KubernetesClient client, Shutdown shutdown) {
+  Sidecar(SidecarSettings settings, KubernetesClient client, Shutdown shutdown) {
     this.settings = settings;
     this.client = client;
     this.shutdown = shutdown;
@@ -128,9 +128,11 @@ final class Sidecar {
             "/readyz",
             health::ready,
             "/metrics",
-            () -> new Reply(200, "text/plain; version=0.0.4; charset=utf-8", registry.scrape()),
+            () ->
+                new EndpointResponse(
+                    200, "text/plain; version=0.0.4; charset=utf-8", registry.scrape()),
             "/prestop",
-            () -> Reply.ok(preStopHook.await())),
+            () -> EndpointResponse.ok(preStopHook.await())),
         Map.of(BackupReport.PATH, backups));
   }
 

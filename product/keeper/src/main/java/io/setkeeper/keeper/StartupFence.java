@@ -5,7 +5,7 @@ import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.keeper.access.LocalMongodAccess;
 import io.setkeeper.keeper.access.MemberHostnames;
-import io.setkeeper.keeper.settings.Settings;
+import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.mongodb.Mongods;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
 final class StartupFence implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StartupFence.class);
 
-  private final Settings settings;
+  private final SidecarSettings settings;
   private final InstantSource clock;
   private Optional<Mongods> mongods = Optional.empty();
   private SidecarMemory memory = SidecarMemory.NONE;
 
-  StartupFence(Settings settings, InstantSource clock) {
+  StartupFence(SidecarSettings settings, InstantSource clock) {
     this.settings = settings;
     this.clock = clock;
   }

@@ -29,12 +29,12 @@ class BackupEventsTest {
                 Optional.of(BEGIN),
                 proof,
                 ""));
-    events.look();
+    events.check();
   }
 
-  private void look(Duration later) {
+  private void check(Duration later) {
     now = now.plus(later);
-    events.look();
+    events.check();
   }
 
   private List<String> rules() {
@@ -79,25 +79,25 @@ class BackupEventsTest {
   @Test
   void aProcessThatReportsNoMoreHasStoppedToArchive() {
     report(Optional.empty());
-    look(Duration.ofMinutes(9));
+    check(Duration.ofMinutes(9));
     assertThat(written).isEmpty();
 
-    look(Duration.ofMinutes(2));
+    check(Duration.ofMinutes(2));
     assertThat(rules()).containsExactly("backup-archive-stopped");
 
     report(Optional.empty());
-    look(Duration.ofMinutes(11));
+    check(Duration.ofMinutes(11));
     assertThat(rules()).containsExactly("backup-archive-stopped", "backup-archive-stopped");
   }
 
   @Test
   void aDayWithoutACopyIsAWarningAlsoIfThereHasNeverBeenOne() {
     latest = Optional.of(BackupReport.NONE.at(now));
-    events.look();
-    look(Duration.ofHours(25));
+    events.check();
+    check(Duration.ofHours(25));
     assertThat(written).isEmpty();
 
-    look(Duration.ofHours(2));
+    check(Duration.ofHours(2));
     assertThat(rules()).containsExactly("backup-missing");
   }
 
@@ -106,7 +106,7 @@ class BackupEventsTest {
     report(Optional.empty());
     latest = Optional.empty();
 
-    look(Duration.ofDays(2));
+    check(Duration.ofDays(2));
 
     assertThat(written).isEmpty();
   }
@@ -129,8 +129,8 @@ class BackupEventsTest {
     List<Window> windows = List.of(new Window(begin, begin + 1), new Window(begin + 9, begin + 10));
     latest = Optional.of(new BackupReport(now, windows, Optional.of(BEGIN), Optional.empty(), ""));
 
-    events.look();
-    events.look();
+    events.check();
+    events.check();
 
     assertThat(written)
         .singleElement()

@@ -54,7 +54,7 @@ class CertificateRenewalTest {
   private void looksFor(Duration time) {
     Instant end = now.plus(time);
     while (now.isBefore(end)) {
-      renewal.look();
+      renewal.check();
       now = now.plusSeconds(30);
     }
   }
@@ -124,14 +124,14 @@ class CertificateRenewalTest {
 
     inFile = certificate("corrected", 90);
     answer = new Outcome.Done();
-    renewal.look();
+    renewal.check();
     assertThat(served).contains(inFile);
   }
 
   @Test
   void aMongodThatDoesNotAnswerIsNotAsked() {
     pass(Sets.statefulSet());
-    renewal.look();
+    renewal.check();
     served = Optional.empty();
     inFile = NEW;
     looksFor(Duration.ofHours(2));

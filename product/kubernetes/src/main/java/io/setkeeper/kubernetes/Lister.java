@@ -58,8 +58,8 @@ record Lister(KubernetesClient client, String namespace) {
             .newHttpRequestBuilder()
             .uri(uri(selection, token))
             .header("Accept", selection.onlyMetadata() ? METADATA : WHOLE);
-    Duration patience = Duration.ofMillis(client.getConfiguration().getRequestTimeout());
-    try (ResponseBody body = ResponseBody.of(client.getHttpClient(), request, patience)) {
+    Duration timeout = Duration.ofMillis(client.getConfiguration().getRequestTimeout());
+    try (ResponseBody body = ResponseBody.of(client.getHttpClient(), request, timeout)) {
       if (body.code() != HttpURLConnection.HTTP_OK) {
         String text = new String(body.readNBytes(LONGEST_ERROR), UTF_8);
         throw new KubernetesClientException(message(text), body.code(), null);

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 final class ResponseBody extends InputStream {
   private final HttpResponse<AsyncBody> response;
   private final BlockingQueue<Arrival> arrivals;
-  private final Duration patience;
+  private final Duration timeout;
   private final Queue<ByteBuffer> unread = new ArrayDeque<>();
   private boolean ended;
 
@@ -39,25 +39,25 @@ final class ResponseBody extends InputStream {
   private record Failure(Throwable cause) implements Arrival {}
 
   private ResponseBody(
-      HttpResponse<AsyncBody> response, BlockingQueue<Arrival> arrivals, Duration patience) {
+      HttpResponse<AsyncBody> response, BlockingQueue<Arrival> arrivals, Duration timeout) {
     this.response = response;
     this.arrivals = arrivals;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /**
    * Sends a request and waits for the headers of its response.
    *
-   * @param patience how long the server may be silent, before the headers and within the body
+   * @param timeout how long the server may be silent, before the headers and within the body
    */
-  static ResponseBody of(HttpClient client, HttpRequest.Builder request, Duration patience)
+  static ResponseBody of(HttpClient client, HttpRequest.Builder request, Duration timeout)
       throws IOException {
     BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
     try {
       HttpResponse<AsyncBody> response =
           client
               .consumeBytes(
-                  request.timeout(patience.toMillis(), TimeUnit.MILLISECONDS).build(),
+                  request.timeout(timeout.toMillis(), TimeUnit.MILLISECONDS).build(),
                   (buffers, _) -> arrivals.add(new Bytes(buffers)))
               .get();
       var _ =
@@ -65,7 +65,7 @@ final class ResponseBody extends InputStream {
               .body()
               .done()
               .whenComplete((_, e) -> arrivals.add(e == null ? new End() : new Failure(e)));
-      return new ResponseBody(response, arrivals, patience);
+      return new ResponseBody(response, arrivals, timeout);
     } catch (ExecutionException e) {
       throw new IOException(e);
     } catch (InterruptedException e) {
@@ -107,7 +107,7 @@ final class ResponseBody extends InputStream {
   private void receive() throws IOException {
     response.body().consume();
     try {
-      switch (arrivals.poll(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+      switch (arrivals.poll(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         case Bytes(List<ByteBuffer> buffers) -> unread.addAll(buffers);
         case End _ -> ended = true;
         case Failure(Throwable cause) -> throw new IOException(cause);

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The objects of one kind that belong to a StatefulSet. Their names tell, but the API server can't
- * select by the beginning of a name. So it selects by labels, where that is safe, and the reader
- * drops every other name while it arrives.
+ * The objects of one kind that belong to a StatefulSet. Their names identify them, but the API
+ * server can't select by the beginning of a name. So it selects by labels, where that is safe, and
+ * the reader drops every other name while it arrives.
  *
  * @param labels what the API server selects by
  * @param names which of those objects are kept

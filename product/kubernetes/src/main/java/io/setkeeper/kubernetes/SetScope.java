@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param namespace the namespace of the StatefulSet
  * @param statefulSet the name of the StatefulSet
- * @param podLabels the labels that all its pods have; if empty, only their names tell
+ * @param podLabels the labels that all its pods have; if empty, only their names identify them
  * @param service the governing Service, which gives the pods their host names
  * @param domain the cluster's domain, cluster.local by default
  * @param port the port of every mongod

@@ -23,12 +23,12 @@ public final class DirectClient {
    *
    * @param access login and TLS; the key file is the login if there is no user
    * @param name the application name of its connections
-   * @param patience the time for which a command waits until the mongod can be reached
+   * @param timeout the time for which a command waits until the mongod can be reached
    * @throws IllegalArgumentException if the key file or one of the TLS settings is invalid; the
    *     message names it and the fault
    */
   public static MongoClient open(
-      HostPort mongod, MongodAccess access, String name, Duration patience) {
+      HostPort mongod, MongodAccess access, String name, Duration timeout) {
     MongoClientSettings.Builder settings =
         MongoClientSettings.builder()
             .applicationName(name)
@@ -39,7 +39,7 @@ public final class DirectClient {
                     cluster
                         .mode(ClusterConnectionMode.SINGLE)
                         .hosts(List.of(new ServerAddress(mongod.host(), mongod.port())))
-                        .serverSelectionTimeout(patience.toMillis(), TimeUnit.MILLISECONDS))
+                        .serverSelectionTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS))
             .applyToServerSettings(s -> s.minHeartbeatFrequency(50, TimeUnit.MILLISECONDS));
     Optional<Credentials> key = access.keyFile().map(file -> KeyFile.logins(file).getFirst());
     access.credentials().or(() -> key).ifPresent(user -> settings.credential(user.forDriver()));

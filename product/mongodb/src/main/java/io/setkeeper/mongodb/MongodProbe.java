@@ -103,7 +103,7 @@ final class MongodProbe {
             ? new WriteConcernProbe(commands).ask(hello, config.getDocument("config"))
             : DefaultWriteConcern.of(DefaultWriteConcern.Source.UNCHECKED),
         writable
-            ? FeatureCompatibility.ask(commands, config.getDocument("config"))
+            ? CompatibilityCommands.ask(commands, config.getDocument("config"))
             : Optional.empty());
   }
 

@@ -74,7 +74,7 @@ public final class Mongods implements AutoCloseable {
     return SetNameProbe.ask(connection(address));
   }
 
-  /** Asks a mongod for the size of its data; empty if it does not tell. */
+  /** Asks a mongod for the size of its data; empty if it does not report it. */
   public Optional<StoredData> storedData(HostPort address) {
     return StoredDataProbe.ask(connection(address));
   }
@@ -130,7 +130,7 @@ public final class Mongods implements AutoCloseable {
 
   /** Runs {@code setFeatureCompatibilityVersion}, which every member then follows. */
   public Outcome raiseCompatibility(HostPort address, MongoVersion to) {
-    return FeatureCompatibility.raise(connection(address), to);
+    return CompatibilityCommands.raise(connection(address), to);
   }
 
   /**
@@ -257,7 +257,7 @@ public final class Mongods implements AutoCloseable {
 
   /** Runs {@code rotateCertificates}: the mongod reads its files for TLS again. */
   public Outcome rotateCertificates(HostPort address) {
-    return CertificateRotation.rotate(connection(address));
+    return RotateCertificatesCommand.rotate(connection(address));
   }
 
   /** Closes the connections to all other mongods. */

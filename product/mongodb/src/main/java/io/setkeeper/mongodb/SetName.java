@@ -8,6 +8,6 @@ public sealed interface SetName {
   /** The mongod was started without a name, so it can't be a member. */
   record None() implements SetName {}
 
-  /** The mongod does not answer, or does not tell. It may do so later. */
+  /** The mongod does not answer, or does not report a name. It may do so later. */
   record NotYet(String why) implements SetName {}
 }

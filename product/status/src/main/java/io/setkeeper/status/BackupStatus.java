@@ -1,10 +1,10 @@
 package io.setkeeper.status;
 
+import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.manifests.template.PodTemplate;
-import java.util.Optional;
-import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.mongodb.backup.BackupReport;
+import java.util.Optional;
 
 /**
  * The state of a set's backups.
@@ -19,7 +19,11 @@ public record BackupStatus(BackupReport report, String sentence) {
    * @param primary what the primary reports; its data may show such a role, too
    */
   static BackupStatus of(
-      String set, BackupReport report, PodTemplate template, Optional<Compatibility> primary, ReportText text) {
+      String set,
+      BackupReport report,
+      PodTemplate template,
+      Optional<Compatibility> primary,
+      ReportText text) {
     boolean sharded =
         template.member().filter(it -> it.has("--shardsvr", "--configsvr")).isPresent()
             || primary.filter(Compatibility::sharded).isPresent();

@@ -2,9 +2,9 @@ package io.setkeeper.status;
 
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
-import io.setkeeper.core.state.Mongod;
 import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Json;
@@ -30,7 +30,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The observer of one replica set. It reads the state whenever it is asked. */
+/** The reader of one replica set's status. Each call reads it again. */
 public final class StatusReader implements AutoCloseable {
   private final Kube kube;
   private final Place place;
@@ -51,7 +51,7 @@ public final class StatusReader implements AutoCloseable {
   }
 
   /**
-   * Opens an observer. It sends no request to the members yet.
+   * Opens a reader. It sends no request to the members yet.
    *
    * @param set an existing set
    * @param access the login and TLS settings for the mongods
@@ -80,12 +80,15 @@ public final class StatusReader implements AutoCloseable {
     Optional<? extends JsonNode> statefulSet =
         kube.find(Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name()));
     int wanted = statefulSet.map(it -> new StatefulSetObject(it).replicas()).orElse(0);
-    Snapshot snapshot = reader.tellingSnapshot();
+    Snapshot snapshot = reader.requireSnapshot();
     last = Optional.of(snapshot);
     SetStatus status =
         Assessment.of(set, snapshot, pods, clock.instant(), place::rssMiB)
             .with(MongodVersion.of(set, own))
-            .with(statefulSet.filter(it -> BackupContainer.isIn(it)).map(it -> backup(it, own, snapshot)));
+            .with(
+                statefulSet
+                    .filter(it -> BackupContainer.isIn(it))
+                    .map(it -> backup(it, own, snapshot)));
     return new StatusSnapshot(
         wanted,
         pods,
@@ -96,7 +99,7 @@ public final class StatusReader implements AutoCloseable {
 
   /** What the members reported when the state was read last. */
   public Snapshot snapshot() {
-    return last.orElseGet(reader::tellingSnapshot);
+    return last.orElseGet(reader::requireSnapshot);
   }
 
   /**
@@ -112,8 +115,8 @@ public final class StatusReader implements AutoCloseable {
     return BackupStatus.of(
         set.setName(),
         BackupContainer.report(own.stream()),
-MongoSet.template(kube, statefulSet),
-snapshot.ownMongod() instanceof Mongod.InSet in ? in.compatibility() : Optional.empty(),
+        MongoSet.template(kube, statefulSet),
+        snapshot.ownMongod() instanceof Mongod.InSet in ? in.compatibility() : Optional.empty(),
         new ReportText(clock.instant(), ZoneId.systemDefault()));
   }
 

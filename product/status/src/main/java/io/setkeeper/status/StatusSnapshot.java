@@ -25,12 +25,12 @@ public record StatusSnapshot(
     claims = Map.copyOf(claims);
   }
 
-  /** The picture before anything exists. */
+  /** The snapshot before anything exists. */
   public static StatusSnapshot blank(String set) {
     return new StatusSnapshot(0, List.of(), Map.of(), SetStatus.unknown(set), Optional.empty());
   }
 
-  /** The same picture with another status. */
+  /** The same snapshot with another status. */
   public StatusSnapshot with(SetStatus other) {
     return new StatusSnapshot(wanted, pods, claims, other, connection);
   }

@@ -21,12 +21,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BackupStatusTest {
   @Test
   void aSetOutsideAShardedClusterCanBeRestored() {
-    assertThat(sentence("--quiet", false)).startsWith("rs0 can be restored to any second since today 00:01:00.");
+    assertThat(sentence("--quiet", false))
+        .startsWith("rs0 can be restored to any second since today 00:01:00.");
   }
 
   @ParameterizedTest
   @CsvSource({"--shardsvr, false", "--configsvr, false", "--quiet, true"})
-  void aSetWithARoleInItsFlagsOrInItsDataIsBackedUpButCannotBeRestored(String flag, boolean inData) {
+  void aSetWithARoleInItsFlagsOrInItsDataIsBackedUpButCannotBeRestored(
+      String flag, boolean inData) {
     assertThat(sentence(flag, inData))
         .isEqualTo(
             "rs0 belongs to a sharded cluster, so it can't be restored (docs/backup.md, Shards)."
@@ -37,7 +39,12 @@ class BackupStatusTest {
   private static String sentence(String flag, boolean shardedData) {
     Instant now = Instant.ofEpochSecond(120);
     BackupReport report =
-        new BackupReport(now, List.of(new Window(60, 120)), Optional.empty(), Optional.empty(), "the disk is full");
+        new BackupReport(
+            now,
+            List.of(new Window(60, 120)),
+            Optional.empty(),
+            Optional.empty(),
+            "the disk is full");
     String spec =
         """
         {"containers": [{"name": "m", "command": ["mongod", "--replSet", "rs0", "%s"]}]}

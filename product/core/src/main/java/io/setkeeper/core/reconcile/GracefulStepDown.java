@@ -77,7 +77,7 @@ final class GracefulStepDown {
 
   /** Whether the hook has time to spare, and no other terminating pod waits for this one. */
   private static boolean mayWait(PrimaryView view, Pod self, Instant now) {
-    Duration spare = PreStopCheck.patience(self.grace().orElseThrow()).minus(FOR_STEP_DOWN);
+    Duration spare = PreStopCheck.timeout(self.grace().orElseThrow()).minus(FOR_STEP_DOWN);
     return view.snapshot().memory().terminatesForLessThan(spare, now)
         && view.snapshot().pods().stream()
             .filter(p -> p.terminating() && p.ordinal() != self.ordinal())

@@ -36,7 +36,7 @@ final class MemberRenaming {
     return view.snapshot().pods().stream()
         .filter(pod -> !pod.terminating() && view.config().member(pod.host()).isEmpty())
         .flatMap(pod -> memberOf(view, pod).map(member -> rename(view, member, pod)).stream())
-        .map(rename -> view.wanted().fresh() ? rename : lookAgain())
+        .map(rename -> view.wanted().fresh() ? rename : readAgain())
         .findFirst();
   }
 
@@ -63,7 +63,7 @@ final class MemberRenaming {
         .flatMap(self -> view.config().member(self.id()).filter(m -> m.host().equals(self.host())));
   }
 
-  private static Decision lookAgain() {
+  private static Decision readAgain() {
     return new Decision.ReadAgain(
         Reason.of(
             RULE,

@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * <p>The check changes nothing. The control loop steps the primary down ({@link GracefulStepDown}),
  * and the primary's sidecar removes members that were scaled down ({@link MemberRemoval}). The
- * check reads their result. It says no for {@link #patience} at most: Kubernetes ends the pod when
+ * check reads their result. It says no for {@link #timeout} at most: Kubernetes ends the pod when
  * its grace period is over, with or without the hook, and mongod needs the rest of that time to
  * shut down.
  *
@@ -54,7 +54,7 @@ public final class PreStopCheck {
    * The longest wait of the hook: the grace period minus the time that mongod needs to shut down.
    * That is half of the grace period, but at most 20 s (mongod's quiesce time is 15 s).
    */
-  public static Duration patience(Duration grace) {
+  public static Duration timeout(Duration grace) {
     return grace.minus(Durations.shorter(grace.dividedBy(2), FOR_MONGOD));
   }
 

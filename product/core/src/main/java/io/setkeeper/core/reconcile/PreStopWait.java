@@ -11,7 +11,7 @@ import java.util.function.Function;
 /**
  * One waiting preStop hook of a mongod whose pod terminates, and the answer that it gets.
  *
- * <p>The hook waits no longer than {@link PreStopCheck#patience}. Kubernetes ends the pod when its
+ * <p>The hook waits no longer than {@link PreStopCheck#timeout}. Kubernetes ends the pod when its
  * grace period is over, and mongod needs the rest of that time to shut down.
  *
  * @param pod the name of the pod
@@ -37,7 +37,7 @@ public record PreStopWait(String pod, Instant asked, Duration grace) {
 
   /** The time at which the hook stops waiting. */
   public Instant end() {
-    return asked.plus(PreStopCheck.patience(grace));
+    return asked.plus(PreStopCheck.timeout(grace));
   }
 
   /**

@@ -89,7 +89,7 @@ final class PrimaryReconciler {
     return last.orElseGet(() -> waiting.isEmpty() ? whole(view, now) : waiting.getFirst());
   }
 
-  /** What is left to do, or to tell a person, when the set is whole. */
+  /** What is left to do, or to report, when the set is whole. */
   private static Decision whole(PrimaryView view, Instant now) {
     Optional<Decision> ordered = FeatureCompatibility.ordered(view, now);
     return ordered
@@ -103,7 +103,7 @@ final class PrimaryReconciler {
   private static boolean isDue(Decision decision) {
     return switch (decision) {
       case Decision.Act act -> true;
-      case Decision.ReadAgain look -> true;
+      case Decision.ReadAgain again -> true;
       case Decision.Wait wait -> false;
       case Decision.Refuse refuse -> false;
       case Decision.Converged rest -> false;

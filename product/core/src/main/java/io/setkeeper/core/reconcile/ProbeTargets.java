@@ -48,8 +48,8 @@ public record ProbeTargets(
   /**
    * Whether the primary's sidecar must ask this pod's mongod itself. It must if the pod is not a
    * member yet. It also must if the member does not answer the primary or has no config, because
-   * its volume may be empty or have another config. A member that only looks empty tells itself
-   * that it has data.
+   * its volume may be empty or have another config. A member that only looks empty reports its data
+   * when it is asked directly.
    */
   private static boolean mustBeAsked(Mongod.InSet primary, Pod pod) {
     return primary

@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /**
  * The set's record as a watch shows it, plus what this sidecar itself has read or written since. So
- * the sidecar never decides on a record that is older than its own last write. As soon as the watch
- * shows another record than at that moment, the watch counts again.
+ * the sidecar never decides on a record that is older than its own last write. The next watch event
+ * that changes the record replaces the cached one.
  *
  * @param newer what the watch does not show yet
  */

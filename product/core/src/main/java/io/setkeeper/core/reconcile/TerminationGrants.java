@@ -90,7 +90,7 @@ final class TerminationGrants {
    * most half of the hook's time, so that a short grace period leaves time for the entry.
    */
   private static boolean lowerOrdinalMayFollow(Snapshot snapshot, Pod self, Instant now) {
-    Duration half = PreStopCheck.patience(self.grace().orElseThrow()).dividedBy(2);
+    Duration half = PreStopCheck.timeout(self.grace().orElseThrow()).dividedBy(2);
     Duration wait = Durations.shorter(half, AT_ONCE);
     return snapshot.memory().terminatesForLessThan(wait, now)
         && snapshot.pods().stream().anyMatch(p -> p.ordinal() < self.ordinal() && !p.terminating());

@@ -43,7 +43,7 @@ public final class TerminationHold {
         || snapshot.selfPod().filter(pod -> set.scalesAway(pod.ordinal())).isEmpty()) {
       return Optional.empty();
     }
-    return newest(snapshot).flatMap(told -> reason(snapshot, set, told));
+    return newest(snapshot).flatMap(reported -> reason(snapshot, set, reported));
   }
 
   /**
@@ -55,14 +55,14 @@ public final class TerminationHold {
   }
 
   private static Optional<String> reason(
-      Snapshot snapshot, StatefulSetView.Known set, Mongod.InSet told) {
-    List<String> leaving = toBeRemoved(snapshot, set, told.config());
+      Snapshot snapshot, StatefulSetView.Known set, Mongod.InSet reported) {
+    List<String> leaving = toBeRemoved(snapshot, set, reported.config());
     if (!leaving.isEmpty()) {
       return Optional.of("until the replica set no longer has " + String.join(", ", leaving));
     }
     // Until then the previous config counts, with the votes of the members that leave. Without a
     // primary, it counts only where a member may still have it.
-    boolean mayCount = told.writable() ? !told.committed() : isStillNamed(snapshot, set);
+    boolean mayCount = reported.writable() ? !reported.committed() : isStillNamed(snapshot, set);
     return mayCount ? Optional.of("until the config without it is committed") : Optional.empty();
   }
 

@@ -33,14 +33,14 @@ public record MongoVersion(int major, int minor) implements Comparable<MongoVers
    * upgrade), so no major release can be left out. The last one is the target.
    */
   public List<MongoVersion> roadTo(MongoVersion target) {
-    List<MongoVersion> road = new ArrayList<>();
+    List<MongoVersion> path = new ArrayList<>();
     for (MongoVersion next = nextMajor(); next.compareTo(target) < 0; next = next.nextMajor()) {
-      road.add(next);
+      path.add(next);
     }
     if (compareTo(target) < 0) {
-      road.add(target);
+      path.add(target);
     }
-    return List.copyOf(road);
+    return List.copyOf(path);
   }
 
   /** Whether a mongod of this release opens data with this featureCompatibilityVersion. */

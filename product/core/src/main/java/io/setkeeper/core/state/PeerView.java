@@ -28,9 +28,9 @@ public record PeerView(
 
   /**
    * Whether the member looks like one without data, in its initial sync. For a moment after its
-   * start, a member with data looks the same: in STARTUP2, a mongod tells the others of no
-   * operation (source: topology_coordinator.cpp). STARTUP shows nothing: in this state the member
-   * has not read its oplog yet.
+   * start, a member with data looks the same: in STARTUP2, a mongod reports no operation to the
+   * others (source: topology_coordinator.cpp). STARTUP shows nothing: in this state the member has
+   * not read its oplog yet.
    */
   public boolean isEmpty() {
     return state == MemberState.STARTUP2 && applied.isNone();

@@ -71,32 +71,32 @@ public record SidecarMemory(
   }
 
   /** The memory after this snapshot, which was taken at that moment. */
-  public SidecarMemory having(Snapshot look, Instant now) {
-    SidecarMemory read = withStartTimes(look, now);
-    return look.ownMongod() instanceof Mongod.InSet own
-        ? read.having(own, look.latestTerm(own), now).withOrdersKnown(look, own)
+  public SidecarMemory having(Snapshot snapshot, Instant now) {
+    SidecarMemory read = withStartTimes(snapshot, now);
+    return snapshot.ownMongod() instanceof Mongod.InSet own
+        ? read.having(own, snapshot.latestTerm(own), now).withOrdersKnown(snapshot, own)
         : read.withFrozenUntil(Optional.empty());
   }
 
-  private SidecarMemory withStartTimes(Snapshot look, Instant now) {
+  private SidecarMemory withStartTimes(Snapshot snapshot, Instant now) {
     Optional<Instant> unread =
-        look.statefulSet() instanceof StatefulSetView.Unknown
+        snapshot.statefulSet() instanceof StatefulSetView.Unknown
             ? unreadSince.or(() -> Optional.of(now))
             : Optional.empty();
     Optional<Instant> terminating =
-        look.selfPod().filter(Pod::terminating).map(_ -> terminatingSince.orElse(now));
+        snapshot.selfPod().filter(Pod::terminating).map(_ -> terminatingSince.orElse(now));
     return new SidecarMemory(
         ranInTerm, lastPrimary, vacancy, ordersKnown, frozenUntil, unread, terminating);
   }
 
-  private SidecarMemory withOrdersKnown(Snapshot look, Mongod.InSet own) {
+  private SidecarMemory withOrdersKnown(Snapshot snapshot, Mongod.InSet own) {
     boolean isUpToDate =
-        switch (look.statefulSet()) {
+        switch (snapshot.statefulSet()) {
           case StatefulSetView.Known set -> set.fresh();
           case StatefulSetView.Absent absent -> true;
           case StatefulSetView.Unknown unknown -> false;
         };
-    boolean wasRead = isUpToDate && !(look.record() instanceof SetRecord.Unknown);
+    boolean wasRead = isUpToDate && !(snapshot.record() instanceof SetRecord.Unknown);
     boolean known = own.seesMajority() && (ordersKnown || wasRead || own.primary().isPresent());
     return known == ordersKnown
         ? this

@@ -167,7 +167,7 @@ class PreStopCheckTest {
   @ParameterizedTest
   @CsvSource({"10,5", "30,15", "40,20", "60,40", "120,100"})
   void mongodKeepsHalfOfTheGracePeriodOrTwentySeconds(int grace, int patience) {
-    assertThat(PreStopCheck.patience(Duration.ofSeconds(grace))).hasSeconds(patience);
+    assertThat(PreStopCheck.timeout(Duration.ofSeconds(grace))).hasSeconds(patience);
   }
 
   @Test

@@ -18,7 +18,7 @@ public interface AddressResolver {
   Optional<HostPort> to(Pod pod);
 
   /** The time-outs for a mongod that is reached in this way. */
-  default Timeouts patience() {
+  default Timeouts timeouts() {
     return Timeouts.NEAR;
   }
 

@@ -38,13 +38,13 @@ public final class RemoteSnapshotReader implements AutoCloseable {
     this.resolvers = List.copyOf(resolvers);
     this.mongods =
         resolvers.stream()
-            .map(AddressResolver::patience)
+            .map(AddressResolver::timeouts)
             .distinct()
-            .collect(Collectors.toMap(Function.identity(), patience -> open(access, patience)));
+            .collect(Collectors.toMap(Function.identity(), timeouts -> open(access, timeouts)));
   }
 
-  private Mongods open(MongodAccess access, Timeouts patience) {
-    return new Mongods(access, patience, at -> names.getOrDefault(at, at.host()), () -> {});
+  private Mongods open(MongodAccess access, Timeouts timeouts) {
+    return new Mongods(access, timeouts, at -> names.getOrDefault(at, at.host()), () -> {});
   }
 
   /**
@@ -136,7 +136,7 @@ public final class RemoteSnapshotReader implements AutoCloseable {
   }
 
   private Mongods askBy(AddressResolver resolver) {
-    return Objects.requireNonNull(mongods.get(resolver.patience()));
+    return Objects.requireNonNull(mongods.get(resolver.timeouts()));
   }
 
   @Override

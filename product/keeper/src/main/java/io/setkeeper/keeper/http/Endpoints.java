@@ -29,13 +29,13 @@ public final class Endpoints implements AutoCloseable {
   /** The handler of one path. */
   @FunctionalInterface
   public interface Answer {
-    Reply answer() throws InterruptedException;
+    EndpointResponse answer() throws InterruptedException;
   }
 
   /** The receiver of what another process of this pod posts to a path. */
   @FunctionalInterface
   public interface Receiver {
-    Reply receive(String text);
+    EndpointResponse receive(String text);
   }
 
   /**
@@ -69,27 +69,28 @@ public final class Endpoints implements AutoCloseable {
     threads.shutdownNow();
   }
 
-  private static Reply receive(HttpExchange exchange, Receiver receiver) throws IOException {
+  private static EndpointResponse receive(HttpExchange exchange, Receiver receiver)
+      throws IOException {
     InetAddress from = exchange.getRemoteAddress().getAddress();
     boolean isOwn =
         from.isLoopbackAddress() || from.equals(exchange.getLocalAddress().getAddress());
     if (!isOwn) {
-      return new Reply(403, TEXT, "only processes of this pod may post here\n");
+      return new EndpointResponse(403, TEXT, "only processes of this pod may post here\n");
     }
     if (!exchange.getRequestMethod().equals("POST")) {
-      return new Reply(405, TEXT, "only POST is allowed here\n");
+      return new EndpointResponse(405, TEXT, "only POST is allowed here\n");
     }
     byte[] body = exchange.getRequestBody().readNBytes(LONGEST + 1);
     return body.length > LONGEST
-        ? Reply.refused("more than %d bytes".formatted(LONGEST))
+        ? EndpointResponse.refused("more than %d bytes".formatted(LONGEST))
         : guarded(exchange, () -> receiver.receive(new String(body, StandardCharsets.UTF_8)));
   }
 
-  private static Reply answer(HttpExchange exchange, Map<String, Answer> answers) {
+  private static EndpointResponse answer(HttpExchange exchange, Map<String, Answer> answers) {
     String path = exchange.getRequestURI().getPath();
     Answer answer = answers.get(path);
     if (answer == null) {
-      return new Reply(
+      return new EndpointResponse(
           404,
           TEXT,
           "not found: " + path + "; paths: " + String.join(" ", answers.keySet()) + "\n");
@@ -97,19 +98,19 @@ public final class Endpoints implements AutoCloseable {
     return guarded(exchange, answer);
   }
 
-  private static Reply guarded(HttpExchange exchange, Answer answer) {
+  private static EndpointResponse guarded(HttpExchange exchange, Answer answer) {
     try {
       return answer.answer();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Reply.unavailable("the sidecar is shutting down");
+      return EndpointResponse.unavailable("the sidecar is shutting down");
     } catch (RuntimeException e) {
       log.error("Unexpected error while answering {}", exchange.getRequestURI().getPath(), e);
-      return new Reply(500, TEXT, "unexpected error in the sidecar\n");
+      return new EndpointResponse(500, TEXT, "unexpected error in the sidecar\n");
     }
   }
 
-  private static void reply(HttpExchange exchange, Reply reply) throws IOException {
+  private static void reply(HttpExchange exchange, EndpointResponse reply) throws IOException {
     try (exchange) {
       byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
       exchange.getResponseHeaders().set("Content-Type", reply.contentType());

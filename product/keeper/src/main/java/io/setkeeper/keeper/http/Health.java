@@ -79,25 +79,25 @@ public final class Health implements ControlLoop.Listener {
   }
 
   /** The answer to a liveness probe. */
-  public Reply live() {
+  public EndpointResponse live() {
     Sign sign = lastSign;
     Duration silence = Duration.between(sign.at(), clock.instant());
     Duration allowed = longestSilence.plus(sign.waits());
     return silence.compareTo(allowed) <= 0
-        ? Reply.ok("the last pass was " + silence.toSeconds() + " s ago")
-        : Reply.unavailable(
+        ? EndpointResponse.ok("the last pass was " + silence.toSeconds() + " s ago")
+        : EndpointResponse.unavailable(
             "stuck: no pass for %d s, the limit is %d s"
                 .formatted(silence.toSeconds(), allowed.toSeconds()));
   }
 
   /** The answer to a readiness probe. */
-  public Reply ready() {
+  public EndpointResponse ready() {
     Optional<String> why = objection();
     if (why.isEmpty()) {
-      return Reply.ok("ready");
+      return EndpointResponse.ok("ready");
     }
     wake.run();
-    return Reply.unavailable(why.get());
+    return EndpointResponse.unavailable(why.get());
   }
 
   /** Why the pod is not ready; empty if it is ready. */

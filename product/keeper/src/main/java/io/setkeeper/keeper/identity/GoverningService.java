@@ -2,7 +2,7 @@ package io.setkeeper.keeper.identity;
 
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.keeper.settings.Settings;
+import io.setkeeper.keeper.settings.SidecarSettings;
 import java.util.Optional;
 
 /**
@@ -50,7 +50,7 @@ public record GoverningService(String name, String origin, Optional<String> warn
    *
    * @param self the member's name that was tried
    */
-  public Outcome explain(Outcome initiation, HostPort self, Settings settings) {
+  public Outcome explain(Outcome initiation, HostPort self, SidecarSettings settings) {
     return initiation instanceof Outcome.Refused(String why) && why.contains("maps to this node")
         ? new Outcome.Refused(
             "%s; this pod's mongod does not reach itself as %s: %s"
@@ -58,7 +58,7 @@ public record GoverningService(String name, String origin, Optional<String> warn
         : initiation;
   }
 
-  private String causes(Settings settings) {
+  private String causes(SidecarSettings settings) {
     return "a headless Service %1$s (clusterIP: None, publishNotReadyAddresses: true) must select this pod, the StatefulSet's serviceName must be %1$s, and mongod must listen on the pod's address (--bind_ip_all); the name is made of %2$s and KUBERNETES_CLUSTER_DOMAIN (%3$s)"
         .formatted(name, origin, settings.domain());
   }

@@ -1,16 +1,16 @@
 package io.setkeeper.keeper.identity;
 
-import io.setkeeper.keeper.settings.Settings;
+import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.SetName;
 import java.util.Optional;
 
 /** This pod's mongod, before the sidecar knows its set. It is connected to when it is asked. */
 public final class OwnMongod implements AutoCloseable {
-  private final Settings settings;
+  private final SidecarSettings settings;
   private Optional<Mongods> mongods = Optional.empty();
 
-  public OwnMongod(Settings settings) {
+  public OwnMongod(SidecarSettings settings) {
     this.settings = settings;
   }
 

@@ -1,7 +1,7 @@
 package io.setkeeper.keeper.identity;
 
 import io.setkeeper.keeper.access.EndedMongods;
-import io.setkeeper.keeper.settings.Settings;
+import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.OwnerResolver;
 import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.exit.MongodEnd;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * config file, this pod's mongod is asked.
  */
 public final class SetFinder {
-  private final Settings settings;
+  private final SidecarSettings settings;
   private final Supplier<OwnerResolver> pod;
   private final Question mongod;
 
@@ -28,11 +28,11 @@ public final class SetFinder {
   /**
    * @param pod reads this pod
    */
-  public SetFinder(Settings settings, Supplier<OwnerResolver> pod, OwnMongod mongod) {
+  public SetFinder(SidecarSettings settings, Supplier<OwnerResolver> pod, OwnMongod mongod) {
     this(settings, pod, mongod::setName);
   }
 
-  SetFinder(Settings settings, Supplier<OwnerResolver> pod, Question mongod) {
+  SetFinder(SidecarSettings settings, Supplier<OwnerResolver> pod, Question mongod) {
     this.settings = settings;
     this.pod = pod;
     this.mongod = mongod;
@@ -45,7 +45,7 @@ public final class SetFinder {
   public record Found(SetScope scope, String setName, GoverningService service) implements Result {}
 
   /**
-   * The API server or this pod's mongod does not tell yet.
+   * The API server or this pod's mongod has not answered yet.
    *
    * @param byApiServer whether the API server refused the request or did not answer
    * @param end the last failure of this pod's mongod
@@ -80,7 +80,7 @@ public final class SetFinder {
         case SetName.Known(String name) -> new Found(scope, name, service.get());
         case SetName.NotYet(String why) ->
             new NotYet(
-                "this pod's mongod does not tell its replica set's name yet: "
+                "this pod's mongod does not report its replica set's name yet: "
                     + whyItIsDown(owner).orElse(why),
                 false,
                 owner.end());

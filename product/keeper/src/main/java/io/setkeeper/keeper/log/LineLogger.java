@@ -64,8 +64,8 @@ final class LineLogger extends LegacyAbstractLogger {
       Object @Nullable [] arguments,
       @Nullable Throwable thrown) {
     String message = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
-    Entry entry =
-        new Entry(
+    LogEntry entry =
+        new LogEntry(
             Instant.now(), level, LogContext.current(), shortName(), message, stackTrace(thrown));
     System.out.println(json ? entry.json() : entry.text());
   }

@@ -30,7 +30,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private final Timer steps;
   private volatile Instant lastStep;
   private volatile boolean loginRefused;
-  private volatile SetState latest = SetState.UNKNOWN;
+  private volatile SetMeasurements latest = SetMeasurements.UNKNOWN;
   private final AtomicReference<Instant> certificateExpiry = new AtomicReference<>(NEVER_READ);
 
   /**
@@ -95,7 +95,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         .register(registry);
   }
 
-  private void show(String name, String description, ToDoubleFunction<SetState> value) {
+  private void show(String name, String description, ToDoubleFunction<SetMeasurements> value) {
     Gauge.builder("setkeeper." + name, this, meters -> value.applyAsDouble(meters.latest))
         .description(description)
         .register(registry);

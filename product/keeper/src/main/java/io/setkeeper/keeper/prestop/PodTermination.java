@@ -30,7 +30,7 @@ public final class PodTermination implements ControlLoop.Listener {
 
   private final Supplier<Fate> api;
   private final long together;
-  private final Changes changes = new Changes();
+  private final ChangeSignal changes = new ChangeSignal();
   private Optional<Duration> known = Optional.empty();
   private volatile Optional<Long> hook = Optional.empty();
   private volatile Optional<Long> signal = Optional.empty();

@@ -36,7 +36,7 @@ public final class PreStopHook implements ControlLoop.Listener {
   private final Function<Snapshot, PreStopCheck.Answer> rule;
   private final Runnable wake;
   private final InstantSource clock;
-  private final Changes passes = new Changes();
+  private final ChangeSignal passes = new ChangeSignal();
   private final AtomicInteger waiting = new AtomicInteger();
 
   private Optional<PreStopWait.Seen> latest = Optional.empty();
@@ -91,9 +91,9 @@ public final class PreStopHook implements ControlLoop.Listener {
   }
 
   /**
-   * Blocks until mongod may exit, for at most {@link PreStopCheck#patience}, and returns the
-   * reason. The time counts from the request, not from the API server's answer, because the grace
-   * period is already running.
+   * Blocks until mongod may exit, for at most {@link PreStopCheck#timeout}, and returns the reason.
+   * The time counts from the request, not from the API server's answer, because the grace period is
+   * already running.
    */
   public String await() throws InterruptedException {
     Instant arrived = clock.instant();

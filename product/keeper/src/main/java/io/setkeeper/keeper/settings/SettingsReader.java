@@ -1,10 +1,10 @@
 package io.setkeeper.keeper.settings;
 
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.keeper.settings.Settings.LogSettings;
+import io.setkeeper.keeper.settings.SidecarSettings.LogSettings;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.settings.AccessSettings;
-import io.setkeeper.mongodb.settings.Environment;
+import io.setkeeper.mongodb.settings.CheckedEnvironment;
 import io.setkeeper.mongodb.settings.UnusableSettings;
 import io.setkeeper.mongodb.settings.Variable;
 import java.io.IOException;
@@ -19,10 +19,10 @@ import java.util.Optional;
 public final class SettingsReader {
   private static final String NOWHERE = "";
 
-  private final Environment environment;
+  private final CheckedEnvironment environment;
   private final List<String> notes = new ArrayList<>();
 
-  private SettingsReader(Environment environment) {
+  private SettingsReader(CheckedEnvironment environment) {
     this.environment = environment;
   }
 
@@ -31,9 +31,9 @@ public final class SettingsReader {
    *
    * @throws UnusableSettings if there are faults; the message names all of them
    */
-  public static Settings read(Map<String, String> variables) throws UnusableSettings {
-    Environment environment = new Environment(variables);
-    Settings settings = new SettingsReader(environment).read();
+  public static SidecarSettings read(Map<String, String> variables) throws UnusableSettings {
+    CheckedEnvironment environment = new CheckedEnvironment(variables);
+    SidecarSettings settings = new SettingsReader(environment).read();
     if (!environment.faults().isEmpty()) {
       throw new UnusableSettings(environment.faults());
     }
@@ -44,7 +44,7 @@ public final class SettingsReader {
    * Reads all variables. An invalid one is replaced with a placeholder that nobody sees, because
    * {@link #read(Map)} throws then.
    */
-  private Settings read() {
+  private SidecarSettings read() {
     Path serviceAccount = value(Variables.SERVICE_ACCOUNT);
     String namespace = namespace(serviceAccount);
     Map<String, String> labels = environment.required(Variables.POD_LABELS).orElse(Map.of());
@@ -53,7 +53,7 @@ public final class SettingsReader {
     int port = port();
     ignoreUnhealthySeconds();
     MongodAccess access = AccessSettings.read(environment, notes);
-    return new Settings(
+    return new SidecarSettings(
         pod,
         namespace,
         labels,

@@ -87,7 +87,7 @@ final class Variables {
               Values.number(0, 65_535),
               "the port of `/healthz`, `/readyz`, `/metrics` and mongod's preStop hook; 0 turns it off",
               "SETKEEPER_HTTP_PORT")
-          .or(Settings.DEFAULT_HTTP_PORT, "8427");
+          .or(SidecarSettings.DEFAULT_HTTP_PORT, "8427");
 
   static final Variable<String> HTTP_HOST =
       variable(Values.TEXT, "the address that the sidecar listens on", "SETKEEPER_HTTP_HOST")

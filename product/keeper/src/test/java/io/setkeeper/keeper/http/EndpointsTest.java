@@ -28,12 +28,12 @@ class EndpointsTest {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             Map.of(
                 "/healthz",
-                () -> Reply.unavailable("stuck"),
+                () -> EndpointResponse.unavailable("stuck"),
                 "/broken",
                 () -> {
                   throw new IllegalStateException("a bug");
                 }),
-            Map.of("/backup", text -> Reply.ok("noted " + text)));
+            Map.of("/backup", text -> EndpointResponse.ok("noted " + text)));
   }
 
   @AfterEach

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.keeper.Ends;
-import io.setkeeper.keeper.settings.Settings;
 import io.setkeeper.keeper.settings.SettingsReader;
+import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.OwnerResolver;
 import io.setkeeper.mongodb.SetName;
 import io.setkeeper.mongodb.settings.UnusableSettings;
@@ -114,7 +114,7 @@ class SetFinderTest {
     throw new AssertionError("mongod is asked");
   }
 
-  private Settings settings(String service) throws UnusableSettings {
+  private SidecarSettings settings(String service) throws UnusableSettings {
     return SettingsReader.read(
         Map.of(
             "HOSTNAME", "mongo-0",

@@ -12,8 +12,8 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.keeper.Sets;
+import io.setkeeper.keeper.http.EndpointResponse;
 import io.setkeeper.keeper.http.Endpoints;
-import io.setkeeper.keeper.http.Reply;
 import io.setkeeper.kubernetes.OwnPod.Fate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,7 +70,7 @@ class PreStopHookTest {
     endpoints =
         new Endpoints(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            Map.of("/prestop", () -> Reply.ok(preStopHook.await())),
+            Map.of("/prestop", () -> EndpointResponse.ok(preStopHook.await())),
             Map.of());
   }
 
@@ -179,7 +179,7 @@ class PreStopHookTest {
   void itReturnsBeforeTheGracePeriodIsOver() {
     CompletableFuture<HttpResponse<String>> hook = heldHook();
     pass(ENDS, PRIMARY_HERE);
-    now.set(BEGIN.plus(PreStopCheck.patience(Sets.GRACE)));
+    now.set(BEGIN.plus(PreStopCheck.timeout(Sets.GRACE)));
     pass(ENDS, PRIMARY_HERE);
     assertThat(bodyOf(hook)).contains("it is the primary, but the grace period");
     assertThat(lastDone).as("a primary needs its time to step down").hasValue(0);
@@ -212,7 +212,7 @@ class PreStopHookTest {
 
   @Test
   void theTimeLimitIncludesTheApiServersAnswer() {
-    PreStopHook slow = slowHook(() -> now.set(BEGIN.plus(PreStopCheck.patience(Sets.GRACE))));
+    PreStopHook slow = slowHook(() -> now.set(BEGIN.plus(PreStopCheck.timeout(Sets.GRACE))));
     assertThat(answer(slow)).contains("but the grace period");
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.keeper.settings.Settings.LogSettings;
+import io.setkeeper.keeper.settings.SidecarSettings.LogSettings;
 import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.TlsSettings;
@@ -40,7 +40,7 @@ class SettingsReaderTest {
 
   @Test
   void theRecipesTwoVariablesAreEnough() throws UnusableSettings {
-    Settings settings = SettingsReader.read(variables);
+    SidecarSettings settings = SettingsReader.read(variables);
     assertThat(settings.podLabels()).isEqualTo(Map.of("role", "mongo", "environment", "test"));
     assertThat(settings.service()).contains("mongo");
     assertThat(settings.pod()).isEqualTo("mongo-0");
@@ -56,7 +56,7 @@ class SettingsReaderTest {
     variables.put("KUBERNETES_SERVICE_NAME", "db");
     variables.put("SIDECAR_SLEEP_SECONDS", "9");
     variables.put("MONGO_CONFIG_SVR", "true");
-    Settings settings = SettingsReader.read(variables);
+    SidecarSettings settings = SettingsReader.read(variables);
     assertThat(settings.podLabels()).isEqualTo(Map.of("app", "db"));
     assertThat(settings.service()).contains("db");
     assertThat(settings.longestWait()).isEqualTo(Duration.ofSeconds(9));
@@ -230,7 +230,7 @@ class SettingsReaderTest {
   @Test
   void withoutAServiceTheStatefulSetsIsUsedAndReported() throws UnusableSettings {
     variables.remove("KUBERNETES_MONGO_SERVICE_NAME");
-    Settings settings = SettingsReader.read(variables);
+    SidecarSettings settings = SettingsReader.read(variables);
     assertThat(settings.service()).isEmpty();
     assertThat(settings.notes()).anyMatch(note -> note.contains("serviceName"));
   }

@@ -1,7 +1,7 @@
 package io.setkeeper.manifests.check;
 
 import io.setkeeper.manifests.model.DeclaredSet;
-import io.setkeeper.manifests.rule.Credentials;
+import io.setkeeper.manifests.rule.SidecarCredentials;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class AccessCheck implements Check {
 
   private static Stream<Finding> sidecar(DeclaredSet set, Container sidecar) {
     Stream<Finding> login =
-        set.member().demandsLogin() && !Credentials.hasLogin(sidecar)
+        set.member().demandsLogin() && !SidecarCredentials.hasLogin(sidecar)
             ? Stream.of(
                 Finding.error(
                     "sidecar-login",
@@ -54,7 +54,7 @@ final class AccessCheck implements Check {
                         + " as SETKEEPER_KEY_FILE"))
             : Stream.empty();
     Stream<Finding> tls =
-        set.member().demandsTls() && !Credentials.hasTls(sidecar)
+        set.member().demandsTls() && !SidecarCredentials.hasTls(sidecar)
             ? Stream.of(
                 Finding.error(
                     "sidecar-tls",

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** All checks, in the order in which a person would mend what they find. */
+/** All checks, in the order in which a person would fix what they find. */
 public final class Checks {
   private static final List<Check> ALL =
       List.of(

@@ -40,9 +40,9 @@ final class SidecarCheck implements Check {
   private static Stream<Finding> variables(DeclaredSet set, Container sidecar) {
     List<Finding> findings = new ArrayList<>();
     String container = "container " + sidecar.name();
-    boolean told =
+    boolean hasLabels =
         sidecar.mayBeToldMore() || SidecarContract.POD_LABELS.stream().anyMatch(sidecar::isTold);
-    if (!told) {
+    if (!hasLabels) {
       findings.add(
           Finding.error(
               "sidecar-labels",
@@ -84,8 +84,8 @@ final class SidecarCheck implements Check {
 
   private static Stream<Finding> port(DeclaredSet set, Container sidecar) {
     String port = Integer.toString(set.port());
-    String told = sidecar.variable("MONGO_PORT").orElse("27017");
-    return told.equals(port)
+    String given = sidecar.variable("MONGO_PORT").orElse("27017");
+    return given.equals(port)
             || sidecar.mayBeToldMore()
             || (sidecar.isTold("MONGO_PORT") && sidecar.variable("MONGO_PORT").isEmpty())
         ? Stream.empty()
@@ -94,7 +94,7 @@ final class SidecarCheck implements Check {
                 "sidecar-port",
                 set.item(),
                 "container %s connects to port %s, and mongod listens on %s"
-                    .formatted(sidecar.name(), told, port),
+                    .formatted(sidecar.name(), given, port),
                 MODERNIZE));
   }
 }

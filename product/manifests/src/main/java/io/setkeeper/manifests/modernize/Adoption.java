@@ -30,11 +30,12 @@ final class Adoption {
     return before
         .keeper()
         .filter(
-            keeper ->
-                !keeper.isSetkeeper() && SidecarContract.SERVICE.stream().noneMatch(keeper::isTold))
-        .filter(keeper -> !keeper.mayBeToldMore())
+            sidecar ->
+                !sidecar.isSetkeeper()
+                    && SidecarContract.SERVICE.stream().noneMatch(sidecar::isTold))
+        .filter(sidecar -> !sidecar.mayBeToldMore())
         .map(
-            keeper ->
+            sidecar ->
                 Note.of(
                     before.item(),
                     ("WARNING: its old sidecar does not have the variable %s. If the set runs"

@@ -22,7 +22,7 @@ public final class Modernizer {
   private static final int MOST_STEPS = 1_000;
 
   private final ModernizeOptions options;
-  private final List<Change> changes = new ArrayList<>();
+  private final List<ObjectChange> changes = new ArrayList<>();
 
   private Modernizer(ModernizeOptions options) {
     this.options = options;
@@ -42,7 +42,7 @@ public final class Modernizer {
     Requirements.check(given);
     Modernizer modernizer = new Modernizer(options);
     List<Step> live = LiveObjects.steps(given);
-    live.forEach(step -> modernizer.changes.add(Change.of(step)));
+    live.forEach(step -> modernizer.changes.add(ObjectChange.of(step)));
     Bundle before = given.applyAll(live);
     Bundle after = before;
     for (Rule rule : Rule.ALL) {
@@ -76,7 +76,7 @@ public final class Modernizer {
     int most = changes.size() + MOST_STEPS * before.items().size();
     for (Optional<Step> step = first(rule, after); step.isPresent(); step = first(rule, after)) {
       after = after.apply(step.get());
-      changes.add(Change.of(step.get()));
+      changes.add(ObjectChange.of(step.get()));
       if (changes.size() > most) {
         throw new IllegalStateException("a rule is never content: " + changes.getLast());
       }

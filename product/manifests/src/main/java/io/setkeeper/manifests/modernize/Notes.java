@@ -58,18 +58,18 @@ final class Notes {
   private static Optional<Note> mounts(DeclaredSet set) {
     return set.keeper()
         .filter(
-            keeper ->
-                keeper.tree().path("volumeMounts").values().stream()
+            sidecar ->
+                sidecar.tree().path("volumeMounts").values().stream()
                     .anyMatch(mount -> !Json.text(mount, "name").startsWith("setkeeper-")))
-        .filter(keeper -> Json.at(keeper.tree(), "securityContext", "runAsNonRoot").asBoolean())
+        .filter(sidecar -> Json.at(sidecar.tree(), "securityContext", "runAsNonRoot").asBoolean())
         .map(
-            keeper ->
+            sidecar ->
                 Note.of(
                     set.item(),
                     ("container %s mounts files, and the sidecar does not run as root: allow it to"
                             + " read them, for example with defaultMode 0444 in a volume of its own"
                             + " (mongod wants a key file that only its owner can read)")
-                        .formatted(keeper.name())));
+                        .formatted(sidecar.name())));
   }
 
   /** The note for a mongod that no longer runs as root: it must own its files. */

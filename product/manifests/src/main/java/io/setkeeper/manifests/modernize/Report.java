@@ -47,14 +47,14 @@ public final class Report {
     return lines;
   }
 
-  private static String line(Change change) {
+  private static String line(ObjectChange change) {
     return "%s: %s: %s (%s)".formatted(change.file(), change.object(), change.what(), change.why());
   }
 
-  private static List<String> summary(List<Change> changes) {
+  private static List<String> summary(List<ObjectChange> changes) {
     Map<String, Integer> changed = new LinkedHashMap<>();
     List<String> added = new ArrayList<>();
-    for (Change change : changes) {
+    for (ObjectChange change : changes) {
       if (change.what().startsWith(ADDS)) {
         added.add(change.what().substring(ADDS.length()).replaceFirst(",.*$", ""));
       } else {
@@ -75,7 +75,7 @@ public final class Report {
   private static ObjectNode json(Result result) {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     ArrayNode changes = root.putArray("changes");
-    for (Change change : result.changes()) {
+    for (ObjectChange change : result.changes()) {
       changes
           .addObject()
           .put("file", change.file())

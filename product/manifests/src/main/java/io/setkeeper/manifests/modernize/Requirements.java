@@ -87,14 +87,14 @@ public final class Requirements {
   }
 
   private static void check(DeclaredSet set) {
-    List<Container> keepers = set.template().knownSidecars();
-    if (keepers.size() > 1) {
+    List<Container> sidecars = set.template().knownSidecars();
+    if (sidecars.size() > 1) {
       throw new UnusableManifest(
           "%s in %s has more than one sidecar, and they would undo each other's changes: %s"
               .formatted(
                   set.item(),
                   set.item().file(),
-                  keepers.stream()
+                  sidecars.stream()
                       .map(k -> "container %s (%s)".formatted(k.name(), k.image()))
                       .collect(Collectors.joining(" and "))),
           "Remove all but one of them");

@@ -13,7 +13,7 @@ import java.util.List;
  * @param findings what the checks find in the result
  */
 public record Result(
-    List<Source> files, List<Change> changes, List<Note> notes, List<Finding> findings) {
+    List<Source> files, List<ObjectChange> changes, List<Note> notes, List<Finding> findings) {
   /** Copies the lists. */
   public Result {
     files = List.copyOf(files);

@@ -55,7 +55,7 @@ public final class ClaimClasses implements Rule.OfSet {
   private static Optional<Step> step(Item item, JsonPointer at, String wanted) {
     JsonNode claim = item.tree().at(at);
     List<Edit> edits = new ArrayList<>();
-    Annotations.remove(item, at.appendProperty("metadata"), ANNOTATION).ifPresent(edits::add);
+    AnnotationRemoval.remove(item, at.appendProperty("metadata"), ANNOTATION).ifPresent(edits::add);
     if (!wanted.equals(Json.text(claim, "spec", FIELD))) {
       edits.add(set(at.appendProperty("spec"), claim, wanted));
     }

@@ -77,7 +77,7 @@ public final class HeadlessService implements Rule.OfSet {
   }
 
   private static Optional<Step> annotation(Item service) {
-    return Annotations.remove(service, JsonPointer.compile("/metadata"), OLD)
+    return AnnotationRemoval.remove(service, JsonPointer.compile("/metadata"), OLD)
         .map(
             edit ->
                 Step.of(service, edit, "without the annotation " + OLD, FIELD + " replaced it"));

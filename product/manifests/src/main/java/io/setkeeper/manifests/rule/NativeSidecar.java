@@ -29,14 +29,14 @@ final class NativeSidecar implements Rule.OfSet {
         : Stream.empty();
   }
 
-  private static Step step(DeclaredSet set, Container keeper) {
+  private static Step step(DeclaredSet set, Container sidecar) {
     int index = set.pod().path(INIT).size();
     return new Step(
         set.item(),
         List.of(
-            new Edit.Move(keeper.at(), Pods.POD, INIT),
+            new Edit.Move(sidecar.at(), Pods.POD, INIT),
             new Edit.Put(Pods.container(INIT, index), "restartPolicy: Always", Optional.of("env"))),
-        "container %s is a native sidecar".formatted(keeper.name()),
+        "container %s is a native sidecar".formatted(sidecar.name()),
         "every node of this version knows native sidecars (1.29): it starts before mongod and ends"
             + " after it");
   }

@@ -42,13 +42,13 @@ final class SidecarFiles implements Rule.OfSet {
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set.keeper().stream()
         .flatMap(
-            keeper ->
+            sidecar ->
                 Stream.concat(
-                    needed(set, keeper).flatMap(file -> step(set, keeper, file).stream()),
-                    tls(set, keeper).stream()));
+                    needed(set, sidecar).flatMap(file -> step(set, sidecar, file).stream()),
+                    tls(set, sidecar).stream()));
   }
 
-  private static Stream<Needed> needed(DeclaredSet set, Container keeper) {
+  private static Stream<Needed> needed(DeclaredSet set, Container sidecar) {
     List<Needed> files = new ArrayList<>();
     Mongod member = set.member();
     if (member.demandsLogin()) {
@@ -71,33 +71,33 @@ final class SidecarFiles implements Rule.OfSet {
           .ifPresent(path -> files.add(new Needed("MONGO_TLS_CERT", path, "mongod requires TLS")));
     }
     return files.stream()
-        .filter(file -> !keeper.isTold(file.variable()) && !keeper.mayBeToldMore());
+        .filter(file -> !sidecar.isTold(file.variable()) && !sidecar.mayBeToldMore());
   }
 
-  private static Optional<Step> tls(DeclaredSet set, Container keeper) {
-    return set.member().demandsTls() && !Credentials.hasTls(keeper)
+  private static Optional<Step> tls(DeclaredSet set, Container sidecar) {
+    return set.member().demandsTls() && !SidecarCredentials.hasTls(sidecar)
         ? Optional.of(
-            new Variable(set, keeper)
+            new VariableSteps(set, sidecar)
                 .set(List.of("MONGO_SSL_ENABLED", "MONGO_TLS"), "true", "mongod requires TLS"))
         : Optional.empty();
   }
 
-  private static Optional<Step> step(DeclaredSet set, Container keeper, Needed file) {
+  private static Optional<Step> step(DeclaredSet set, Container sidecar, Needed file) {
     return set.member()
         .mount(set.pod(), file.path())
         .filter(mount -> Json.has(mount.volume(), "secret"))
-        .map(mount -> step(set, keeper, file, mount));
+        .map(mount -> step(set, sidecar, file, mount));
   }
 
-  private static Step step(DeclaredSet set, Container keeper, Needed file, Mongod.Mount mount) {
+  private static Step step(DeclaredSet set, Container sidecar, Needed file, Mongod.Mount mount) {
     String secret = Json.text(mount.volume(), "secret", "secretName");
     String volume = "setkeeper-" + Json.text(mount.volume(), "name");
     Optional<String> mounted =
-        Fields.objects(keeper.tree(), "volumeMounts").stream()
+        Fields.objects(sidecar.tree(), "volumeMounts").stream()
             .filter(m -> Json.text(m, "name").equals(volume))
             .map(m -> Json.text(m, "mountPath"))
             .findFirst();
-    String folder = mounted.orElseGet(() -> prefix(keeper) + Json.text(mount.volume(), "name"));
+    String folder = mounted.orElseGet(() -> prefix(sidecar) + Json.text(mount.volume(), "name"));
     List<Edit> edits = new ArrayList<>();
     if (Fields.objects(set.pod(), "volumes").stream()
         .noneMatch(v -> Json.text(v, "name").equals(volume))) {
@@ -110,26 +110,27 @@ final class SidecarFiles implements Rule.OfSet {
     if (mounted.isEmpty()) {
       String entry = "name: %s\nmountPath: %s\nreadOnly: true".formatted(volume, folder);
       edits.add(
-          keeper.tree().path("volumeMounts").isEmpty()
+          sidecar.tree().path("volumeMounts").isEmpty()
               ? new Edit.Put(
-                  keeper.at(),
+                  sidecar.at(),
                   "volumeMounts:\n- " + entry.replace("\n", "\n  ") + "\n",
                   Optional.empty())
-              : new Edit.Append(keeper.at().appendProperty("volumeMounts"), entry));
+              : new Edit.Append(sidecar.at().appendProperty("volumeMounts"), entry));
     }
     edits.add(
-        new Variable(set, keeper).add(file.variable(), folder + "/" + mount.inVolume(file.path())));
+        new VariableSteps(set, sidecar)
+            .add(file.variable(), folder + "/" + mount.inVolume(file.path())));
     return new Step(
         set.item(),
         edits,
-        "container %s: %s from Secret %s".formatted(keeper.name(), file.variable(), secret),
+        "container %s: %s from Secret %s".formatted(sidecar.name(), file.variable(), secret),
         file.why());
   }
 
   /** The start of a new mount's path. Inside a mount of the user's, it could hide a file. */
-  private static String prefix(Container keeper) {
+  private static String prefix(Container sidecar) {
     boolean isMounted =
-        Fields.objects(keeper.tree(), "volumeMounts").stream()
+        Fields.objects(sidecar.tree(), "volumeMounts").stream()
             .anyMatch(m -> Json.text(m, "mountPath").matches(FOLDER + "/?"));
     return FOLDER + (isMounted ? "-" : "/");
   }

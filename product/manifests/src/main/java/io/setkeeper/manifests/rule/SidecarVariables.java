@@ -20,40 +20,40 @@ final class SidecarVariables implements Rule.OfSet {
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set.keeper().stream()
         .flatMap(
-            keeper ->
+            sidecar ->
                 Stream.of(
-                    labels(set, keeper),
-                    service(set, keeper),
-                    port(set, keeper),
-                    configServer(set, keeper)))
+                    labels(set, sidecar),
+                    service(set, sidecar),
+                    port(set, sidecar),
+                    configServer(set, sidecar)))
         .flatMap(Optional::stream);
   }
 
-  private static Optional<Step> labels(DeclaredSet set, Container keeper) {
-    boolean isTold = SidecarContract.POD_LABELS.stream().anyMatch(keeper::isTold);
+  private static Optional<Step> labels(DeclaredSet set, Container sidecar) {
+    boolean isTold = SidecarContract.POD_LABELS.stream().anyMatch(sidecar::isTold);
     boolean wrong =
-        keeper
+        sidecar
             .variable(SidecarContract.POD_LABELS)
             .filter(text -> !SidecarContract.selects(text, set.labels()))
             .isPresent();
-    if (!wrong && (isTold || keeper.mayBeToldMore())) {
+    if (!wrong && (isTold || sidecar.mayBeToldMore())) {
       return Optional.empty();
     }
     return Optional.of(
-        new Variable(set, keeper)
+        new VariableSteps(set, sidecar)
             .set(
                 SidecarContract.POD_LABELS,
                 SidecarContract.text(set.selector()),
                 "the sidecar finds the pods of the set by their labels"));
   }
 
-  private static Optional<Step> service(DeclaredSet set, Container keeper) {
-    return keeper
+  private static Optional<Step> service(DeclaredSet set, Container sidecar) {
+    return sidecar
         .variable(SidecarContract.SERVICE)
         .filter(name -> !set.service().isEmpty() && !name.equals(set.service()))
         .map(
             name ->
-                new Variable(set, keeper)
+                new VariableSteps(set, sidecar)
                     .set(
                         SidecarContract.SERVICE,
                         set.service(),
@@ -62,25 +62,26 @@ final class SidecarVariables implements Rule.OfSet {
                             .formatted(name)));
   }
 
-  private static Optional<Step> port(DeclaredSet set, Container keeper) {
+  private static Optional<Step> port(DeclaredSet set, Container sidecar) {
     List<String> names = List.of("MONGO_PORT");
     String port = Integer.toString(set.port());
-    boolean told = keeper.isTold(names.getFirst());
+    boolean told = sidecar.isTold(names.getFirst());
     boolean wrong =
         told
-            ? keeper.variable(names).filter(value -> !value.equals(port)).isPresent()
+            ? sidecar.variable(names).filter(value -> !value.equals(port)).isPresent()
             : set.port() != HostPort.DEFAULT_PORT;
     return wrong && set.member().gaps().isEmpty()
         ? Optional.of(
-            new Variable(set, keeper).set(names, port, "it is the port that mongod listens on"))
+            new VariableSteps(set, sidecar)
+                .set(names, port, "it is the port that mongod listens on"))
         : Optional.empty();
   }
 
-  private static Optional<Step> configServer(DeclaredSet set, Container keeper) {
+  private static Optional<Step> configServer(DeclaredSet set, Container sidecar) {
     List<String> names = List.of("CONFIG_SVR", "MONGO_CONFIG_SVR");
-    return set.member().has("--configsvr") && names.stream().noneMatch(keeper::isTold)
+    return set.member().has("--configsvr") && names.stream().noneMatch(sidecar::isTold)
         ? Optional.of(
-            new Variable(set, keeper)
+            new VariableSteps(set, sidecar)
                 .set(names, "true", "mongod runs with --configsvr, and its config must say so"))
         : Optional.empty();
   }

@@ -159,7 +159,7 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
         .orElseGet(() -> usesEntryPoint());
   }
 
-  /** The release of MongoDB in its image, if the image's name tells. */
+  /** The release of MongoDB in its image, if the image's name shows it. */
   public Optional<MongoVersion> version() {
     return ImageVersion.of(container.image());
   }

@@ -17,7 +17,7 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
   private static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "ash", "ksh", "zsh");
 
   /** The flags by which the arguments of an unknown image are recognized as mongod's. */
-  private static final Set<String> TELLING =
+  private static final Set<String> MONGOD_FLAGS =
       Set.of("--replSet", "--dbpath", "--shardsvr", "--configsvr", "--wiredTigerCacheSizeGB");
 
   /** Programs in images of MongoDB that are no mongod. */
@@ -92,14 +92,14 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
       return official ? Optional.of(of(words)) : Optional.empty();
     }
     if (!container.hasCommand() && words.getFirst().text().startsWith("-")) {
-      return official || isTelling(words) ? Optional.of(of(words)) : Optional.empty();
+      return official || hasMongodFlag(words) ? Optional.of(of(words)) : Optional.empty();
     }
     return new Search(container, files).program(words, DEEPEST);
   }
 
-  private static boolean isTelling(List<Argument> words) {
+  private static boolean hasMongodFlag(List<Argument> words) {
     return words.stream()
-        .anyMatch(word -> TELLING.contains(word.text().replaceFirst("(?s)=.*$", "")));
+        .anyMatch(word -> MONGOD_FLAGS.contains(word.text().replaceFirst("(?s)=.*$", "")));
   }
 
   /** The search in one container. */
@@ -158,7 +158,7 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
         Origin origin = new Origin.MountedScript(file.get().configMap(), file.get().key());
         return commands(file.get().text(), arguments, origin, depth);
       }
-      if (isTelling(arguments)) {
+      if (hasMongodFlag(arguments)) {
         return Optional.of(of(arguments)); // an entry point that passes them on
       }
       return KnownImages.isMongod(container.image())
@@ -221,7 +221,7 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
     private boolean mentions(List<Argument> words) {
       return indexOf(words, "mongod"::equals) >= 0
           || indexOf(words, SHELLS::contains) >= 0
-          || isTelling(words)
+          || hasMongodFlag(words)
           || files.find(words.getFirst().text()).isPresent();
     }
 

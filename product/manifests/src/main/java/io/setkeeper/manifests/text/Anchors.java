@@ -10,7 +10,7 @@ import org.snakeyaml.engine.v2.events.NodeEvent;
 
 /** The anchors (&amp;) of a document, to which its aliases (*) refer. */
 final class Anchors {
-  private final Map<String, Node> nodes = new HashMap<>();
+  private final Map<String, SourceNode> nodes = new HashMap<>();
 
   /** The anchors of the collections around the current place. */
   private final Set<String> open = new HashSet<>();
@@ -21,7 +21,7 @@ final class Anchors {
   }
 
   /** Notes the anchor of a node that has ended, if it has one. */
-  Node close(NodeEvent start, Node node) {
+  SourceNode close(NodeEvent start, SourceNode node) {
     start
         .getAnchor()
         .map(Anchor::getValue)
@@ -38,14 +38,15 @@ final class Anchors {
    *
    * @param from the place of the alias
    */
-  Node target(AliasEvent alias, int from) {
+  SourceNode target(AliasEvent alias, int from) {
     String name = alias.getAlias().getValue();
     if (open.contains(name)) {
-      throw new Fault(from, "it contains itself by an alias (*%s)".formatted(name));
+      throw new SyntaxException(from, "it contains itself by an alias (*%s)".formatted(name));
     }
-    Node target = nodes.get(name);
+    SourceNode target = nodes.get(name);
     if (target == null) {
-      throw new Fault(from, "the alias *%1$s has no anchor &%1$s above it".formatted(name));
+      throw new SyntaxException(
+          from, "the alias *%1$s has no anchor &%1$s above it".formatted(name));
     }
     return target;
   }

@@ -1,8 +1,8 @@
 package io.setkeeper.manifests.text;
 
-import io.setkeeper.manifests.text.Node.Entry;
-import io.setkeeper.manifests.text.Node.Mapping;
-import io.setkeeper.manifests.text.Node.Sequence;
+import io.setkeeper.manifests.text.SourceNode.Entry;
+import io.setkeeper.manifests.text.SourceNode.Mapping;
+import io.setkeeper.manifests.text.SourceNode.Sequence;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  *
  * @param root the root of the text, whose comments are kept
  */
-record BlockStyle(Lines lines, Node root) {
+record BlockStyle(Lines lines, SourceNode root) {
   private static final String DASH = "- ";
 
   Splice put(Mapping mapping, String entries, Optional<String> before) {
@@ -48,7 +48,7 @@ record BlockStyle(Lines lines, Node root) {
     }
     int next = mapping.entries().indexOf(entry) + 1;
     if (next == mapping.entries().size()) {
-      throw new Fault(start, "'%s' is the only entry of its list item".formatted(key));
+      throw new SyntaxException(start, "'%s' is the only entry of its list item".formatted(key));
     }
     return new Splice(start, mapping.entries().get(next).key().from(), "");
   }
@@ -85,9 +85,9 @@ record BlockStyle(Lines lines, Node root) {
   record ItemLines(int from, int to) {}
 
   ItemLines item(Sequence list, int index) {
-    Node item = list.items().get(index);
+    SourceNode item = list.items().get(index);
     if (!lines.before(item.from()).matches("\\s*-\\s+")) {
-      throw new Fault(item.from(), "the item does not follow a dash of its own");
+      throw new SyntaxException(item.from(), "the item does not follow a dash of its own");
     }
     return new ItemLines(lines.startOfLine(item.from()), lines.nextLine(item.to()));
   }

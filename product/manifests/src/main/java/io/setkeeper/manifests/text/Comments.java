@@ -17,7 +17,7 @@ final class Comments {
 
   private Comments() {}
 
-  static List<Comment> of(String text, Node root) {
+  static List<Comment> of(String text, SourceNode root) {
     int at = text.indexOf('#');
     if (at < 0) {
       return List.of();
@@ -39,7 +39,7 @@ final class Comments {
   }
 
   /** A comment that was there before and is gone now, if there is one. */
-  static Optional<String> lost(String before, Node root, String now, Node changed) {
+  static Optional<String> lost(String before, SourceNode root, String now, SourceNode changed) {
     Map<String, Integer> left = new HashMap<>();
     of(now, changed).forEach(comment -> left.merge(words(now, comment), 1, Integer::sum));
     return of(before, root).stream()

@@ -1,9 +1,9 @@
 package io.setkeeper.manifests.text;
 
-import io.setkeeper.manifests.text.Node.Alias;
-import io.setkeeper.manifests.text.Node.Mapping;
-import io.setkeeper.manifests.text.Node.Scalar;
-import io.setkeeper.manifests.text.Node.Sequence;
+import io.setkeeper.manifests.text.SourceNode.Alias;
+import io.setkeeper.manifests.text.SourceNode.Mapping;
+import io.setkeeper.manifests.text.SourceNode.Scalar;
+import io.setkeeper.manifests.text.SourceNode.Sequence;
 import java.util.function.Consumer;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
@@ -19,7 +19,7 @@ final class DocumentReader {
   /**
    * Reads a text.
    *
-   * @throws Fault if it can't be read
+   * @throws SyntaxException if it can't be read
    */
   static NodeReader.Document read(String text) {
     try {
@@ -53,7 +53,7 @@ final class DocumentReader {
     return new NodeReader(tabs.toString()).read();
   }
 
-  static void scalars(Node node, Consumer<Scalar> found) {
+  static void scalars(SourceNode node, Consumer<Scalar> found) {
     switch (node) {
       case Scalar scalar -> found.accept(scalar);
       case Sequence list -> list.items().forEach(item -> scalars(item, found));
@@ -87,18 +87,20 @@ final class DocumentReader {
     return spaced.toString();
   }
 
-  private static Fault fault(String text, YamlEngineException e) {
+  private static SyntaxException fault(String text, YamlEngineException e) {
     return switch (e) {
       case MarkedYamlEngineException marked -> {
         int point = marked.getProblemMark().map(mark -> mark.getIndex()).orElse(0);
         int at = text.offsetByCodePoints(0, Math.min(point, text.codePointCount(0, text.length())));
-        yield new Fault(at, Overlooked.in(text, at).orElse(String.valueOf(marked.getProblem())));
+        yield new SyntaxException(
+            at, SyntaxHints.in(text, at).orElse(String.valueOf(marked.getProblem())));
       }
       case ReaderException strange ->
-          new Fault(
+          new SyntaxException(
               text.offsetByCodePoints(0, strange.getPosition()),
               "the character U+%04X is not allowed".formatted(strange.getCodePoint()));
-      default -> new Fault(0, String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+      default ->
+          new SyntaxException(0, String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
     };
   }
 }

@@ -11,11 +11,11 @@ import tools.jackson.databind.JsonNode;
  *
  * @param root the node of the text
  */
-record Draft(String text, Form form, Node root, JsonNode tree) {
+record Draft(String text, Form form, SourceNode root, JsonNode tree) {
   /**
    * Begins to edit an object.
    *
-   * @throws Fault if it has no text of its own
+   * @throws SyntaxException if it has no text of its own
    */
   static Draft of(ObjectText object) {
     if (object.form() == Form.NO_TEXT) {
@@ -25,26 +25,27 @@ record Draft(String text, Form form, Node root, JsonNode tree) {
   }
 
   private static Draft read(String text, Form form) {
-    Node root = DocumentReader.read(text).root().orElseThrow();
+    SourceNode root = DocumentReader.read(text).root().orElseThrow();
     return new Draft(text, form, root, Tree.of(form.object(root)));
   }
 
   /**
    * Applies an edit to the object.
    *
-   * @throws Fault if this can't be done without changing something else
+   * @throws SyntaxException if this can't be done without changing something else
    */
   Draft apply(Edit.Within edit) {
     List<Splice> splices = TextEdits.of(text, root, form.object(root)).splices(edit);
     int place = splices.isEmpty() ? root.from() : splices.getFirst().from();
     Draft draft = reread(Splice.apply(text, splices), place);
     if (!draft.tree.equals(edit.applied(tree))) {
-      throw new Fault(place, "other parts would change with it (for example by an anchor)");
+      throw new SyntaxException(
+          place, "other parts would change with it (for example by an anchor)");
     }
     Comments.lost(text, root, draft.text, draft.root)
         .ifPresent(
             comment -> {
-              throw new Fault(place, "a comment would be lost: " + comment);
+              throw new SyntaxException(place, "a comment would be lost: " + comment);
             });
     return draft;
   }
@@ -52,8 +53,8 @@ record Draft(String text, Form form, Node root, JsonNode tree) {
   private Draft reread(String edited, int place) {
     try {
       return read(edited, form);
-    } catch (Fault | YamlEngineException e) {
-      throw new Fault(place, "this way of writing it is not supported");
+    } catch (SyntaxException | YamlEngineException e) {
+      throw new SyntaxException(place, "this way of writing it is not supported");
     }
   }
 

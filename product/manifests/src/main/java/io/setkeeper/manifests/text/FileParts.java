@@ -21,7 +21,7 @@ final class FileParts {
   /**
    * Reads a file's text, document by document.
    *
-   * @throws Fault if it can't be read
+   * @throws SyntaxException if it can't be read
    */
   FileParts(String text) {
     Documents.of(text).forEach(this::read);
@@ -45,13 +45,13 @@ final class FileParts {
         add(rest.substring(0, document.end()), document.root(), form);
         rest = rest.substring(document.end());
         start += document.end();
-      } catch (Fault fault) {
+      } catch (SyntaxException fault) {
         throw fault.in(start);
       }
     }
   }
 
-  private void add(String text, Optional<Node> root, Form form) {
+  private void add(String text, Optional<SourceNode> root, Form form) {
     Optional<JsonNode> tree =
         root.map(node -> Tree.of(node, key -> repeated.add(repeated(key))))
             .filter(content -> !content.isNull());
@@ -65,7 +65,7 @@ final class FileParts {
             () -> parts.add(new ObjectText(text, form, tree.get())));
   }
 
-  private Repeated repeated(Node.Entry entry) {
+  private Repeated repeated(SourceNode.Entry entry) {
     return new Repeated(start + entry.key().from(), entry.name());
   }
 }

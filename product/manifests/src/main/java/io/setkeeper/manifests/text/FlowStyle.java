@@ -1,8 +1,8 @@
 package io.setkeeper.manifests.text;
 
-import io.setkeeper.manifests.text.Node.Entry;
-import io.setkeeper.manifests.text.Node.Mapping;
-import io.setkeeper.manifests.text.Node.Sequence;
+import io.setkeeper.manifests.text.SourceNode.Entry;
+import io.setkeeper.manifests.text.SourceNode.Mapping;
+import io.setkeeper.manifests.text.SourceNode.Sequence;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -65,11 +65,11 @@ record FlowStyle(Lines lines) {
   }
 
   String text(Sequence list, int index) {
-    Node item = list.items().get(index);
+    SourceNode item = list.items().get(index);
     return lines.text().substring(item.from(), item.to());
   }
 
-  private Splice atEnd(Node collection, List<Part> parts, Function<String, String> text) {
+  private Splice atEnd(SourceNode collection, List<Part> parts, Function<String, String> text) {
     if (parts.isEmpty()) {
       int inside = collection.from() + 1;
       return new Splice(inside, inside, text.apply(" "));

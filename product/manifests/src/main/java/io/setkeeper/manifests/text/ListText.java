@@ -1,10 +1,10 @@
 package io.setkeeper.manifests.text;
 
-import io.setkeeper.manifests.text.Node.Entry;
-import io.setkeeper.manifests.text.Node.Mapping;
-import io.setkeeper.manifests.text.Node.Sequence;
 import io.setkeeper.manifests.text.Part.Between;
 import io.setkeeper.manifests.text.Part.Form;
+import io.setkeeper.manifests.text.SourceNode.Entry;
+import io.setkeeper.manifests.text.SourceNode.Mapping;
+import io.setkeeper.manifests.text.SourceNode.Sequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 record ListText(Lines lines, Sequence items, JsonNode trees) {
 
   /** The List in a document; empty if it has another object. */
-  static Optional<ListText> of(String text, Node root, JsonNode tree) {
+  static Optional<ListText> of(String text, SourceNode root, JsonNode tree) {
     if (!tree.path("kind").asString("").endsWith("List") || !(root instanceof Mapping mapping)) {
       return Optional.empty();
     }
@@ -70,7 +70,7 @@ record ListText(Lines lines, Sequence items, JsonNode trees) {
     try {
       return parts.stream()
           .allMatch(p -> !(p instanceof ObjectText o) || Draft.of(o).tree().equals(o.tree()));
-    } catch (Fault e) {
+    } catch (SyntaxException e) {
       return false;
     }
   }

@@ -1,8 +1,8 @@
 package io.setkeeper.manifests.text;
 
-import io.setkeeper.manifests.text.Node.Entry;
-import io.setkeeper.manifests.text.Node.Mapping;
-import io.setkeeper.manifests.text.Node.Sequence;
+import io.setkeeper.manifests.text.SourceNode.Entry;
+import io.setkeeper.manifests.text.SourceNode.Mapping;
+import io.setkeeper.manifests.text.SourceNode.Sequence;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -19,7 +19,8 @@ record Moves(Lines lines, BlockStyle block, FlowStyle flow) {
   List<Splice> move(Mapping mapping, String from, int index, String to) {
     Entry entry = mapping.entry(from).orElseThrow();
     if (!(entry.value() instanceof Sequence list)) {
-      throw new Fault(entry.value().from(), "it is written elsewhere, behind an anchor (&)");
+      throw new SyntaxException(
+          entry.value().from(), "it is written elsewhere, behind an anchor (&)");
     }
     Optional<Sequence> other =
         mapping
@@ -34,7 +35,7 @@ record Moves(Lines lines, BlockStyle block, FlowStyle flow) {
     if (list.flow() && other.map(Sequence::flow).orElse(true)) {
       return inFlow(mapping, entry, list, index, to, other);
     }
-    throw new Fault(list.from(), "one of its lists is in brackets, another is not");
+    throw new SyntaxException(list.from(), "one of its lists is in brackets, another is not");
   }
 
   private List<Splice> inBlock(
@@ -52,7 +53,7 @@ record Moves(Lines lines, BlockStyle block, FlowStyle flow) {
     int key = entry.key().from();
     int line = lines.withCommentsAbove(key);
     if (!lines.before(key).isBlank()) {
-      throw new Fault(key, "it follows a dash");
+      throw new SyntaxException(key, "it follows a dash");
     }
     String head = block.indent(key) + to + ":\n";
     return List.of(gone, new Splice(line, line, head + moved + "\n"));

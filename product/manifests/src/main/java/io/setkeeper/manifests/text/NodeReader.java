@@ -1,11 +1,11 @@
 package io.setkeeper.manifests.text;
 
 import io.setkeeper.manifests.Limits;
-import io.setkeeper.manifests.text.Node.Alias;
-import io.setkeeper.manifests.text.Node.Entry;
-import io.setkeeper.manifests.text.Node.Mapping;
-import io.setkeeper.manifests.text.Node.Scalar;
-import io.setkeeper.manifests.text.Node.Sequence;
+import io.setkeeper.manifests.text.SourceNode.Alias;
+import io.setkeeper.manifests.text.SourceNode.Entry;
+import io.setkeeper.manifests.text.SourceNode.Mapping;
+import io.setkeeper.manifests.text.SourceNode.Scalar;
+import io.setkeeper.manifests.text.SourceNode.Sequence;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -36,7 +36,7 @@ final class NodeReader {
    * @param root empty if the text has none
    * @param end the place behind it where another JSON object begins, or the text's end
    */
-  record Document(Optional<Node> root, int end) {}
+  record Document(Optional<SourceNode> root, int end) {}
 
   private final String text;
   private final Iterator<Event> events;
@@ -58,14 +58,14 @@ final class NodeReader {
   /**
    * Reads the text. The depth is checked at once, so the parser never goes deeper than the limit.
    *
-   * @throws Fault for what YAML allows and a manifest can't have
+   * @throws SyntaxException for what YAML allows and a manifest can't have
    */
   Document read() {
     events.next(); // the stream's start
     if (events.next() instanceof StreamEndEvent) {
       return new Document(Optional.empty(), text.length());
     }
-    Node root = node(events.next(), 0);
+    SourceNode root = node(events.next(), 0);
     int next = root.to();
     while (next < text.length() && Character.isWhitespace(text.charAt(next))) {
       next++;
@@ -77,7 +77,7 @@ final class NodeReader {
     return new Document(Optional.of(root), text.length());
   }
 
-  private Node node(Event event, int depth) {
+  private SourceNode node(Event event, int depth) {
     return switch (event) {
       case AliasEvent alias -> alias(alias);
       case ScalarEvent scalar -> anchors.close(scalar, scalar(scalar));
@@ -96,7 +96,8 @@ final class NodeReader {
   private int open(CollectionStartEvent start, int depth) {
     int from = offset(start.getStartMark());
     if (depth == Limits.LEVELS) {
-      throw new Fault(from, "it is nested deeper than the limit of %d levels".formatted(depth));
+      throw new SyntaxException(
+          from, "it is nested deeper than the limit of %d levels".formatted(depth));
     }
     anchors.open(start);
     return from;
@@ -108,7 +109,7 @@ final class NodeReader {
   }
 
   private Sequence sequence(SequenceStartEvent start, int from, int depth) {
-    List<Node> items = new ArrayList<>();
+    List<SourceNode> items = new ArrayList<>();
     Event next = events.next();
     for (; !(next instanceof SequenceEndEvent); next = events.next()) {
       items.add(node(next, depth));
@@ -121,7 +122,7 @@ final class NodeReader {
     List<Entry> entries = new ArrayList<>();
     Event next = events.next();
     for (; !(next instanceof MappingEndEvent); next = events.next()) {
-      Node key = node(next, depth);
+      SourceNode key = node(next, depth);
       entries.add(entry(key, node(events.next(), depth)));
     }
     int to =
@@ -131,9 +132,10 @@ final class NodeReader {
     return new Mapping(from, to, start.isFlow(), entries);
   }
 
-  private Entry entry(Node key, Node value) {
+  private Entry entry(SourceNode key, SourceNode value) {
     if (!((key instanceof Alias alias ? alias.target() : key) instanceof Scalar scalar)) {
-      throw new Fault(key.from(), Overlooked.in(text, key.from()).orElse("a key must be a text"));
+      throw new SyntaxException(
+          key.from(), SyntaxHints.in(text, key.from()).orElse("a key must be a text"));
     }
     String written = text.substring(scalar.from(), scalar.to());
     String name = scalar.value().isNull() ? written : scalar.value().asString();
@@ -145,9 +147,9 @@ final class NodeReader {
     Scalar whole =
         new Scalar(from, offset(event.getEndMark()), event.getScalarStyle(), ScalarValue.of(event));
     if (event.isPlain()
-        && Overlooked.isKey(event.getValue())
+        && SyntaxHints.isKey(event.getValue())
         && new Lines(text).before(from).matches("[ -]*")) {
-      throw new Fault(from, Overlooked.in(text, from).orElse("it is a key"));
+      throw new SyntaxException(from, SyntaxHints.in(text, from).orElse("it is a key"));
     }
     return whole.isBlockText() ? withoutBlankEnd(whole) : whole;
   }

@@ -71,7 +71,8 @@ public final class ObjectText implements Part {
   }
 
   /** The fault of an object that can't be changed alone. */
-  static Fault shared() {
-    return new Fault(0, "the items of this List share parts by anchors (&) and aliases (*)");
+  static SyntaxException shared() {
+    return new SyntaxException(
+        0, "the items of this List share parts by anchors (&) and aliases (*)");
   }
 }

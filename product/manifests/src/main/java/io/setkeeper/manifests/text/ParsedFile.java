@@ -41,7 +41,7 @@ public final class ParsedFile {
                           "'%s' is there twice, and its last value counts".formatted(key.key())))
               .toList();
       return new ParsedFile(name, file.parts(), remarks);
-    } catch (Fault e) {
+    } catch (SyntaxException e) {
       throw new UnusableManifest(
           "%s can't be read: line %d: %s".formatted(name, lines.number(e.offset()), e.why()),
           "Correct that line. For a template, such as Helm's, name a file with what it renders");
@@ -161,7 +161,7 @@ public final class ParsedFile {
   private <T> T orRefuse(ObjectText object, Supplier<T> change) {
     try {
       return change.get();
-    } catch (Fault e) {
+    } catch (SyntaxException e) {
       throw new UnusableManifest(
           "%s can't be changed at line %d: %s".formatted(name, line(object, e.offset()), e.why()),
           "Write that part with a line for each entry and without anchors, then modernize it again");

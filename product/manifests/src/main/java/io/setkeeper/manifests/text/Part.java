@@ -24,8 +24,10 @@ sealed interface Part permits Part.Between, ObjectText {
     NO_TEXT;
 
     /** The node of the object in its text. */
-    Node object(Node root) {
-      return this == ITEM && root instanceof Node.Sequence list ? list.items().getFirst() : root;
+    SourceNode object(SourceNode root) {
+      return this == ITEM && root instanceof SourceNode.Sequence list
+          ? list.items().getFirst()
+          : root;
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.setkeeper.manifests.text;
 
-import io.setkeeper.manifests.text.Node.Alias;
-import io.setkeeper.manifests.text.Node.Mapping;
-import io.setkeeper.manifests.text.Node.Scalar;
-import io.setkeeper.manifests.text.Node.Sequence;
+import io.setkeeper.manifests.text.SourceNode.Alias;
+import io.setkeeper.manifests.text.SourceNode.Mapping;
+import io.setkeeper.manifests.text.SourceNode.Scalar;
+import io.setkeeper.manifests.text.SourceNode.Sequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +16,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param object its node, at which the paths of the edits begin
  */
-record TextEdits(Lines lines, Node object, BlockStyle block, FlowStyle flow) {
+record TextEdits(Lines lines, SourceNode object, BlockStyle block, FlowStyle flow) {
 
-  static TextEdits of(String text, Node root, Node object) {
+  static TextEdits of(String text, SourceNode root, SourceNode object) {
     Lines lines = new Lines(text);
     return new TextEdits(lines, object, new BlockStyle(lines, root), new FlowStyle(lines));
   }
@@ -66,7 +66,7 @@ record TextEdits(Lines lines, Node object, BlockStyle block, FlowStyle flow) {
   }
 
   private Splice replace(JsonPointer at, JsonNode value) {
-    Node node = written(at);
+    SourceNode node = written(at);
     if (!(node instanceof Scalar scalar)) {
       throw new IllegalArgumentException("no text: " + at);
     }
@@ -80,7 +80,7 @@ record TextEdits(Lines lines, Node object, BlockStyle block, FlowStyle flow) {
 
   /** A replacement for each match, so that everything between them stays. */
   private List<Splice> rewrite(Edit.Rewrite rewrite) {
-    Node node = written(rewrite.at());
+    SourceNode node = written(rewrite.at());
     Matcher matcher = rewrite.what().matcher(lines.text().substring(node.from(), node.to()));
     List<Splice> splices = new ArrayList<>();
     StringBuilder text = new StringBuilder();
@@ -104,10 +104,10 @@ record TextEdits(Lines lines, Node object, BlockStyle block, FlowStyle flow) {
   }
 
   /** The node at a path, which has to be written there. */
-  private Node written(JsonPointer at) {
-    Node node = object.at(at);
+  private SourceNode written(JsonPointer at) {
+    SourceNode node = object.at(at);
     if (node instanceof Alias) {
-      throw new Fault(node.from(), "it is written elsewhere, behind an anchor (&)");
+      throw new SyntaxException(node.from(), "it is written elsewhere, behind an anchor (&)");
     }
     return node;
   }

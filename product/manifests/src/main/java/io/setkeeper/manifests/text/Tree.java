@@ -1,10 +1,10 @@
 package io.setkeeper.manifests.text;
 
-import io.setkeeper.manifests.text.Node.Alias;
-import io.setkeeper.manifests.text.Node.Entry;
-import io.setkeeper.manifests.text.Node.Mapping;
-import io.setkeeper.manifests.text.Node.Scalar;
-import io.setkeeper.manifests.text.Node.Sequence;
+import io.setkeeper.manifests.text.SourceNode.Alias;
+import io.setkeeper.manifests.text.SourceNode.Entry;
+import io.setkeeper.manifests.text.SourceNode.Mapping;
+import io.setkeeper.manifests.text.SourceNode.Scalar;
+import io.setkeeper.manifests.text.SourceNode.Sequence;
 import java.util.LinkedHashMap;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
@@ -34,9 +34,9 @@ final class Tree {
   /**
    * The content of a node.
    *
-   * @throws Fault if aliases expand to too many nodes
+   * @throws SyntaxException if aliases expand to too many nodes
    */
-  static JsonNode of(Node node) {
+  static JsonNode of(SourceNode node) {
     return of(node, key -> {});
   }
 
@@ -45,7 +45,7 @@ final class Tree {
    *
    * @param repeated receives each entry whose key its mapping has already
    */
-  static JsonNode of(Node node, Consumer<Entry> repeated) {
+  static JsonNode of(SourceNode node, Consumer<Entry> repeated) {
     return new Tree(repeated).tree(node);
   }
 
@@ -54,9 +54,9 @@ final class Tree {
     return of(new NodeReader(yaml).read().root().orElseThrow());
   }
 
-  private JsonNode tree(Node node) {
+  private JsonNode tree(SourceNode node) {
     if (aliases > 0 && ++copies > MOST_COPIES) {
-      throw new Fault(node.from(), "its aliases (*) expand to too many nodes");
+      throw new SyntaxException(node.from(), "its aliases (*) expand to too many nodes");
     }
     return switch (node) {
       case Scalar scalar -> scalar.value();
@@ -94,7 +94,7 @@ final class Tree {
     object.set(entry.name(), tree(entry.value()));
   }
 
-  private void merge(ObjectNode object, Node value) {
+  private void merge(ObjectNode object, SourceNode value) {
     switch (tree(value)) {
       case ObjectNode entries -> object.setAll(entries);
       case ArrayNode several when several.valueStream().allMatch(JsonNode::isObject) -> {
@@ -102,7 +102,7 @@ final class Tree {
           object.setAll((ObjectNode) several.get(i));
         }
       }
-      default -> throw new Fault(value.from(), "a merge key (<<) needs a mapping");
+      default -> throw new SyntaxException(value.from(), "a merge key (<<) needs a mapping");
     }
   }
 }

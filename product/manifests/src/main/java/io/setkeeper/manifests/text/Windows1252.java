@@ -38,14 +38,14 @@ final class Windows1252 {
     return file;
   }
 
-  /** Whether most letters of a file are UTF-8, so that the others slipped in. */
+  /** Whether the file is UTF-8 with a few Windows-1252 bytes. */
   static boolean isRare(byte[] file) {
     String text = new String(file, StandardCharsets.UTF_8);
     long odd = text.chars().filter(c -> c == UNDEFINED).count();
     return text.chars().filter(c -> c > 0x7F).count() > 2 * odd;
   }
 
-  /** Decodes a file in UTF-8 into which bytes of this character set have slipped. */
+  /** Decodes a UTF-8 file that has a few Windows-1252 bytes. */
   static String decodeAmongUtf8(byte[] file, int start) {
     StringBuilder text = new StringBuilder();
     ByteBuffer bytes = ByteBuffer.wrap(file, start, file.length - start);

@@ -77,7 +77,7 @@ final class Runs {
   }
 
   static List<String> what(Result result) {
-    return result.changes().stream().map(Change::what).toList();
+    return result.changes().stream().map(ObjectChange::what).toList();
   }
 
   static String findings(Result result) {

@@ -77,14 +77,14 @@ class SecretEntryTest {
 
   @Test
   void aVariableNamesItsEntry() {
-    ObjectNode keeper =
+    ObjectNode sidecar =
         Json.parse(
             """
             {"env": [{"name": "MONGO_USERNAME", "value": "keeper"},
                      {"name": "MONGO_PASSWORD",
                       "valueFrom": {"secretKeyRef": {"name": "access", "key": "password"}}}]}
             """);
-    Container container = new Container("containers", 0, keeper);
+    Container container = new Container("containers", 0, sidecar);
 
     assertThat(SecretEntry.ofVariable(container, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD")))
         .contains(new SecretEntry("access", "password"));

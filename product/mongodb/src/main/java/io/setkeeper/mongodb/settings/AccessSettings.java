@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 public final class AccessSettings {
   private static final String X509 = "MONGODB-X509";
 
-  private final Environment environment;
+  private final CheckedEnvironment environment;
   private final List<String> notes;
 
-  private AccessSettings(Environment environment, List<String> notes) {
+  private AccessSettings(CheckedEnvironment environment, List<String> notes) {
     this.environment = environment;
     this.notes = notes;
   }
@@ -28,7 +28,7 @@ public final class AccessSettings {
    * @throws UnusableSettings if there are faults in them; the message names all of them
    */
   public static MongodAccess read(Map<String, String> variables) throws UnusableSettings {
-    Environment environment = new Environment(variables);
+    CheckedEnvironment environment = new CheckedEnvironment(variables);
     MongodAccess access = read(environment, new ArrayList<>());
     if (!environment.faults().isEmpty()) {
       throw new UnusableSettings(environment.faults());
@@ -41,7 +41,7 @@ public final class AccessSettings {
    *
    * @param notes receives what a person should know
    */
-  public static MongodAccess read(Environment environment, List<String> notes) {
+  public static MongodAccess read(CheckedEnvironment environment, List<String> notes) {
     AccessSettings reader = new AccessSettings(environment, notes);
     return new MongodAccess(
         reader.credentials(), reader.tls(), environment.read(AccessVariables.KEY_FILE));

@@ -65,7 +65,7 @@ public final class Forwards implements AddressResolver, AutoCloseable {
    * each connection.
    */
   @Override
-  public Timeouts patience() {
+  public Timeouts timeouts() {
     return Timeouts.FAR;
   }
 

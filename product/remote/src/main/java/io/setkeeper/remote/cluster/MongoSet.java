@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * A StatefulSet whose pods form a replica set.
  *
  * @param name the StatefulSet's name
- * @param setName the replica set's name, as its mongod is told; the StatefulSet's name if the
+ * @param setName the replica set's name, from mongod's options; the StatefulSet's name if the
  *     manifests do not show it
  * @param service the Service that gives the members their host names
  * @param domain the cluster's domain

@@ -30,7 +30,7 @@ public final class SetReader implements AutoCloseable {
         }
 
         @Override
-        public Timeouts patience() {
+        public Timeouts timeouts() {
           return Timeouts.HERE;
         }
       };
@@ -113,7 +113,7 @@ public final class SetReader implements AutoCloseable {
    *
    * @throws Refusal if no member could be reached because port-forward is not allowed
    */
-  public Snapshot tellingSnapshot() {
+  public Snapshot requireSnapshot() {
     Snapshot snapshot = snapshot();
     if (!snapshot.mongods().isEmpty()
         && snapshot.mongods().values().stream().allMatch(Mongod.Unknown.class::isInstance)) {

@@ -43,7 +43,7 @@ public final class Connect implements AutoCloseable {
   private final ReplicaSetProxy proxies;
   private final Ports ports;
   private final Semaphore wakeup;
-  private View view = View.BLANK;
+  private ProxiesSnapshot view = ProxiesSnapshot.BLANK;
 
   private Connect(
       MongoSet set,
@@ -126,14 +126,14 @@ public final class Connect implements AutoCloseable {
   }
 
   private void step(ConnectReporter reporter) {
-    View before = view;
+    ProxiesSnapshot before = view;
     view = nextView(before);
     if (!view.equals(before)) {
       reporter.report(view);
     }
   }
 
-  private View nextView(View before) {
+  private ProxiesSnapshot nextView(ProxiesSnapshot before) {
     List<Pod> pods = watch.pods().orElseGet(List::of);
     if (watch.pods().isPresent()) {
       listening.follow(pods);
@@ -142,7 +142,7 @@ public final class Connect implements AutoCloseable {
     Optional<Membership> membership =
         Membership.of(set, pods, heard, before.membership()).or(before::membership);
     membership.ifPresent(this::open);
-    return new View(
+    return new ProxiesSnapshot(
         membership,
         new TreeMap<>(proxies.ports()),
         missingPods.of(pods, heard, membership, before.away()),

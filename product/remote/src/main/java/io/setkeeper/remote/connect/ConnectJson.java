@@ -11,7 +11,7 @@ final class ConnectJson {
   private ConnectJson() {}
 
   /** The object for a view whose members are known. */
-  static ObjectNode of(View view) {
+  static ObjectNode of(ProxiesSnapshot view) {
     Membership membership = view.membership().orElseThrow();
     ObjectNode json = JsonMapper.shared().createObjectNode();
     json.put("set", membership.set());

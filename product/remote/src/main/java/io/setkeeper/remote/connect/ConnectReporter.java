@@ -10,7 +10,7 @@ public final class ConnectReporter {
   private final Optional<PrintWriter> json;
   private final boolean stays;
   private boolean ready;
-  private View now = View.BLANK;
+  private ProxiesSnapshot now = ProxiesSnapshot.BLANK;
   private Optional<JsonNode> last = Optional.empty();
 
   /**
@@ -26,7 +26,7 @@ public final class ConnectReporter {
     this.stays = stays;
   }
 
-  void report(View view) {
+  void report(ProxiesSnapshot view) {
     ConnectText.between(now, view).forEach(words::println);
     words.flush();
     now = view;

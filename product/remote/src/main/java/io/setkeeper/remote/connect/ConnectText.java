@@ -10,7 +10,7 @@ final class ConnectText {
   private ConnectText() {}
 
   /** The lines for the changes between two views; none if no change is worth a line. */
-  static List<String> between(View before, View now) {
+  static List<String> between(ProxiesSnapshot before, ProxiesSnapshot now) {
     List<String> lines = new ArrayList<>();
     trouble(before, now).ifPresent(lines::add);
     proxies(before, now, lines);
@@ -20,7 +20,7 @@ final class ConnectText {
     return List.copyOf(lines);
   }
 
-  private static Optional<String> trouble(View before, View now) {
+  private static Optional<String> trouble(ProxiesSnapshot before, ProxiesSnapshot now) {
     if (before.trouble().equals(now.trouble())) {
       return Optional.empty();
     }
@@ -30,7 +30,7 @@ final class ConnectText {
             .orElse("The API server answers again"));
   }
 
-  private static void proxies(View before, View now, List<String> lines) {
+  private static void proxies(ProxiesSnapshot before, ProxiesSnapshot now, List<String> lines) {
     now.proxies()
         .forEach(
             (member, port) -> {
@@ -49,7 +49,7 @@ final class ConnectText {
             });
   }
 
-  private static void strangers(View before, View now, List<String> lines) {
+  private static void strangers(ProxiesSnapshot before, ProxiesSnapshot now, List<String> lines) {
     List<MemberAddress> known = before.membership().map(Membership::strangers).orElseGet(List::of);
     now.membership().stream()
         .flatMap(membership -> membership.strangers().stream())
@@ -62,7 +62,7 @@ final class ConnectText {
                         + " use its own address"));
   }
 
-  private static void pods(View before, View now, List<String> lines) {
+  private static void pods(ProxiesSnapshot before, ProxiesSnapshot now, List<String> lines) {
     now.away()
         .forEach(
             (pod, why) -> {
@@ -82,7 +82,7 @@ final class ConnectText {
             });
   }
 
-  private static Optional<String> primary(View before, View now) {
+  private static Optional<String> primary(ProxiesSnapshot before, ProxiesSnapshot now) {
     Optional<String> was = before.membership().map(ConnectText::primary);
     return now.membership().map(ConnectText::primary).filter(is -> !was.equals(Optional.of(is)));
   }

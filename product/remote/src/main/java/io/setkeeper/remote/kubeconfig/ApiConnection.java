@@ -27,7 +27,7 @@ public record ApiConnection(KubernetesClient client, Optional<Tunnel> tunnel)
   /**
    * Opens a client. It sends no request yet, but a credential plugin runs.
    *
-   * @throws Refusal if the user's credentials can't be had
+   * @throws Refusal if the user's credentials are not available
    */
   public static ApiConnection open(KubeconfigContext context, Environment environment) {
     Authorization login = Authorization.of(context, environment);

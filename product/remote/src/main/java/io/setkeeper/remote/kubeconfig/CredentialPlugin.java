@@ -83,7 +83,7 @@ record CredentialPlugin(ExecConfig exec, KubeconfigContext context, Environment 
     return Optional.ofNullable(exec.getApiVersion()).orElse("");
   }
 
-  /** Whether the standard input is a terminal. Java tells that only if the output is one too. */
+  /** Whether the standard input is a terminal. Java reports that only if the output is one too. */
   private static boolean hasTerminal() {
     try {
       return new ProcessBuilder("sh", "-c", "test -t 0")

@@ -18,7 +18,8 @@ class ConnectTextTest {
     return new MemberAddress("mongo-" + ordinal + ".db", 27017);
   }
 
-  private static View view(Optional<Integer> primary, Map<String, String> away, int... ordinals) {
+  private static ProxiesSnapshot view(
+      Optional<Integer> primary, Map<String, String> away, int... ordinals) {
     NavigableMap<MemberAddress, Optional<String>> pods = new TreeMap<>();
     NavigableMap<MemberAddress, Integer> proxies = new TreeMap<>();
     Arrays.stream(ordinals)
@@ -27,18 +28,18 @@ class ConnectTextTest {
               pods.put(member(ordinal), Optional.of("mongo-" + ordinal));
               proxies.put(member(ordinal), 27217 + ordinal);
             });
-    return new View(
+    return new ProxiesSnapshot(
         Optional.of(new Membership("rs0", pods, primary.map(ConnectTextTest::member))),
         proxies,
         new TreeMap<>(away),
         Optional.empty());
   }
 
-  private static final View THREE = view(Optional.of(0), Map.of(), 0, 1, 2);
+  private static final ProxiesSnapshot THREE = view(Optional.of(0), Map.of(), 0, 1, 2);
 
   @Test
   void theFirstViewIsReported() {
-    assertThat(ConnectText.between(View.BLANK, view(Optional.of(0), Map.of(), 0, 1)))
+    assertThat(ConnectText.between(ProxiesSnapshot.BLANK, view(Optional.of(0), Map.of(), 0, 1)))
         .containsExactly(
             "127.0.0.1:27217 leads to mongo-0.db:27017",
             "127.0.0.1:27218 leads to mongo-1.db:27017",
@@ -52,8 +53,8 @@ class ConnectTextTest {
 
   @Test
   void aFailoverIsReported() {
-    View lost = view(Optional.empty(), Map.of("mongo-0", "it is not there"), 0, 1, 2);
-    View again = view(Optional.of(1), Map.of(), 0, 1, 2);
+    ProxiesSnapshot lost = view(Optional.empty(), Map.of("mongo-0", "it is not there"), 0, 1, 2);
+    ProxiesSnapshot again = view(Optional.of(1), Map.of(), 0, 1, 2);
 
     assertThat(ConnectText.between(THREE, lost))
         .containsExactly("mongo-0 is away: it is not there", "There is no primary");
@@ -80,7 +81,7 @@ class ConnectTextTest {
 
   @Test
   void aMemberRemovedWhileAwayIsNotReportedAsBack() {
-    View away = view(Optional.of(0), Map.of("mongo-2", "it is not there"), 0, 1, 2);
+    ProxiesSnapshot away = view(Optional.of(0), Map.of("mongo-2", "it is not there"), 0, 1, 2);
 
     assertThat(ConnectText.between(away, view(Optional.of(0), Map.of(), 0, 1)))
         .containsExactly("mongo-2.db:27017 is no longer a member: 127.0.0.1:27219 is closed");
@@ -90,14 +91,14 @@ class ConnectTextTest {
   void aMemberOutsideTheStatefulSetIsReportedOnce() {
     NavigableMap<MemberAddress, Optional<String>> pods = new TreeMap<>();
     pods.put(STRANGER, Optional.empty());
-    View with =
-        new View(
+    ProxiesSnapshot with =
+        new ProxiesSnapshot(
             Optional.of(new Membership("rs0", pods, Optional.of(STRANGER))),
             new TreeMap<>(),
             new TreeMap<>(),
             Optional.empty());
 
-    assertThat(ConnectText.between(View.BLANK, with))
+    assertThat(ConnectText.between(ProxiesSnapshot.BLANK, with))
         .containsExactly(
             "db.example.com:27017 is a member, but not a pod of this StatefulSet: it gets no proxy,"
                 + " and clients use its own address",
@@ -107,8 +108,9 @@ class ConnectTextTest {
 
   @Test
   void theApiServersAbsenceAndReturnAreReported() {
-    View blind =
-        new View(THREE.membership(), THREE.proxies(), THREE.away(), Optional.of("refused"));
+    ProxiesSnapshot blind =
+        new ProxiesSnapshot(
+            THREE.membership(), THREE.proxies(), THREE.away(), Optional.of("refused"));
 
     assertThat(ConnectText.between(THREE, blind))
         .isEqualTo(List.of("The API server does not answer, and is retried: refused"));

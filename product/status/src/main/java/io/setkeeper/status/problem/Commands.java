@@ -3,7 +3,7 @@ package io.setkeeper.status.problem;
 import io.setkeeper.remote.cluster.Place;
 
 /**
- * The commands that a person can type to look further, or to help.
+ * The commands that a person can type to investigate a problem, or to fix it.
  *
  * @param place where the set runs
  * @param namespace the set's namespace

@@ -17,8 +17,8 @@ final class LastLines {
   static List<String> of(String log) {
     List<String> all = log.lines().filter(line -> !line.isBlank()).toList();
     List<String> errors = all.stream().flatMap(line -> error(line).stream()).distinct().toList();
-    List<String> telling = errors.isEmpty() ? all : errors;
-    return telling.subList(Math.max(0, telling.size() - LINES), telling.size()).stream()
+    List<String> relevant = errors.isEmpty() ? all : errors;
+    return relevant.subList(Math.max(0, relevant.size() - LINES), relevant.size()).stream()
         .map(LastLines::cut)
         .toList();
   }

@@ -31,7 +31,7 @@ final class Operator implements SidecarObserver {
    * The number of checks without a primary before the operator acts. MongoDB elects a primary by
    * itself within 12 s.
    */
-  private static final int PATIENCE = 5;
+  private static final int CHECKS_BEFORE_ACTING = 5;
 
   private final SimulatedCluster cluster;
   private final RecoveryOrders recovery;
@@ -84,10 +84,10 @@ final class Operator implements SidecarObserver {
       // No annotation can be written.
     } else if (hasPrimary) {
       remedies.apply(reasons);
-      if (held >= PATIENCE) {
+      if (held >= CHECKS_BEFORE_ACTING) {
         bringBackVoters(); // arbiters can elect a primary, but acknowledge no write
       }
-    } else if (withoutPrimary >= PATIENCE && !bringBackVoters() && !restartTheLost()) {
+    } else if (withoutPrimary >= CHECKS_BEFORE_ACTING && !bringBackVoters() && !restartTheLost()) {
       recovery.order(reasons);
       freshStarts.order(reasons);
     }

@@ -130,8 +130,8 @@ final class Replication {
       source = from == null ? NONE : from.member.id();
       askedAt = Peer.NEVER;
     }
-    long patience = 2 * self.all.timing.heartbeatInterval();
-    if (from != null && (askedAt == Peer.NEVER || self.now() - askedAt >= patience)) {
+    long timeout = 2 * self.all.timing.heartbeatInterval();
+    if (from != null && (askedAt == Peer.NEVER || self.now() - askedAt >= timeout)) {
       ask(from);
     }
   }

@@ -10,13 +10,13 @@ import tools.jackson.databind.JsonNode;
  * A part of a document that knows its place in the text: from its first character to behind its
  * last one, without the comments and blank lines that follow it.
  */
-sealed interface Node {
+sealed interface SourceNode {
   int from();
 
   int to();
 
   /** A text, a number, a truth value or nothing. */
-  record Scalar(int from, int to, ScalarStyle style, JsonNode value) implements Node {
+  record Scalar(int from, int to, ScalarStyle style, JsonNode value) implements SourceNode {
     /** Whether it is a text in lines of its own, after a | or a >. */
     boolean isBlockText() {
       return style == ScalarStyle.LITERAL || style == ScalarStyle.FOLDED;
@@ -28,14 +28,14 @@ sealed interface Node {
    *
    * @param flow whether it is in brackets
    */
-  record Sequence(int from, int to, boolean flow, List<Node> items) implements Node {}
+  record Sequence(int from, int to, boolean flow, List<SourceNode> items) implements SourceNode {}
 
   /**
    * A mapping.
    *
    * @param flow whether it is in braces
    */
-  record Mapping(int from, int to, boolean flow, List<Entry> entries) implements Node {
+  record Mapping(int from, int to, boolean flow, List<Entry> entries) implements SourceNode {
     /** The entry with a key. If a key is there twice, its last value counts, as for kubectl. */
     Optional<Entry> entry(String name) {
       return entries.reversed().stream().filter(e -> e.isNamed(name)).findFirst();
@@ -43,14 +43,14 @@ sealed interface Node {
   }
 
   /** The name of another node (*), which stands for its content. */
-  record Alias(int from, int to, Node target) implements Node {}
+  record Alias(int from, int to, SourceNode target) implements SourceNode {}
 
   /**
    * A key with its value.
    *
    * @param merges whether the key is a &lt;&lt;, which adds the entries of its value
    */
-  record Entry(Node key, String name, boolean merges, Node value) {
+  record Entry(SourceNode key, String name, boolean merges, SourceNode value) {
     boolean isNamed(String wanted) {
       return !merges && name.equals(wanted);
     }
@@ -59,9 +59,9 @@ sealed interface Node {
   /**
    * The node at a path below this one.
    *
-   * @throws Fault if its text is elsewhere
+   * @throws SyntaxException if its text is elsewhere
    */
-  default Node at(JsonPointer path) {
+  default SourceNode at(JsonPointer path) {
     if (path.matches()) {
       return this;
     }
@@ -69,11 +69,13 @@ sealed interface Node {
       case Mapping mapping ->
           mapping
               .entry(path.getMatchingProperty())
-              .orElseThrow(() -> new Fault(from(), "its entries come from elsewhere (<<)"))
+              .orElseThrow(
+                  () -> new SyntaxException(from(), "its entries come from elsewhere (<<)"))
               .value()
               .at(path.tail());
       case Sequence list -> list.items().get(path.getMatchingIndex()).at(path.tail());
-      case Alias alias -> throw new Fault(from(), "it is written elsewhere, behind an anchor (&)");
+      case Alias alias ->
+          throw new SyntaxException(from(), "it is written elsewhere, behind an anchor (&)");
       case Scalar scalar -> throw new IllegalArgumentException("there is no " + path);
     };
   }

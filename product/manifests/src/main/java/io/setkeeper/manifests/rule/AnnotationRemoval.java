@@ -7,8 +7,8 @@ import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 
 /** The removal of annotations. */
-final class Annotations {
-  private Annotations() {}
+final class AnnotationRemoval {
+  private AnnotationRemoval() {}
 
   /**
    * The edit that removes an annotation, or the whole map of annotations if it is the only one.

@@ -14,8 +14,8 @@ import org.bson.BsonInt32;
  * old one. It accepts one that no other member trusts (tried with 5.0.7). So the caller checks
  * that.
  */
-final class CertificateRotation {
-  private CertificateRotation() {}
+final class RotateCertificatesCommand {
+  private RotateCertificatesCommand() {}
 
   static Outcome rotate(Commands mongod) {
     try {

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
-class EntryTest {
+class LogEntryTest {
   private static final LogContext NOTHING =
       new LogContext(Optional.empty(), Optional.empty(), Optional.empty());
   private static final LogContext ALL =
       new LogContext(
           Optional.of("rs0"), Optional.of("mongo-1"), Optional.of(new ConfigVersion(3, 17)));
 
-  private static Entry entry(LogContext context, String message, @Nullable String error) {
-    return new Entry(
+  private static LogEntry entry(LogContext context, String message, @Nullable String error) {
+    return new LogEntry(
         Instant.parse("2026-11-23T07:00:00.250Z"), Level.WARN, context, "Report", message, error);
   }
 

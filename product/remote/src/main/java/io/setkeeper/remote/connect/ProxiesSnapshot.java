@@ -14,15 +14,15 @@ import java.util.TreeMap;
  * @param away the reason why a pod's mongod can't be reached, by pod
  * @param trouble why the API server's changes can't be received; empty if they can
  */
-record View(
+record ProxiesSnapshot(
     Optional<Membership> membership,
     NavigableMap<MemberAddress, Integer> proxies,
     NavigableMap<String, String> away,
     Optional<String> trouble) {
 
   /** The view before anything is known. */
-  static final View BLANK =
-      new View(Optional.empty(), new TreeMap<>(), new TreeMap<>(), Optional.empty());
+  static final ProxiesSnapshot BLANK =
+      new ProxiesSnapshot(Optional.empty(), new TreeMap<>(), new TreeMap<>(), Optional.empty());
 
   /** The connection string for clients on this machine, once there is a proxy. */
   Optional<String> uri() {

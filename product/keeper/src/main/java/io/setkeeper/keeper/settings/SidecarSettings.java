@@ -29,7 +29,7 @@ import java.util.Optional;
  * @param stuckAfter the time without a pass after which the sidecar counts as stuck
  * @param notes what a person should know about how the settings were understood
  */
-public record Settings(
+public record SidecarSettings(
     String pod,
     String namespace,
     Map<String, String> podLabels,
@@ -60,7 +60,7 @@ public record Settings(
     public static final LogSettings DEFAULT = new LogSettings(false, "info");
   }
 
-  public Settings {
+  public SidecarSettings {
     podLabels = Map.copyOf(podLabels);
     notes = List.copyOf(notes);
   }

@@ -4,7 +4,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The changes of some state, for any number of threads that wait for them. */
-final class Changes {
+final class ChangeSignal {
   private final AtomicReference<CountDownLatch> next = new AtomicReference<>(new CountDownLatch(1));
 
   /** A latch that the next change opens. Take it before you read the state, to miss no change. */

@@ -18,37 +18,38 @@ import tools.jackson.databind.node.StringNode;
  * The rule that puts Setkeeper's sidecar in the place of the old one, with its environment. If
  * there is none, the sidecar is added beside mongod.
  */
-final class KeeperContainer implements Rule.OfSet {
+final class SidecarContainer implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set.keeper()
-        .map(keeper -> Stream.concat(image(set, keeper, options), command(set, keeper)))
+        .map(sidecar -> Stream.concat(image(set, sidecar, options), command(set, sidecar)))
         .orElseGet(() -> Stream.of(added(set, options)));
   }
 
-  private static Stream<Step> image(DeclaredSet set, Container keeper, ModernizeOptions options) {
-    if (keeper.image().equals(options.image()) || (keeper.isSetkeeper() && !options.imageGiven())) {
+  private static Stream<Step> image(DeclaredSet set, Container sidecar, ModernizeOptions options) {
+    if (sidecar.image().equals(options.image())
+        || (sidecar.isSetkeeper() && !options.imageGiven())) {
       return Stream.empty();
     }
     return Stream.of(
         Step.of(
             set.item(),
             new Edit.Replace(
-                keeper.at().appendProperty("image"), StringNode.valueOf(options.image())),
+                sidecar.at().appendProperty("image"), StringNode.valueOf(options.image())),
             "container %s: image %s in place of %s"
-                .formatted(keeper.name(), options.image(), keeper.image()),
-            keeper.isSetkeeper()
+                .formatted(sidecar.name(), options.image(), sidecar.image()),
+            sidecar.isSetkeeper()
                 ? "requested with --image"
                 : "the old sidecar can cause two primaries, and MongoDB 5.1 and later refuse its"
                     + " driver; its variables are kept, and Setkeeper reads them"));
   }
 
   /** Removes the command. It belongs to the old image, and does not exist in the new one. */
-  private static Stream<Step> command(DeclaredSet set, Container keeper) {
+  private static Stream<Step> command(DeclaredSet set, Container sidecar) {
     List<Edit> edits =
         Stream.of("command", "args", "workingDir")
-            .filter(field -> keeper.tree().has(field))
-            .<Edit>map(field -> new Edit.Remove(keeper.at().appendProperty(field)))
+            .filter(field -> sidecar.tree().has(field))
+            .<Edit>map(field -> new Edit.Remove(sidecar.at().appendProperty(field)))
             .toList();
     return edits.isEmpty()
         ? Stream.empty()
@@ -56,7 +57,7 @@ final class KeeperContainer implements Rule.OfSet {
             new Step(
                 set.item(),
                 edits,
-                "container %s without a command".formatted(keeper.name()),
+                "container %s without a command".formatted(sidecar.name()),
                 "the sidecar's image has its own command, and no shell"));
   }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * The rule for the sidecar's security context. The sidecar needs no privileges on its node, and
  * asks for none.
  */
-final class KeeperRestrictions implements Rule.OfSet {
+final class SidecarRestrictions implements Rule.OfSet {
   private static final String CONTEXT =
       """
       securityContext:
@@ -29,13 +29,13 @@ final class KeeperRestrictions implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set.keeper().stream()
-        .filter(keeper -> !keeper.tree().has("securityContext"))
+        .filter(sidecar -> !sidecar.tree().has("securityContext"))
         .map(
-            keeper ->
+            sidecar ->
                 Step.of(
                     set.item(),
-                    new Edit.Put(keeper.at(), CONTEXT, Optional.empty()),
-                    "container %s: securityContext with no privileges".formatted(keeper.name()),
+                    new Edit.Put(sidecar.at(), CONTEXT, Optional.empty()),
+                    "container %s: securityContext with no privileges".formatted(sidecar.name()),
                     "it does not run as root, writes no files and needs no capabilities"));
   }
 }

@@ -13,29 +13,29 @@ import java.util.stream.Stream;
  * The rule for the sidecar's port and probes. The port has a name, and Kubernetes probes the
  * sidecar there.
  */
-final class KeeperEndpoints implements Rule.OfSet {
+final class SidecarEndpoints implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set.keeperPort() == 0
         ? Stream.empty()
         : set.keeper().stream()
             .flatMap(
-                keeper ->
-                    Stream.of(port(set, keeper), readiness(set, keeper), liveness(set, keeper)))
+                sidecar ->
+                    Stream.of(port(set, sidecar), readiness(set, sidecar), liveness(set, sidecar)))
             .flatMap(Optional::stream);
   }
 
-  private static Optional<Step> port(DeclaredSet set, Container keeper) {
+  private static Optional<Step> port(DeclaredSet set, Container sidecar) {
     return put(
         set,
-        keeper,
+        sidecar,
         "ports",
         "ports:\n- name: setkeeper\n  containerPort: %d\n".formatted(set.keeperPort()),
         "port %d, named setkeeper".formatted(set.keeperPort()),
         "it serves health, metrics and mongod's preStop hook");
   }
 
-  private static Optional<Step> readiness(DeclaredSet set, Container keeper) {
+  private static Optional<Step> readiness(DeclaredSet set, Container sidecar) {
     String probe =
         """
         readinessProbe:
@@ -48,14 +48,14 @@ final class KeeperEndpoints implements Rule.OfSet {
             .formatted(set.keeperPort());
     return put(
         set,
-        keeper,
+        sidecar,
         "readinessProbe",
         probe,
         "readinessProbe /readyz",
         "a rollout waits at this pod until the replica set can do without the next one");
   }
 
-  private static Optional<Step> liveness(DeclaredSet set, Container keeper) {
+  private static Optional<Step> liveness(DeclaredSet set, Container sidecar) {
     String probe =
         """
         livenessProbe:
@@ -69,7 +69,7 @@ final class KeeperEndpoints implements Rule.OfSet {
             .formatted(set.keeperPort());
     return put(
         set,
-        keeper,
+        sidecar,
         "livenessProbe",
         probe,
         "livenessProbe /healthz",
@@ -78,14 +78,14 @@ final class KeeperEndpoints implements Rule.OfSet {
 
   /** The step that adds a field. None if the user has written that field. */
   private static Optional<Step> put(
-      DeclaredSet set, Container keeper, String field, String entries, String what, String why) {
-    return keeper.tree().has(field)
+      DeclaredSet set, Container sidecar, String field, String entries, String what, String why) {
+    return sidecar.tree().has(field)
         ? Optional.empty()
         : Optional.of(
             Step.of(
                 set.item(),
-                new Edit.Put(keeper.at(), entries, Optional.empty()),
-                "container %s: %s".formatted(keeper.name(), what),
+                new Edit.Put(sidecar.at(), entries, Optional.empty()),
+                "container %s: %s".formatted(sidecar.name(), what),
                 why));
   }
 }

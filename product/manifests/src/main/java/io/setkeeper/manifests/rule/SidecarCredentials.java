@@ -4,12 +4,12 @@ import io.setkeeper.manifests.template.Container;
 import java.util.List;
 
 /** What the sidecar has to connect to mongods with a login or with TLS. */
-public final class Credentials {
+public final class SidecarCredentials {
   private static final List<String> LOGIN =
       List.of("MONGODB_USERNAME", "MONGO_USERNAME", "SETKEEPER_KEY_FILE", "MONGO_AUTH_MECHANISM");
   private static final List<String> TLS = List.of("MONGO_SSL_ENABLED", "MONGO_TLS");
 
-  private Credentials() {}
+  private SidecarCredentials() {}
 
   /** Whether the sidecar has, or may have, a login. */
   public static boolean hasLogin(Container sidecar) {

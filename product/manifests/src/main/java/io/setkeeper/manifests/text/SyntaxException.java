@@ -1,7 +1,7 @@
 package io.setkeeper.manifests.text;
 
 /** An error at a place in a text. */
-final class Fault extends RuntimeException {
+final class SyntaxException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final int offset;
 
@@ -11,7 +11,7 @@ final class Fault extends RuntimeException {
    * @param offset the place in the text
    * @param why the fault, or the obstacle
    */
-  Fault(int offset, String why) {
+  SyntaxException(int offset, String why) {
     super(why);
     this.offset = offset;
   }
@@ -25,7 +25,7 @@ final class Fault extends RuntimeException {
   }
 
   /** The same fault in a longer text, in which the faulty one begins at a place. */
-  Fault in(int start) {
-    return new Fault(start + offset, why());
+  SyntaxException in(int start) {
+    return new SyntaxException(start + offset, why());
   }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
  * @param pendingOrders the annotations whose orders are not carried out yet
  * @param unfinished the commands that have begun to change the set, and have not ended
  */
-record SetState(
+record SetMeasurements(
     int members,
     Quorum quorum,
     int unhealthy,
@@ -30,12 +30,12 @@ record SetState(
     Set<String> pendingOrders,
     Set<String> unfinished) {
   /** The state before the first pass. */
-  static final SetState UNKNOWN = without(new ConfigVersion(0, 0), Set.of(), Set.of());
+  static final SetMeasurements UNKNOWN = without(new ConfigVersion(0, 0), Set.of(), Set.of());
 
   /** The state of a mongod that does not answer or is in no set. */
-  private static SetState without(
+  private static SetMeasurements without(
       ConfigVersion config, Set<String> pendingOrders, Set<String> unfinished) {
-    return new SetState(
+    return new SetMeasurements(
         0,
         new Quorum(0, 0),
         0,
@@ -48,7 +48,7 @@ record SetState(
   }
 
   /** The state in the next pass. */
-  SetState next(Snapshot snapshot) {
+  SetMeasurements next(Snapshot snapshot) {
     Set<String> orders = PendingOrders.of(snapshot);
     Set<String> plans =
         snapshot.statefulSet() instanceof StatefulSetView.Known set ? set.unfinished() : unfinished;
@@ -57,7 +57,7 @@ record SetState(
     }
     Quorum now = Quorum.of(in.config(), in);
     long dataBearing = in.config().voters().stream().filter(it -> !it.arbiterOnly()).count();
-    return new SetState(
+    return new SetMeasurements(
         in.config().members().size(),
         now,
         (int) dataBearing - now.healthy(),

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The environment variables, and the list of what is wrong with them. */
-public final class Environment {
+public final class CheckedEnvironment {
   private final Map<String, String> variables;
   private final List<String> faults = new ArrayList<>();
 
-  public Environment(Map<String, String> variables) {
+  public CheckedEnvironment(Map<String, String> variables) {
     this.variables = variables;
   }
 

@@ -14,13 +14,13 @@ import org.bson.BsonString;
 import org.bson.BsonValue;
 
 /** The release of a primary, and its featureCompatibilityVersion (FCV). */
-final class FeatureCompatibility {
+final class CompatibilityCommands {
   private static final BsonString FEATURES = new BsonString("featureCompatibilityVersion");
 
   /** The document that {@code addShard} writes, wherever the mongod has its role from. */
   private static final BsonString SHARD = new BsonString("shardIdentity");
 
-  private FeatureCompatibility() {}
+  private CompatibilityCommands() {}
 
   /**
    * Reads both; empty if they can't be read. They are of use only for an upgrade, so a failure

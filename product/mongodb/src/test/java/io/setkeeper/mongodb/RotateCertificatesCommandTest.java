@@ -6,14 +6,16 @@ import io.setkeeper.core.reconcile.Outcome;
 import org.junit.jupiter.api.Test;
 
 /** Tests of rotateCertificates, with the answers of MongoDB 4.4 and 5.0. */
-class CertificateRotationTest {
+class RotateCertificatesCommandTest {
   private static Outcome refusedWith(int code, String message) {
-    return CertificateRotation.rotate(new Script().error("rotateCertificates", code, message));
+    return RotateCertificatesCommand.rotate(
+        new Script().error("rotateCertificates", code, message));
   }
 
   @Test
   void mongodReadsItsFilesAgain() {
-    assertThat(CertificateRotation.rotate(new Script().reply("rotateCertificates", "{ok: 1}")))
+    assertThat(
+            RotateCertificatesCommand.rotate(new Script().reply("rotateCertificates", "{ok: 1}")))
         .isEqualTo(new Outcome.Done());
   }
 

@@ -5,8 +5,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What people overlook in a line that can't be read. The parser's own words do not name it. */
-final class Overlooked {
+/**
+ * Hints at common mistakes in a line that can't be parsed. The parser's message does not name them.
+ */
+final class SyntaxHints {
   /** Something that stands out in a line. */
   private record Sign(Pattern pattern, String what) {
     Sign(String pattern, String what) {
@@ -25,7 +27,7 @@ final class Overlooked {
   /** A key whose colon a no-break space follows, so that it is none. */
   private static final Pattern KEY = Pattern.compile("[a-z][A-Za-z]*:\u00a0.*", Pattern.DOTALL);
 
-  private Overlooked() {}
+  private SyntaxHints() {}
 
   /** Whether a text was meant as a key with its value. */
   static boolean isKey(String text) {

@@ -8,7 +8,7 @@ import io.setkeeper.core.state.MongoVersion;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Test;
 
-class FeatureCompatibilityTest {
+class CompatibilityCommandsTest {
   private static final MongoVersion V5 = new MongoVersion(5, 0);
   private static final BsonDocument PLAIN = BsonDocument.parse("{_id: 'rs0'}");
 
@@ -23,13 +23,13 @@ class FeatureCompatibilityTest {
 
   @Test
   void afterAnUpgradeTheFeaturesAreThoseOfTheFormerRelease() {
-    assertThat(FeatureCompatibility.ask(mongod("version: '4.4'"), PLAIN))
+    assertThat(CompatibilityCommands.ask(mongod("version: '4.4'"), PLAIN))
         .contains(new Compatibility(V5, new MongoVersion(4, 4), false));
   }
 
   @Test
   void aChangeThatHasNotEndedIsSeen() {
-    assertThat(FeatureCompatibility.ask(mongod("version: '4.4', targetVersion: '5.0'"), PLAIN))
+    assertThat(CompatibilityCommands.ask(mongod("version: '4.4', targetVersion: '5.0'"), PLAIN))
         .contains(new Compatibility(V5, new MongoVersion(4, 4), true));
   }
 
@@ -43,7 +43,7 @@ class FeatureCompatibilityTest {
                 {cursor: {firstBatch: [{_id: 'shardIdentity', shardName: 'rs0'},
                   {_id: 'featureCompatibilityVersion', version: '4.4'}]}, ok: 1}""");
 
-    assertThat(FeatureCompatibility.ask(shard, PLAIN))
+    assertThat(CompatibilityCommands.ask(shard, PLAIN))
         .contains(new Compatibility(V5, new MongoVersion(4, 4), false, true));
   }
 
@@ -51,14 +51,14 @@ class FeatureCompatibilityTest {
   void configServersAreKnownByTheirConfig() {
     BsonDocument config = BsonDocument.parse("{_id: 'rs0', configsvr: true}");
 
-    assertThat(FeatureCompatibility.ask(mongod("version: '5.0'"), config))
+    assertThat(CompatibilityCommands.ask(mongod("version: '5.0'"), config))
         .contains(new Compatibility(V5, V5, false, true));
   }
 
   @Test
   void aMongodThatDoesNotSayItIsStillProbed() {
     assertThat(
-            FeatureCompatibility.ask(new Script().error("buildInfo", 13, "not authorized"), PLAIN))
+            CompatibilityCommands.ask(new Script().error("buildInfo", 13, "not authorized"), PLAIN))
         .isEmpty();
   }
 
@@ -66,9 +66,9 @@ class FeatureCompatibilityTest {
   void theChangeIsConfirmedFromTheReleaseOnThatAsksForIt() {
     Script mongod = new Script().reply("setFeatureCompatibilityVersion", "{ok: 1}");
 
-    assertThat(FeatureCompatibility.raise(mongod, new MongoVersion(6, 0)))
+    assertThat(CompatibilityCommands.raise(mongod, new MongoVersion(6, 0)))
         .isInstanceOf(Outcome.Done.class);
-    assertThat(FeatureCompatibility.raise(mongod, new MongoVersion(7, 0)))
+    assertThat(CompatibilityCommands.raise(mongod, new MongoVersion(7, 0)))
         .isInstanceOf(Outcome.Done.class);
     assertThat(mongod.told)
         .containsExactly(

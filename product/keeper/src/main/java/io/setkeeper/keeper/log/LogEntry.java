@@ -12,7 +12,7 @@ import org.slf4j.event.Level;
  * @param logger the name of the logger
  * @param error the stack trace, or null
  */
-record Entry(
+record LogEntry(
     Instant time,
     Level level,
     LogContext context,

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * of the template. The same selector is written, so that a running StatefulSet keeps its own, which
  * can't be changed.
  */
-final class Selector implements Rule.OfSet {
+final class SelectorRule implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     if (Json.has(set.item().tree(), "spec", "selector")) {

@@ -13,7 +13,7 @@ import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.node.StringNode;
 
 /** The steps that set environment variables of the sidecar. */
-record Variable(DeclaredSet set, Container keeper) {
+record VariableSteps(DeclaredSet set, Container sidecar) {
   private static final String LIST = "env";
 
   /**
@@ -22,11 +22,12 @@ record Variable(DeclaredSet set, Container keeper) {
    * @param names its name, then the other names that the sidecar accepts for it
    */
   Step set(List<String> names, String value, String why) {
-    List<? extends tools.jackson.databind.JsonNode> variables = Fields.objects(keeper.tree(), LIST);
+    List<? extends tools.jackson.databind.JsonNode> variables =
+        Fields.objects(sidecar.tree(), LIST);
     for (int i = 0; i < variables.size(); i++) {
       String name = Json.text(variables.get(i), "name");
       if (names.contains(name) && variables.get(i).has("value")) {
-        JsonPointer at = keeper.at().appendProperty(LIST).appendIndex(i).appendProperty("value");
+        JsonPointer at = sidecar.at().appendProperty(LIST).appendIndex(i).appendProperty("value");
         return step(
             new Edit.Replace(at, StringNode.valueOf(value)),
             "%s %s in place of %s".formatted(name, value, Json.text(variables.get(i), "value")),
@@ -39,13 +40,13 @@ record Variable(DeclaredSet set, Container keeper) {
   /** The edit that adds a variable. */
   Edit add(String name, String value) {
     String entry = "name: %s\nvalue: %s".formatted(name, Scalars.text(value));
-    return keeper.tree().path(LIST).isEmpty()
+    return sidecar.tree().path(LIST).isEmpty()
         ? new Edit.Put(
-            keeper.at(), "env:\n- " + entry.replace("\n", "\n  ") + "\n", Optional.empty())
-        : new Edit.Append(keeper.at().appendProperty(LIST), entry);
+            sidecar.at(), "env:\n- " + entry.replace("\n", "\n  ") + "\n", Optional.empty())
+        : new Edit.Append(sidecar.at().appendProperty(LIST), entry);
   }
 
   private Step step(Edit edit, String what, String why) {
-    return Step.of(set.item(), edit, "container %s: %s".formatted(keeper.name(), what), why);
+    return Step.of(set.item(), edit, "container %s: %s".formatted(sidecar.name(), what), why);
   }
 }
