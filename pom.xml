@@ -20,6 +20,7 @@
   <modules>
     <module>tests/testkit</module>
     <module>product/core</module>
+    <module>product/system</module>
     <module>product/manifests</module>
     <module>product/mongodb</module>
     <module>product/backup</module>
@@ -79,6 +80,7 @@
     <version.ratis>3.3.0</version.ratis>
     <version.slf4j>2.0.18</version.slf4j>
     <version.snakeyaml-engine>3.1.1</version.snakeyaml-engine>
+    <version.zt-exec>1.13.0</version.zt-exec>
 
     <version.errorprone>2.52.0</version.errorprone>
     <version.google-java-format>1.37.0</version.google-java-format>
@@ -109,6 +111,11 @@
       <dependency>
         <groupId>io.setkeeper</groupId>
         <artifactId>setkeeper-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-system</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -378,6 +385,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${version.commons-compress}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.zeroturnaround</groupId>
+        <artifactId>zt-exec</artifactId>
+        <version>${version.zt-exec}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

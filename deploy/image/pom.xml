@@ -25,6 +25,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-system</artifactId>
+    </dependency>
     <!-- The contents of the images: these jars, and those in the Class-Path of their manifests. -->
     <dependency>
       <groupId>io.setkeeper</groupId>

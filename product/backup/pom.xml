@@ -16,6 +16,10 @@
   <dependencies>
     <dependency>
       <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-system</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-core</artifactId>
     </dependency>
     <dependency>

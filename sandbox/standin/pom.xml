@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-system</artifactId>
+    </dependency>
+    <dependency>
       <groupId>de.bwaldvogel</groupId>
       <artifactId>mongo-java-server-core</artifactId>
     </dependency>

@@ -2,12 +2,12 @@ package io.setkeeper.cli;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.system.SearchPath;
 import java.io.Console;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,10 +61,11 @@ public final class ChildProcess implements AutoCloseable {
 
   /** Whether there is a program, at a path or on the PATH. */
   private static boolean isInstalled(String program, Environment environment) {
+    // Java starts programs from the working directory if the PATH has an empty entry.
+    String path = environment.get("PATH").orElse("").replaceAll("(?<=^|:)(?=:|$)", ".");
     return program.contains(File.separator)
         ? Files.isExecutable(Path.of(program))
-        : Arrays.stream(environment.get("PATH").orElse("").split(File.pathSeparator, -1))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+        : SearchPath.find(path, program).isPresent();
   }
 
   private static Refusal unusable(List<String> command, String why) {

@@ -11,6 +11,7 @@ import io.setkeeper.status.problem.LastingProblems;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.SetObjects;
+import io.setkeeper.system.Poll;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +35,7 @@ record PlainSet(Kube kube, Place place, Ref ref, PrintWriter out) {
    */
   void untilReady(Duration timeout) throws InterruptedException {
     ProblemReader problems = new ProblemReader(kube, place, ref.namespace());
-    Instant deadline = Instant.now().plus(timeout);
+    Poll poll = Poll.of(PAUSE, timeout);
     List<PodInfo> before = List.of();
     Instant since = Instant.now();
     LastingProblems lasting = new LastingProblems();
@@ -58,20 +59,21 @@ record PlainSet(Kube kube, Place place, Ref ref, PrintWriter out) {
       if (!complete) {
         List<Problem> found = problems.of(set.get());
         lasting.report(found, Instant.now()).forEach(out::println);
-        check(set.get(), found, ready.size(), deadline, timeout);
+        check(set.get(), found, ready.size(), poll, timeout);
       }
-      Thread.sleep(PAUSE);
+      // Pods that are all ready may use their time to prove steady, also after the deadline.
+      Thread.sleep(poll.interval());
     }
   }
 
   private void check(
-      SetObjects set, List<Problem> problems, int ready, Instant deadline, Duration timeout) {
+      SetObjects set, List<Problem> problems, int ready, Poll poll, Duration timeout) {
     StartupFailure.inVain(problems)
         .ifPresent(
             refusal -> {
               throw refusal;
             });
-    if (Instant.now().isAfter(deadline)) {
+    if (poll.isOver()) {
       throw StartupFailure.tooLate(
           ref + " is not ready",
           timeout,

@@ -15,9 +15,9 @@ import io.setkeeper.server.ShutdownSignal;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.problem.Commands;
+import io.setkeeper.system.Poll;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -68,7 +68,7 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
    *     then says why
    */
   StatusSnapshot untilHealthy(Duration timeout) throws InterruptedException {
-    Instant deadline = Instant.now().plus(timeout);
+    Poll poll = Poll.of(PAUSE, timeout);
     while (true) {
       StatusSnapshot picture = look();
       if (picture.status().healthy() || picture.wanted() == 0) {
@@ -78,10 +78,9 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
       if (inVain.isPresent()) {
         throw inVain.get();
       }
-      if (Instant.now().isAfter(deadline)) {
+      if (!poll.pause()) {
         throw tooLate(picture, timeout);
       }
-      Thread.sleep(PAUSE);
     }
   }
 

@@ -38,6 +38,7 @@ class ModuleRulesTest {
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("core", List.of()),
+              Map.entry("system", List.of("org.zeroturnaround.exec.")),
               Map.entry(
                   "testkit",
                   List.of(
@@ -62,6 +63,7 @@ class ModuleRulesTest {
               Map.entry(
                   "backup",
                   List.of(
+                      "io.setkeeper.system.",
                       "io.setkeeper.core.",
                       "io.setkeeper.mongodb.",
                       "com.mongodb.",
@@ -90,6 +92,7 @@ class ModuleRulesTest {
               Map.entry(
                   "standin",
                   List.of(
+                      "io.setkeeper.system.",
                       "de.bwaldvogel.mongo.",
                       "org.apache.ratis.",
                       "io.netty.",
@@ -99,6 +102,7 @@ class ModuleRulesTest {
               Map.entry(
                   "sandbox",
                   List.of(
+                      "io.setkeeper.system.",
                       "io.setkeeper.manifests.",
                       "org.eclipse.jetty.",
                       "tools.jackson.",
@@ -112,6 +116,7 @@ class ModuleRulesTest {
               Map.entry(
                   "glusterfs",
                   List.of(
+                      "io.setkeeper.system.",
                       "io.fabric8.",
                       "tools.jackson.",
                       "com.nimbusds.",
@@ -127,6 +132,7 @@ class ModuleRulesTest {
               Map.entry(
                   "remote",
                   List.of(
+                      "io.setkeeper.system.",
                       "io.setkeeper.core.",
                       "io.setkeeper.manifests.",
                       "io.setkeeper.mongodb.",
@@ -163,6 +169,7 @@ class ModuleRulesTest {
               Map.entry(
                   "server",
                   List.of(
+                      "io.setkeeper.system.",
                       "io.setkeeper.core.",
                       "io.setkeeper.manifests.",
                       "io.setkeeper.mongodb.",

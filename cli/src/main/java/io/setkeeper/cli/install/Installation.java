@@ -2,7 +2,7 @@ package io.setkeeper.cli.install;
 
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.Dist;
-import io.setkeeper.server.Tree;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -69,9 +69,9 @@ public record Installation(Path prefix) {
     Path fresh = program().resolveSibling(".setkeeper-new");
     Path old = program().resolveSibling(".setkeeper-old");
     try {
-      Tree.delete(fresh);
-      Tree.delete(old);
-      Tree.copy(dist.root(), fresh);
+      FileTree.delete(fresh);
+      FileTree.delete(old);
+      FileTree.copy(dist.root(), fresh);
       Files.writeString(fresh.resolve(MARK), "");
       if (Files.exists(program())) {
         Files.move(program(), old, StandardCopyOption.ATOMIC_MOVE);
@@ -82,7 +82,7 @@ public record Installation(Path prefix) {
         Files.deleteIfExists(link.getKey());
         Files.createSymbolicLink(link.getKey(), target(link));
       }
-      Tree.delete(old);
+      FileTree.delete(old);
     } catch (IOException e) {
       throw unwritable(e);
     }
@@ -150,7 +150,7 @@ public record Installation(Path prefix) {
           Files.delete(link.getKey());
         }
       }
-      Tree.delete(program());
+      FileTree.delete(program());
     } catch (IOException e) {
       throw unwritable(e);
     }

@@ -4,7 +4,6 @@ import io.setkeeper.manifests.Limits;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.manifest.SourceFile;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,23 +21,7 @@ public final class Kustomization {
       List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
 
   /** The programs that render a folder, in the order of preference. */
-  private static final List<Renderer> RENDERERS =
-      List.of(new Renderer("", "kubectl", "kustomize"), new Renderer("", "kustomize", "build"));
-
-  /** A program in a folder, and its verb that renders a kustomization. */
-  private record Renderer(String bin, String program, String verb) {
-    Path path() {
-      return Path.of(bin, program);
-    }
-
-    /** The same program in the folders of a PATH that have it. */
-    Stream<Renderer> in(String folders) {
-      return Stream.of(folders.split(File.pathSeparator))
-          .filter(folder -> !folder.isEmpty())
-          .map(folder -> new Renderer(folder, program, verb))
-          .filter(r -> Files.isRegularFile(r.path()) && Files.isExecutable(r.path()));
-    }
-  }
+  private static final List<String> RENDERERS = List.of("kubectl", "kustomize");
 
   private Kustomization() {}
 
@@ -86,10 +69,10 @@ public final class Kustomization {
           "There is no kustomization.yaml in a folder " + folder,
           "Name a folder with one, or files with -f");
     }
-    Renderer renderer = renderer(environment);
-    String words = "%s %s %s".formatted(renderer.program, renderer.verb, folder);
-    List<String> command =
-        List.of(renderer.path().toString(), renderer.verb, path.toAbsolutePath().toString());
+    Path program = renderer(environment);
+    String verb = program.endsWith("kubectl") ? "kustomize" : "build";
+    String words = "%s %s %s".formatted(program.getFileName(), verb, folder);
+    List<String> command = List.of(program.toString(), verb, path.toAbsolutePath().toString());
     try {
       // What it has to say goes to the user's terminal.
       Process process =
@@ -110,9 +93,9 @@ public final class Kustomization {
     }
   }
 
-  private static Renderer renderer(Environment environment) {
+  private static Path renderer(Environment environment) {
     return RENDERERS.stream()
-        .flatMap(renderer -> renderer.in(environment.get("PATH").orElse("")))
+        .flatMap(name -> environment.onPath(name).stream())
         .findFirst()
         .orElseThrow(
             () ->

@@ -1,10 +1,10 @@
 package io.setkeeper.image;
 
-import java.io.File;
+import io.setkeeper.system.FileTree;
+import io.setkeeper.system.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,16 +27,13 @@ final class BackupImage {
 
   /** The restic on the PATH; empty if there is none. */
   static Optional<Path> restic() {
-    return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-        .map(folder -> Path.of(folder, "restic"))
-        .filter(Files::isExecutable)
-        .findFirst();
+    return SearchPath.find(System.getenv().getOrDefault("PATH", ""), "restic");
   }
 
   /** Creates the root file system. */
   static Root layOut(Order order, Path restic) throws IOException {
     Path root = order.root(Program.BACKUP);
-    Folders.delete(root);
+    FileTree.delete(root);
     Path from = order.work().resolve("jars");
     List<String> jars = Jars.of(from, Program.BACKUP.jar(order.version()));
     for (String jar : jars) {

@@ -1,7 +1,8 @@
 package io.setkeeper.image;
 
+import io.setkeeper.system.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -16,20 +17,18 @@ public final class Commands {
    * @throws Unbuildable it can't be started, or its exit code is not 0
    */
   public static String run(List<String> command) {
+    Map<String, String> environment = new HashMap<>(System.getenv());
+    // This makes ldd print English.
+    environment.put("LC_ALL", "C");
+    // With these, a JVM would print a line of its own first.
+    environment.keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS"));
     try {
-      ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-      // This makes ldd print English.
-      builder.environment().putAll(Map.of("LC_ALL", "C"));
-      // With these, a JVM would print a line of its own first.
-      builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS"));
-      Process process = builder.start();
-      process.getOutputStream().close();
-      String output =
-          new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-      int code = process.waitFor();
-      if (code != 0) {
+      Subprocess.Result result = new Subprocess(command).environment(environment).run();
+      String output = result.output().strip();
+      if (result.exitCode() != 0) {
         throw new Unbuildable(
-            "%s ended with code %d:%n%s".formatted(String.join(" ", command), code, output));
+            "%s ended with code %d:%n%s"
+                .formatted(String.join(" ", command), result.exitCode(), output));
       }
       return output;
     } catch (IOException e) {

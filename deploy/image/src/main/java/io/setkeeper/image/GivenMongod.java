@@ -1,5 +1,6 @@
 package io.setkeeper.image;
 
+import io.setkeeper.system.FileTree;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ final class GivenMongod {
   static Root layOut(Order order, Path binary) throws IOException {
     var _ = release(binary);
     Path root = order.root(Program.MONGOD);
-    Folders.delete(root);
+    FileTree.delete(root);
     Folders.copy(binary, Layout.in(root, Layout.MONGOD + "/bin/mongod"));
     Files.createDirectories(Layout.in(root, "/data/db"));
     Set<String> libraries = new TreeSet<>();

@@ -1,5 +1,6 @@
 package io.setkeeper.image;
 
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ final class GlusterfsImage {
    */
   static Root layOut(Order order) throws IOException {
     Path root = order.root(Program.GLUSTERFS);
-    Folders.delete(root);
+    FileTree.delete(root);
     Path from = order.work().resolve("jars");
     // The list also has jars that only the compiler needs. They are not among those of the images.
     List<String> jars =

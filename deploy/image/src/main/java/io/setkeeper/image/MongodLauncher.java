@@ -1,5 +1,6 @@
 package io.setkeeper.image;
 
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ final class MongodLauncher {
 
   /** Adds the launcher for a program that is already in the root. */
   static void layOut(Path root, String jar, List<String> flags, Path scratch) throws IOException {
-    Folders.delete(scratch);
+    FileTree.delete(scratch);
     Path input = Files.createDirectories(scratch.resolve("input"));
     Files.writeString(input.resolve("empty.jar"), "");
     JavaRuntime.tool(
@@ -42,7 +43,7 @@ final class MongodLauncher {
       Folders.copy(made.resolve(file), folder.resolve(file));
     }
     Folders.write(folder.resolve("lib/app/mongod.cfg"), settings(jar, flags));
-    Folders.delete(scratch);
+    FileTree.delete(scratch);
   }
 
   private static String settings(String jar, List<String> flags) {

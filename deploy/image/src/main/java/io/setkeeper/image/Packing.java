@@ -10,6 +10,7 @@ import com.google.cloud.tools.jib.api.TarImage;
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import com.google.cloud.tools.jib.api.buildplan.ImageFormat;
 import com.google.cloud.tools.jib.api.buildplan.Platform;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -40,7 +41,7 @@ final class Packing {
     // Jib's cache identifies files by their modification time, which is the same for all of ours.
     // So its cache is useless for later builds.
     Path scratch = order.work().resolve("jib");
-    Folders.delete(scratch);
+    FileTree.delete(scratch);
     Path tarball = order.tarball(root.program());
     List<FileEntriesLayer> layers = Layers.of(root.folder(), order.time());
     String digest = write(order, root, layers, tarball);
@@ -51,7 +52,7 @@ final class Packing {
         others.equals(layers)
             ? digest
             : write(order, root, others, scratch.resolve("without-cache.tar"));
-    Folders.delete(scratch);
+    FileTree.delete(scratch);
     return new Packed(digest, withoutCache);
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.image;
 
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
   /** Creates the file system, except for the cache and the list of its contents. */
   static Root layOut(Order order, Program program) throws IOException {
     Path root = order.root(program);
-    Folders.delete(root);
+    FileTree.delete(root);
     List<String> jars = Jars.of(order.work().resolve("jars"), program.jar(order.version()));
     JavaRuntime.link(program.modules(), Layout.in(root, Layout.JAVA));
     List<String> flags = Flags.of(order, program);

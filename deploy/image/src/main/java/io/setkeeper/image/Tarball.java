@@ -1,12 +1,12 @@
 package io.setkeeper.image;
 
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,7 +41,11 @@ final class Tarball {
       named.add(copy);
     }
     JsonNode manifest = JSON.readTree(small.getOrDefault(blob(image), new byte[0]));
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    AtomicFile.replace(file, fresh -> copy(file, fresh, index, forDocker(manifest, names)));
+  }
+
+  private static void copy(Path file, Path fresh, JsonNode index, JsonNode forDocker)
+      throws IOException {
     try (InputStream in = Files.newInputStream(file);
         TarArchiveInputStream from = new TarArchiveInputStream(in);
         OutputStream out = Files.newOutputStream(fresh);
@@ -56,9 +60,8 @@ final class Tarball {
         }
       }
       add(to, INDEX, JSON.writeValueAsBytes(index));
-      add(to, "manifest.json", JSON.writeValueAsBytes(forDocker(manifest, names)));
+      add(to, "manifest.json", JSON.writeValueAsBytes(forDocker));
     }
-    Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING);
   }
 
   /** Returns the entries that may be JSON documents, judged by their first byte. */

@@ -9,6 +9,7 @@ import io.setkeeper.sandbox.Sandbox;
 import io.setkeeper.sandbox.SandboxSettings;
 import io.setkeeper.sandbox.node.MongodImage;
 import io.setkeeper.sandbox.node.SidecarImage;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ record Training(Root keeper, Root standin, Path scratch) {
    * @throws Unbuildable the set did not start, or a cache is missing
    */
   void run() throws IOException {
-    Folders.delete(scratch);
+    FileTree.delete(scratch);
     Files.createDirectories(scratch);
     SandboxSettings settings =
         new SandboxSettings(
@@ -46,7 +47,7 @@ record Training(Root keeper, Root standin, Path scratch) {
     for (Root root : List.of(keeper, standin)) {
       make(root);
     }
-    Folders.delete(scratch);
+    FileTree.delete(scratch);
   }
 
   private List<String> recording(Root root) {

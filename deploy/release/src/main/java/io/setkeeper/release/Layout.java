@@ -5,6 +5,7 @@ import io.setkeeper.image.Folders;
 import io.setkeeper.image.JavaRuntime;
 import io.setkeeper.image.NeededModules;
 import io.setkeeper.image.Unbuildable;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class Layout {
   }
 
   private void program() throws IOException {
-    Folders.delete(root);
+    FileTree.delete(root);
     Path dist = order.checkout().resolve("cli/target/dist");
     for (String part : PROGRAM) {
       copy(dist, part);
@@ -79,7 +80,7 @@ final class Layout {
       throw new Unbuildable("The release has no class caches: " + said);
     }
     for (String left : List.of("built", "training.log", "training")) {
-      Folders.delete(root.resolve(left));
+      FileTree.delete(root.resolve(left));
     }
     Folders.setAge(root, order.time());
   }

@@ -1,10 +1,8 @@
 package io.setkeeper.remote;
 
 import io.setkeeper.server.StateFolder;
-import java.io.File;
-import java.nio.file.Files;
+import io.setkeeper.system.SearchPath;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,11 +28,7 @@ public record Environment(Map<String, String> variables) {
 
   /** The first program of this name on the PATH. */
   public Optional<Path> onPath(String name) {
-    return Arrays.stream(get("PATH").orElse("").split(File.pathSeparator, -1))
-        .filter(folder -> !folder.isEmpty())
-        .map(folder -> Path.of(folder, name))
-        .filter(program -> Files.isRegularFile(program) && Files.isExecutable(program))
-        .findFirst();
+    return SearchPath.find(get("PATH").orElse(""), name);
   }
 
   /**

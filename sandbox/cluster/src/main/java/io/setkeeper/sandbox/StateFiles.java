@@ -1,6 +1,7 @@
 package io.setkeeper.sandbox;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
@@ -10,7 +11,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -137,9 +137,7 @@ final class StateFiles implements AutoCloseable {
             .put("api", api.toString())
             .put("block", block)
             .put("folder", folder.toString());
-    Path fresh = folder.resolve("server.json.new");
-    Files.writeString(fresh, server.toString());
-    Files.move(fresh, folder.resolve("server.json"), StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.write(folder.resolve("server.json"), server.toString());
   }
 
   @Override

@@ -1,9 +1,10 @@
 package io.setkeeper.server;
 
+import io.setkeeper.system.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The resident memory of a process. */
 public final class Memory {
@@ -25,16 +26,17 @@ public final class Memory {
                   .filter(line -> line.startsWith("VmRSS:"))
                   .findFirst()
                   .orElse("")
-              : ps(pid);
+              : new Subprocess(List.of("ps", "-o", "rss=", "-p", Long.toString(pid)))
+                  .separateErrors()
+                  .run()
+                  .output();
       String digits = kib.replaceAll("[^0-9]", "");
       return digits.isEmpty() ? -1 : Long.parseLong(digits) / KIB_PER_MIB;
     } catch (IOException gone) {
       return -1;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return -1;
     }
-  }
-
-  private static String ps(long pid) throws IOException {
-    Process process = new ProcessBuilder("ps", "-o", "rss=", "-p", Long.toString(pid)).start();
-    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 }

@@ -3,6 +3,7 @@ package io.setkeeper.server;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.sandbox.Sandbox;
 import io.setkeeper.sandbox.SandboxException;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ public final class SandboxFolder {
   static void deleteOwn(StateFolder state) {
     Path folder = state.path();
     try {
-      Tree.delete(folder);
+      FileTree.delete(folder);
     } catch (IOException e) {
       throw new Refusal(
           "%s can't be deleted: %s".formatted(folder, e), "Delete it by hand: rm -r " + folder);

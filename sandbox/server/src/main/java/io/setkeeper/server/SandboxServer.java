@@ -7,11 +7,10 @@ import io.setkeeper.sandbox.SandboxException;
 import io.setkeeper.sandbox.SandboxSettings;
 import io.setkeeper.server.mongod.MongodMemory;
 import io.setkeeper.server.mongod.MongodProgram;
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -53,7 +52,7 @@ public final class SandboxServer {
         ReplicaSetProxy proxies = new ReplicaSetProxy(FIRST_PORT, ProxyFile.read(state.proxies()));
         ProxyUpdater _ = ProxyUpdater.start(sandbox.store(), proxies, state)) {
       MongodMemory.write(state, mongod);
-      writeReady(state.ready());
+      AtomicFile.write(state.ready(), ProcessHandle.current().pid() + "\n");
       stopRequested.await();
       Files.deleteIfExists(state.ready());
     } catch (SandboxException e) {
@@ -73,11 +72,5 @@ public final class SandboxServer {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static void writeReady(Path file) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
-    Files.writeString(fresh, ProcessHandle.current().pid() + "\n");
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 }

@@ -2,6 +2,7 @@ package io.setkeeper.server;
 
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.mongod.MongodProgram;
+import io.setkeeper.system.Poll;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -115,13 +117,16 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
   }
 
   private static ServerProcess awaitStart(StateFolder state, Process shell) {
-    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (shell.isAlive() && System.nanoTime() < deadline) {
-      // The shell becomes the server, and keeps its pid.
-      if (pid(state).filter(pid -> pid == shell.pid()).isPresent()) {
+    // The shell becomes the server, and keeps its pid.
+    BooleanSupplier isReady = () -> pid(state).filter(pid -> pid == shell.pid()).isPresent();
+    try {
+      if (Poll.of(STEP, START_TIMEOUT).until(() -> !shell.isAlive() || isReady.getAsBoolean())
+          && shell.isAlive()) {
         return new ServerProcess(state, shell.toHandle());
       }
-      await(shell);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
     }
     boolean ended = !shell.isAlive();
     shell.destroyForcibly();
@@ -200,18 +205,6 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
       throw new Refusal(
           "The sandbox's server can't be started: " + e.getMessage(),
           "Check the JDK: " + Dist.java());
-    }
-  }
-
-  private static void await(Process process) {
-    try {
-      boolean ended = process.waitFor(STEP.toMillis(), TimeUnit.MILLISECONDS);
-      if (ended) {
-        return;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
     }
   }
 

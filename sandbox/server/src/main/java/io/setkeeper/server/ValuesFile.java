@@ -1,11 +1,12 @@
 package io.setkeeper.server;
 
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,10 +33,9 @@ record ValuesFile(Path path) {
 
   /** Replaces the file. */
   void write(SortedMap<String, String> values) {
-    Path fresh = path.resolveSibling(path.getFileName() + ".new");
+    List<String> lines = values.entrySet().stream().map(ValuesFile::line).toList();
     try {
-      Files.write(fresh, values.entrySet().stream().map(ValuesFile::line).toList());
-      Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      AtomicFile.replace(path, fresh -> Files.write(fresh, lines));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -15,6 +15,7 @@ import io.setkeeper.backup.repository.Repository;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.system.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -233,9 +234,13 @@ final class Copier {
 
   /** Waits until a majority has the copy's last entry. Otherwise, it could still be rolled back. */
   private void awaitMajority(OpTime at) throws InterruptedException {
-    while (OplogTail.newest(mongod).filter(newest -> newest.compareTo(at) >= 0).isEmpty()) {
-      Thread.sleep(Duration.ofMillis(200));
-    }
+    var _ =
+        Poll.of(Duration.ofMillis(200), Poll.FOREVER)
+            .until(
+                () ->
+                    OplogTail.newest(mongod)
+                        .filter(newest -> newest.compareTo(at) >= 0)
+                        .isPresent());
     if (!OplogTail.has(mongod, at)) {
       throw new BackupFailure("the last write in the copy was rolled back");
     }

@@ -2,6 +2,7 @@ package io.setkeeper.backup.agent;
 
 import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.backup.Installation;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
@@ -12,11 +13,9 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /** The files in the data folder of a mongod. */
 final class DataFiles {
@@ -173,21 +172,10 @@ final class DataFiles {
   /** Makes an empty folder, whatever was there. */
   static Path empty(Path folder) {
     try {
-      delete(folder);
+      FileTree.delete(folder);
       return Files.createDirectories(folder);
     } catch (IOException e) {
       throw new BackupFailure("the folder %s can't be used: %s".formatted(folder, e), e);
-    }
-  }
-
-  /** Deletes a folder if it exists. */
-  static void delete(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
     }
   }
 }

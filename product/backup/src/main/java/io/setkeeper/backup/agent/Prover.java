@@ -17,6 +17,7 @@ import io.setkeeper.backup.proof.Fingerprint;
 import io.setkeeper.backup.repository.Repository;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.system.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -144,13 +145,10 @@ final class Prover {
 
   /** Waits until the archive has everything up to the new copy. */
   private Optional<Plan> awaitPlan(Copy copy) throws InterruptedException {
-    Instant deadline = Instant.now().plus(ARCHIVED);
-    Optional<Plan> plan = catalogue.backups().proofOf(copy);
-    while (plan.isEmpty() && Instant.now().isBefore(deadline) && isBehind(copy)) {
-      Thread.sleep(Duration.ofMillis(500));
-      plan = catalogue.backups().proofOf(copy);
-    }
-    return plan;
+    var _ =
+        Poll.of(Duration.ofMillis(500), ARCHIVED)
+            .until(() -> catalogue.backups().proofOf(copy).isPresent() || !isBehind(copy));
+    return catalogue.backups().proofOf(copy);
   }
 
   private boolean isBehind(Copy copy) {
@@ -161,7 +159,7 @@ final class Prover {
   private Fingerprint fingerprint(Path files, OpTime at, ArchivedOplog later)
       throws InterruptedException, TimeoutException {
     try (CloneMongod mongod = new Restoration(program, files).recover(at, later)) {
-      if (!IndexBuilds.finish(mongod, Instant.now().plus(INDEXED))) {
+      if (!IndexBuilds.finish(mongod, INDEXED)) {
         throw new TimeoutException(
             "an index build has not ended after %d hours".formatted(INDEXED.toHours()));
       }

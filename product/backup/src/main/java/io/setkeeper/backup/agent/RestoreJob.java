@@ -14,6 +14,7 @@ import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.backup.repository.Repository;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -212,7 +213,7 @@ public final class RestoreJob {
     try (Stream<Path> files = Files.list(data)) {
       for (Path file : files.toList()) {
         if (!file.equals(mark) && !file.endsWith(OF_THE_FILE_SYSTEM)) {
-          DataFiles.delete(file);
+          FileTree.delete(file);
         }
       }
     }

@@ -6,6 +6,7 @@ import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.DirectClient;
 import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.system.Poll;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -103,14 +104,12 @@ public final class CloneMongod implements AutoCloseable {
   }
 
   private void awaitAnswer(String command, String flag) throws InterruptedException {
-    while (!isTrue(command, flag)) {
-      if (!process.isAlive()) {
-        reader.join();
-        throw new BackupFailure(
-            "the mongod on the copied files ended with exit code %d: %s"
-                .formatted(process.exitValue(), log.fault()));
-      }
-      Thread.sleep(PAUSE);
+    var _ = Poll.of(PAUSE, Poll.FOREVER).until(() -> isTrue(command, flag) || !process.isAlive());
+    if (!process.isAlive()) {
+      reader.join();
+      throw new BackupFailure(
+          "the mongod on the copied files ended with exit code %d: %s"
+              .formatted(process.exitValue(), log.fault()));
     }
   }
 

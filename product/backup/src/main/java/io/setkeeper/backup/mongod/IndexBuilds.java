@@ -1,8 +1,8 @@
 package io.setkeeper.backup.mongod;
 
 import com.mongodb.MongoCommandException;
+import io.setkeeper.system.Poll;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,16 +26,16 @@ public final class IndexBuilds {
   /**
    * Waits until each has succeeded or failed.
    *
-   * @return false if one still runs at the time {@code end}
+   * @return false if one still runs after the timeout
    */
-  public static boolean finish(CloneMongod mongod, Instant end) throws InterruptedException {
+  public static boolean finish(CloneMongod mongod, Duration timeout) throws InterruptedException {
+    Poll poll = Poll.of(PAUSE, timeout);
     for (Collections.Collection each : Collections.stored(mongod.client())) {
       for (var builds = of(mongod, each); !builds.isEmpty(); builds = of(mongod, each)) {
-        if (Instant.now().isAfter(end)) {
+        builds.forEach(names -> lowerQuorum(mongod, each, names));
+        if (!poll.pause()) {
           return false;
         }
-        builds.forEach(names -> lowerQuorum(mongod, each, names));
-        Thread.sleep(PAUSE);
       }
     }
     return true;

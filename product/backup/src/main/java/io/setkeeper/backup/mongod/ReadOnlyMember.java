@@ -5,9 +5,9 @@ import com.mongodb.client.MongoClient;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.DirectClient;
 import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.system.Poll;
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
 import org.bson.Document;
 
 /**
@@ -37,15 +37,9 @@ public record ReadOnlyMember(HostPort proxy) {
    * @return whether it could in time
    */
   public boolean awaitSecondary(Duration timeout) throws InterruptedException {
-    Instant deadline = Instant.now().plus(timeout);
+
     try (MongoClient client = DirectClient.open(proxy, MongodAccess.OPEN, "setkeeper", PAUSE)) {
-      while (!isSecondary(client)) {
-        if (Instant.now().isAfter(deadline)) {
-          return false;
-        }
-        Thread.sleep(PAUSE);
-      }
-      return true;
+      return Poll.of(PAUSE, timeout).until(() -> isSecondary(client));
     }
   }
 

@@ -8,11 +8,11 @@ import io.setkeeper.backup.oplog.ArchivedOplog;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.BackupLock;
+import io.setkeeper.system.Poll;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -97,7 +97,7 @@ public record Restoration(Path program, Path files) {
    */
   public void settle(CloneMongod recovered, HostPort host, boolean readOnly)
       throws InterruptedException {
-    var _ = IndexBuilds.finish(recovered, Instant.MAX);
+    var _ = IndexBuilds.finish(recovered, Poll.FOREVER);
     correctCounts(recovered);
     recovered.stop();
     try (CloneMongod alone = CloneMongod.start(program, files, freePort(), List.of())) {

@@ -6,10 +6,10 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.model.Filters;
 import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.system.Subprocess;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,11 +21,10 @@ public final class Versions {
   private Versions() {}
 
   /** The release of a mongod; empty if the program does not say it. */
-  public static Optional<MongoVersion> release(Path program) {
-    ProcessBuilder command =
-        new ProcessBuilder(program.toString(), "--version").redirectErrorStream(true);
-    try (InputStream output = command.start().getInputStream()) {
-      Matcher said = RELEASE.matcher(new String(output.readAllBytes(), StandardCharsets.UTF_8));
+  public static Optional<MongoVersion> release(Path program) throws InterruptedException {
+    try {
+      Matcher said =
+          RELEASE.matcher(new Subprocess(List.of(program.toString(), "--version")).run().output());
       return said.find() ? MongoVersion.parse(said.group(1)) : Optional.empty();
     } catch (IOException e) {
       throw new BackupFailure("mongod can't be started: " + e.getMessage(), e);

@@ -1,10 +1,9 @@
 package io.setkeeper.backup.repository;
 
 import io.setkeeper.backup.BackupFailure;
+import io.setkeeper.system.Subprocess;
+import io.setkeeper.system.Subprocess.Result;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +12,6 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.BsonInvalidOperationException;
@@ -49,9 +47,6 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
     environment = Map.copyOf(environment);
   }
 
-  /** The output of a process. */
-  private record Result(int code, String output, String errors) {}
-
   /**
    * Runs a command. If another process has locked the repository, it tries again for two minutes.
    *
@@ -60,7 +55,7 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
    * @throws BackupFailure if restic fails, with its own reason
    */
   String run(Path folder, List<String> arguments) throws InterruptedException {
-    return output(patiently(folder, arguments));
+    return output(whenUnlocked(folder, arguments));
   }
 
   /**
@@ -72,16 +67,16 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
    */
   String read(Path folder, List<String> arguments) throws InterruptedException {
     Result result = once(folder, arguments);
-    boolean isLocked = result.errors.contains(LOCKED);
-    if (result.code != 0 && (isLocked || result.errors.contains(NO_LOCK))) {
+    boolean isLocked = result.errors().contains(LOCKED);
+    if (result.exitCode() != 0 && (isLocked || result.errors().contains(NO_LOCK))) {
       result = once(folder, Stream.concat(arguments.stream(), Stream.of("--no-lock")).toList());
     }
-    return result.code != 0 && isLocked ? run(folder, arguments) : output(result);
+    return result.exitCode() != 0 && isLocked ? run(folder, arguments) : output(result);
   }
 
-  private Result patiently(Path folder, List<String> arguments) throws InterruptedException {
+  private Result whenUnlocked(Path folder, List<String> arguments) throws InterruptedException {
     Result result = once(folder, arguments);
-    for (int i = 1; i < ATTEMPTS && result.errors.contains(LOCKED); i++) {
+    for (int i = 1; i < ATTEMPTS && result.errors().contains(LOCKED); i++) {
       if (seesAll || areLocksAbandoned(folder)) {
         // This removes only the locks of processes that were killed.
         var _ = once(folder, List.of("unlock"));
@@ -93,11 +88,12 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
   }
 
   private static String output(Result result) {
-    if (result.code != 0) {
+    if (result.exitCode() != 0) {
       throw new BackupFailure(
-          "the repository can't be used: " + ResticErrors.reason(result.errors, result.code));
+          "the repository can't be used: "
+              + ResticErrors.reason(result.errors(), result.exitCode()));
     }
-    return result.output;
+    return result.output();
   }
 
   /**
@@ -106,10 +102,11 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
    * have the same name, and then it would be the lock of a process that runs.
    */
   private boolean areLocksAbandoned(Path folder) throws InterruptedException {
-    List<String> ids = once(folder, List.of("list", "locks", "--no-lock")).output.lines().toList();
+    List<String> ids =
+        once(folder, List.of("list", "locks", "--no-lock")).output().lines().toList();
     for (String id : ids) {
       Result lock = once(folder, List.of("cat", "lock", id, "--no-lock"));
-      if (lock.code != 0 || !isAbandoned(lock.output)) {
+      if (lock.exitCode() != 0 || !isAbandoned(lock.output())) {
         return false;
       }
     }
@@ -133,43 +130,23 @@ record Restic(List<String> program, Map<String, String> environment, boolean see
    */
   boolean createIfMissing(Path folder) throws InterruptedException {
     Result seen = once(folder, List.of("cat", "config"));
-    return (seen.code == NO_REPOSITORY || seen.errors.contains(NOT_OPENED))
-        && once(folder, List.of("init")).code == 0;
+    return (seen.exitCode() == NO_REPOSITORY || seen.errors().contains(NOT_OPENED))
+        && once(folder, List.of("init")).exitCode() == 0;
   }
 
   private Result once(Path folder, List<String> arguments) throws InterruptedException {
     List<String> command = new ArrayList<>(program);
     command.addAll(arguments);
-    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-    builder.environment().clear();
-    builder.environment().putAll(environment);
     try {
-      Process process = builder.start();
-      process.getOutputStream().close();
-      CompletableFuture<String> output = read(process.getInputStream());
-      CompletableFuture<String> errors = read(process.getErrorStream());
-      try {
-        return new Result(process.waitFor(), output.join(), errors.join());
-      } finally {
-        process.destroy(); // if this thread was interrupted
-      }
+      // With SIGTERM, restic can remove its lock.
+      return new Subprocess(command)
+          .in(folder)
+          .environment(environment)
+          .separateErrors()
+          .terminateOnInterrupt()
+          .run();
     } catch (IOException e) {
       throw new BackupFailure("restic can't be run: " + e.getMessage(), e);
     }
-  }
-
-  private static CompletableFuture<String> read(InputStream from) {
-    CompletableFuture<String> text = new CompletableFuture<>();
-    Thread.ofPlatform()
-        .daemon()
-        .start(
-            () -> {
-              try {
-                text.complete(new String(from.readAllBytes(), StandardCharsets.UTF_8));
-              } catch (IOException | UncheckedIOException closed) {
-                text.complete("");
-              }
-            });
-    return text;
   }
 }

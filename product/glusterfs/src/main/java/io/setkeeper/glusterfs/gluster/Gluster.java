@@ -1,5 +1,6 @@
 package io.setkeeper.glusterfs.gluster;
 
+import io.setkeeper.system.Subprocess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,12 +79,12 @@ public final class Gluster {
   private GlusterXml run(List<String> request) throws GlusterFailure, InterruptedException {
     List<String> words = new ArrayList<>(command);
     words.addAll(request);
-    Program.Output output = Program.run(words);
-    Optional<GlusterXml> answer = GlusterXml.parse(output.out());
+    Subprocess.Result result = Program.run(words);
+    Optional<GlusterXml> answer = GlusterXml.parse(result.output());
     if (answer.isEmpty()) {
       throw new GlusterFailure(
           "glusterd on this machine does not answer (%s): systemctl start glusterd"
-              .formatted(output.reason()));
+              .formatted(Program.reason(result)));
     }
     Optional<String> refusal = answer.get().refusal();
     if (refusal.isPresent()) {

@@ -1,10 +1,11 @@
 package io.setkeeper.glusterfs.gluster;
 
+import io.setkeeper.system.Poll;
+import io.setkeeper.system.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -48,7 +49,7 @@ public final class MountedVolume implements AutoCloseable {
     MountedVolume mounted = new MountedVolume(folder);
     boolean usable = false;
     try {
-      Program.Output output =
+      Subprocess.Result result =
           Program.run(
               List.of(
                   "glusterfs",
@@ -56,7 +57,7 @@ public final class MountedVolume implements AutoCloseable {
                   "--volfile-id=" + volume,
                   "--log-file=" + log,
                   folder.toString()));
-      if (output.code() != 0) {
+      if (result.exitCode() != 0) {
         throw new GlusterFailure(
             "The volume %s can't be mounted from %s: %s".formatted(volume, server, reason(log)));
       }
@@ -92,19 +93,18 @@ public final class MountedVolume implements AutoCloseable {
 
   /** A volume that was started a moment ago has no connection to its bricks yet. */
   private void awaitBricks(String volume) throws GlusterFailure, InterruptedException {
-    Instant end = Instant.now().plus(PATIENCE);
+    Poll poll = Poll.of(PAUSE, PATIENCE);
     while (true) {
       try (var entries = Files.newDirectoryStream(folder)) {
         var _ = entries.iterator().hasNext();
         return;
       } catch (IOException e) {
-        if (Instant.now().isAfter(end)) {
+        if (!poll.pause()) {
           throw new GlusterFailure(
               "The bricks of the volume %s do not answer (%s): gluster volume status %s"
                   .formatted(volume, e.getMessage(), volume),
               e);
         }
-        Thread.sleep(PAUSE);
       }
     }
   }
@@ -170,9 +170,9 @@ public final class MountedVolume implements AutoCloseable {
   public static void unmount(Path from) throws GlusterFailure, IOException, InterruptedException {
     Path folder = real(from);
     if (MountTable.read().at(folder.toString()).isPresent()) {
-      Program.Output output = Program.run(List.of("umount", "--lazy", folder.toString()));
-      if (output.code() != 0) {
-        throw new GlusterFailure(output.reason());
+      Subprocess.Result result = Program.run(List.of("umount", "--lazy", folder.toString()));
+      if (result.exitCode() != 0) {
+        throw new GlusterFailure(Program.reason(result));
       }
     }
     Files.deleteIfExists(folder); // only an empty folder: a mounted one is busy

@@ -1,5 +1,6 @@
 package io.setkeeper.glusterfs.local;
 
+import io.setkeeper.system.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 /** The processes of a {@link PrivateGluster}: a glusterd, and one for each volume. */
 public final class GlusterProcesses {
   private static final long GRACE_SECONDS = 10;
-  private static final List<String> FOLDERS = List.of("/usr/sbin", "/usr/local/sbin", "/usr/bin");
+  private static final String FOLDERS = "/usr/sbin:/usr/local/sbin:/usr/bin";
 
   private GlusterProcesses() {}
 
@@ -24,7 +25,7 @@ public final class GlusterProcesses {
     if (!Files.exists(Path.of("/dev/fuse"))) {
       return Optional.of("needs /dev/fuse");
     }
-    return FOLDERS.stream().anyMatch(folder -> Files.isExecutable(Path.of(folder, "glusterd")))
+    return SearchPath.find(FOLDERS, "glusterd").isPresent()
         ? Optional.empty()
         : Optional.of("needs glusterd (Debian: apt-get install glusterfs-server)");
   }

@@ -6,12 +6,12 @@ import io.setkeeper.glusterfs.gluster.Gluster;
 import io.setkeeper.glusterfs.gluster.GlusterFailure;
 import io.setkeeper.glusterfs.gluster.MountedVolume;
 import io.setkeeper.glusterfs.gluster.VolumeInfo;
+import io.setkeeper.system.Poll;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,19 +72,18 @@ public final class PrivateGluster implements AutoCloseable {
   }
 
   private void await(Process daemon) throws GlusterFailure, InterruptedException {
-    Instant end = Instant.now().plus(PATIENCE);
-    while (true) {
+    Poll poll = Poll.of(PAUSE, PATIENCE);
+    GlusterFailure last = new GlusterFailure("glusterd lists no machine");
+    do {
       try {
         if (!gluster.peers().isEmpty()) {
           return;
         }
       } catch (GlusterFailure notYet) {
-        if (!daemon.isAlive() || Instant.now().isAfter(end)) {
-          throw new GlusterFailure("glusterd does not start: see " + folder.resolve("log"), notYet);
-        }
+        last = notYet;
       }
-      Thread.sleep(PAUSE);
-    }
+    } while (daemon.isAlive() && poll.pause());
+    throw new GlusterFailure("glusterd does not start: see " + folder.resolve("log"), last);
   }
 
   private Path bricks() {

@@ -1,12 +1,12 @@
 package io.setkeeper.sandbox.api;
 
 import io.setkeeper.sandbox.store.ObjectStore;
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
@@ -174,12 +174,9 @@ public final class ApiServer implements AutoCloseable {
         current-context: setkeeper
         """
             .formatted(uri, authority, tokens.tokenOf(ADMIN));
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
-    Files.deleteIfExists(fresh);
-    Files.createFile(
-        fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(fresh, text);
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    var ownerOnly =
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    AtomicFile.replace(file, fresh -> Files.writeString(Files.createFile(fresh, ownerOnly), text));
   }
 
   /** Ends all requests and watches, and stops the server. */

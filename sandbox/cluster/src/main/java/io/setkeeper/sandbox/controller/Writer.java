@@ -5,17 +5,16 @@ import io.setkeeper.sandbox.VolumeStorage;
 import io.setkeeper.sandbox.store.DeleteOptions;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.ResourceType;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The writer that applies changes in order, until one is refused. */
@@ -106,19 +105,11 @@ public final class Writer {
     try {
       if (storage.isPresent()) {
         storage.get().delete(folder);
-      } else if (Files.exists(folder)) {
-        deleteTree(folder);
+      } else {
+        FileTree.delete(folder);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot delete the folder of a volume: " + e.getMessage(), e);
-    }
-  }
-
-  private static void deleteTree(Path folder) throws IOException {
-    try (Stream<Path> tree = Files.walk(folder)) {
-      for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(path);
-      }
     }
   }
 }

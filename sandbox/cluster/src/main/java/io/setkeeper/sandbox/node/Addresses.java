@@ -1,11 +1,11 @@
 package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -80,9 +80,7 @@ final class Addresses {
     ObjectNode json = Json.object();
     given.forEach(json::put);
     try {
-      Path fresh = file.resolveSibling(file.getFileName() + ".new");
-      Files.writeString(fresh, json.toString());
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.write(file, json.toString());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);
     }

@@ -1,11 +1,11 @@
 package io.setkeeper.sandbox.node;
 
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
@@ -34,9 +34,7 @@ record HostsFiles(Path replaced, Path overwritten) {
     byte[] padded = Arrays.copyOf(bytes, size);
     Arrays.fill(padded, bytes.length, size, (byte) '\n');
     try {
-      Path fresh = replaced.resolveSibling("hosts.new");
-      Files.write(fresh, bytes);
-      Files.move(fresh, replaced, StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.write(replaced, content);
       Files.write(overwritten, padded, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + replaced, e);

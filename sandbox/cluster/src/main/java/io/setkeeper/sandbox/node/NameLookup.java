@@ -1,14 +1,15 @@
 package io.setkeeper.sandbox.node;
 
+import io.setkeeper.system.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,12 +60,9 @@ sealed interface NameLookup {
 
   private static boolean mayMount() {
     try {
-      Process process =
-          new ProcessBuilder("unshare", "-Urm", "mount", "--bind", "/etc/hosts", "/etc/hosts")
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      return process.waitFor(5, TimeUnit.SECONDS) && process.exitValue() == 0;
+      List<String> mount =
+          List.of("unshare", "-Urm", "mount", "--bind", "/etc/hosts", "/etc/hosts");
+      return new Subprocess(mount).timeout(Duration.ofSeconds(5)).run().exitCode() == 0;
     } catch (IOException e) {
       return false;
     } catch (InterruptedException e) {

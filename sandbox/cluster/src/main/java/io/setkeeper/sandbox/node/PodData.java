@@ -2,14 +2,11 @@ package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,7 +31,7 @@ record PodData(Path folder) {
       boolean isContainer = !part.endsWith(VOLUMES);
       for (Path path : children(part)) {
         if (!(isContainer && LogFile.is(path))) {
-          delete(path);
+          FileTree.delete(path);
         }
       }
     }
@@ -47,7 +44,7 @@ record PodData(Path folder) {
   void deleteCopies(ObjectNode pod) throws IOException {
     for (ObjectNode volume : Fields.objects(pod, "spec", "volumes")) {
       if (!volume.has("emptyDir")) {
-        delete(
+        FileTree.delete(
             PodFolders.within(folder.resolve(VOLUMES), Json.text(volume, "name"), "volume name"));
       }
     }
@@ -59,18 +56,6 @@ record PodData(Path folder) {
     }
     try (Stream<Path> children = Files.list(folder)) {
       return children.toList();
-    }
-  }
-
-  private static void delete(Path path) throws IOException {
-    if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-      try (Stream<Path> tree = Files.walk(path)) {
-        for (Path each : tree.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(each);
-        }
-      } catch (UncheckedIOException e) {
-        throw Objects.requireNonNull(e.getCause());
-      }
     }
   }
 }

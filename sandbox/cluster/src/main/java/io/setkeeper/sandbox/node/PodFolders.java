@@ -3,12 +3,11 @@ package io.setkeeper.sandbox.node;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.kinds.Kinds;
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -142,10 +141,11 @@ record PodFolders(Path folder) {
   static void file(Path path, String content, int mode) {
     try {
       Files.createDirectories(path.resolveSibling("."));
-      Path whole = Files.createTempFile(path.resolveSibling("."), ".", "");
-      Files.writeString(whole, content, StandardCharsets.UTF_8);
-      Files.setPosixFilePermissions(whole, PosixFilePermissions.fromString(letters(mode)));
-      Path ignored = Files.move(whole, path, StandardCopyOption.ATOMIC_MOVE);
+      var permissions = PosixFilePermissions.fromString(letters(mode));
+      AtomicFile.replace(
+          path,
+          Files.createTempFile(path.resolveSibling("."), ".", ""),
+          fresh -> Files.setPosixFilePermissions(Files.writeString(fresh, content), permissions));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write a volume's file: " + e.getMessage(), e);
     }

@@ -1,6 +1,6 @@
 package io.setkeeper.sandbox.node;
 
-import java.io.IOException;
+import io.setkeeper.system.Signals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,23 +34,8 @@ final class ProcessGroups {
             .flatMap(p -> Stream.concat(p.descendants(), Stream.of(p)))
             .toList();
     if (SETSID) {
-      killGroup(pid);
+      Signals.send("KILL", -pid);
     }
     tree.forEach(ProcessHandle::destroyForcibly);
-  }
-
-  private static void killGroup(long pid) {
-    try {
-      // Usually the group is empty by now, and kill reports that as an error.
-      new ProcessBuilder("kill", "-KILL", "--", "-" + pid)
-          .redirectErrorStream(true)
-          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-          .start()
-          .waitFor();
-    } catch (IOException e) {
-      throw new IllegalStateException("the program kill is missing on this machine", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

@@ -1,13 +1,12 @@
 package io.setkeeper.sandbox.store;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -100,13 +99,8 @@ final class Disk {
 
   private void replace(Path file, byte[] content) {
     try {
-      Files.write(fresh, content);
-      try {
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-      } catch (NoSuchFileException e) {
-        Files.createDirectories(file.resolveSibling("."));
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-      }
+      Files.createDirectories(file.resolveSibling("."));
+      AtomicFile.replace(file, fresh, temporary -> Files.write(temporary, content));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);
     }

@@ -11,8 +11,9 @@ import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.system.Poll;
+import io.setkeeper.system.Signals;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -126,19 +127,18 @@ public final class Control {
 
   private StatusSnapshot await(String otherwise, Predicate<StatusSnapshot> wanted)
       throws InterruptedException {
-    Instant deadline = Instant.now().plus(TIMEOUT);
+    Poll poll = Poll.of(PAUSE, TIMEOUT);
     while (true) {
       StatusSnapshot now = observer.look();
       if (wanted.test(now)) {
         return now;
       }
-      if (Instant.now().isAfter(deadline)) {
+      if (!poll.pause()) {
         throw new Refusal(
             "%s: after %d s, %s. %s"
                 .formatted(set.setName(), TIMEOUT.toSeconds(), otherwise, now.status().obstacle()),
             "See the logs of the pods in the sandbox's folder");
       }
-      Thread.sleep(PAUSE);
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.setkeeper.server.mongod;
 
-import io.setkeeper.server.Tree;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ record CondaFolder(MongodCache cache, Path path) {
           return;
         }
       }
-      Tree.delete(path);
+      FileTree.delete(path);
     } catch (IOException e) {
       // Nobody looks for programs in it.
     }

@@ -1,6 +1,7 @@
 package io.setkeeper.server.mongod;
 
 import io.setkeeper.remote.Environment;
+import io.setkeeper.system.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ record CondaTool(Kind kind, Path program) {
           case CONDA -> environment.get("CONDA_EXE").map(Path::of);
           case PIXI -> Optional.empty();
         };
-    return named.filter(program -> Files.isRegularFile(program) && Files.isExecutable(program));
+    return named.filter(SearchPath::isProgram);
   }
 
   /** Prepares an empty folder, and returns the commands that install MongoDB in it. */

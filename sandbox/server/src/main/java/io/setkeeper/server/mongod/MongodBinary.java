@@ -1,12 +1,13 @@
 package io.setkeeper.server.mongod;
 
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.system.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 /** The check of a mongod binary, before anything relies on it. */
 final class MongodBinary {
   private static final Pattern VERSION = Pattern.compile("db version v([0-9]+)\\.([0-9]+)(\\S*)");
-  private static final long TIMEOUT_SECONDS = 20;
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** The exit code of a process that was ended by SIGILL. */
   private static final int ILLEGAL_INSTRUCTION = 132;
@@ -70,27 +71,24 @@ final class MongodBinary {
 
   private static String ask(Path binary) {
     try {
-      Process process =
-          new ProcessBuilder(binary.toString(), "--version").redirectErrorStream(true).start();
-      process.getOutputStream().close();
-      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw doesNotStart(binary, "no answer to --version in " + TIMEOUT_SECONDS + " s");
-      }
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (process.exitValue() == ILLEGAL_INSTRUCTION) {
+      Subprocess.Result result =
+          new Subprocess(List.of(binary.toString(), "--version")).timeout(TIMEOUT).run();
+      String output = result.output();
+      if (result.exitCode() == ILLEGAL_INSTRUCTION) {
         throw new Refusal(
             binary
                 + " does not start: this processor lacks instructions that it needs, such as AVX",
             "Use MongoDB 4.4 (--mongod 4.4), or --mongod standin");
       }
-      if (process.exitValue() != 0) {
+      if (result.exitCode() != 0) {
         throw doesNotStart(
             binary,
             "exit code %d: %s"
-                .formatted(process.exitValue(), output.lines().findFirst().orElse("no output")));
+                .formatted(result.exitCode(), output.lines().findFirst().orElse("no output")));
       }
       return output;
+    } catch (Subprocess.TimedOut e) {
+      throw doesNotStart(binary, "no answer to --version in " + TIMEOUT.toSeconds() + " s");
     } catch (IOException e) {
       throw doesNotStart(binary, String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {

@@ -1,6 +1,7 @@
 package io.setkeeper.server.mongod;
 
 import io.setkeeper.remote.Environment;
+import io.setkeeper.system.SearchPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ record MongodCache(Path folder) {
     return Stream.of(folder, folder.resolve("fileSets"))
         .flatMap(parent -> entries(parent).stream())
         .map(home -> home.resolve(PROGRAM))
-        .filter(path -> Files.isRegularFile(path) && Files.isExecutable(path))
+        .filter(SearchPath::isProgram)
         .filter(path -> !UnfinishedFolder.holds(path))
         .flatMap(program -> MongodBinary.tryOut(program, reasons).stream())
         .sorted(Comparator.comparing(MongodProgram.Native::version, WantedVersion.NEWEST_FIRST))

@@ -1,7 +1,7 @@
 package io.setkeeper.server.mongod;
 
 import io.setkeeper.server.ShutdownSignal;
-import io.setkeeper.server.Tree;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ record UnfinishedFolder(Path path, Path home, ShutdownSignal.Action onSignal)
     }
     for (Path other : others) {
       if (Files.getLastModifiedTime(other).toInstant().isBefore(limit)) {
-        Tree.delete(other);
+        FileTree.delete(other);
       }
     }
     Path path = home.resolveSibling(home.getFileName() + "-" + UUID.randomUUID() + SUFFIX);
@@ -46,7 +46,7 @@ record UnfinishedFolder(Path path, Path home, ShutdownSignal.Action onSignal)
   /** Deletes a folder to which another thread may still write. */
   private static void forget(Path folder) {
     try {
-      Tree.delete(folder);
+      FileTree.delete(folder);
     } catch (IOException e) {
       // The next download deletes it.
     }
@@ -77,6 +77,6 @@ record UnfinishedFolder(Path path, Path home, ShutdownSignal.Action onSignal)
   @Override
   public void close() throws IOException {
     onSignal.close();
-    Tree.delete(path);
+    FileTree.delete(path);
   }
 }

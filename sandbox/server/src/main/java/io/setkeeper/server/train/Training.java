@@ -1,7 +1,7 @@
 package io.setkeeper.server.train;
 
 import io.setkeeper.server.Dist;
-import io.setkeeper.server.Tree;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,10 +42,10 @@ public final class Training {
       if (isFresh(dist)) {
         return Optional.empty();
       }
-      Tree.delete(folder);
+      FileTree.delete(folder);
       Files.createDirectories(folder);
       new Training(dist, folder).run();
-      Tree.delete(folder);
+      FileTree.delete(folder);
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(e.getMessage() + "; see " + dist.root().resolve("training.log"));
@@ -58,7 +58,7 @@ public final class Training {
   /** Deletes caches that were created for other jars. A JVM would refuse them. */
   public static void dropStale(Dist dist) throws IOException {
     if (!isFresh(dist)) {
-      Tree.delete(dist.root().resolve("aot"));
+      FileTree.delete(dist.root().resolve("aot"));
     }
   }
 

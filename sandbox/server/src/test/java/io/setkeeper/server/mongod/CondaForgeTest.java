@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.server.Tree;
+import io.setkeeper.system.FileTree;
 import io.setkeeper.testkit.ClosedPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -252,7 +252,7 @@ class CondaForgeTest {
   void anInstallationThatTheUserHasDeletedIsMadeAgain() throws Exception {
     tool("micromamba", INSTALLS);
     resolve("8.0");
-    Tree.delete(cache().resolve("conda-forge"));
+    FileTree.delete(cache().resolve("conda-forge"));
 
     assertThat(MongodProgram.parse(resolve("8.0").toString())).isEqualTo(installed());
   }

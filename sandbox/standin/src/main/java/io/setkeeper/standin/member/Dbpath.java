@@ -5,6 +5,7 @@ import de.bwaldvogel.mongo.bson.ObjectId;
 import io.setkeeper.standin.replset.ReplicaSetConfig;
 import io.setkeeper.standin.store.Bson;
 import io.setkeeper.standin.store.Fields;
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
@@ -12,7 +13,6 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -145,22 +145,15 @@ public final class Dbpath implements AutoCloseable {
     }
   }
 
+  /** Replaces a file. Its content is on the disk before it gets the name. */
   private static void write(Path file, byte[] bytes) throws IOException {
-    var unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-    try (var out =
-        FileChannel.open(
-            unfinished,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      var buffer = java.nio.ByteBuffer.wrap(bytes);
-      while (buffer.hasRemaining()) {
-        out.write(buffer);
-      }
-      out.force(true);
-    }
-    Files.move(
-        unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    AtomicFile.replace(
+        file,
+        fresh -> {
+          try (var out = FileChannel.open(Files.write(fresh, bytes), StandardOpenOption.WRITE)) {
+            out.force(true);
+          }
+        });
   }
 
   @Override

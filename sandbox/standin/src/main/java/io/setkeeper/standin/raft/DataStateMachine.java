@@ -3,10 +3,9 @@ package io.setkeeper.standin.raft;
 import io.setkeeper.standin.store.Bson;
 import io.setkeeper.standin.store.LogEntry;
 import io.setkeeper.standin.store.Store;
+import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -157,9 +156,7 @@ final class DataStateMachine extends BaseStateMachine {
   static void save(Store store, SimpleStateMachineStorage storage, TermIndex at)
       throws IOException {
     Path file = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
-    Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-    store.save(unfinished);
-    Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.replace(file, store::save);
     MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
     storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file, digest), at));
   }

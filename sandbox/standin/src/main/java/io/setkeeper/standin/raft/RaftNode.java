@@ -5,6 +5,7 @@ import io.setkeeper.standin.raft.RaftSettings.Membership;
 import io.setkeeper.standin.raft.RaftSettings.Peer;
 import io.setkeeper.standin.store.LogEntry;
 import io.setkeeper.standin.store.Store;
+import io.setkeeper.system.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -17,7 +18,6 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -232,11 +232,12 @@ public final class RaftNode implements AutoCloseable {
 
   /** Waits until {@link #isRecovered} is true. Returns whether it is. */
   public boolean awaitRecovery(Duration most) {
-    long end = System.nanoTime() + most.toNanos();
-    while (!isRecovered() && System.nanoTime() < end && !Thread.currentThread().isInterrupted()) {
-      LockSupport.parkNanos(REPLAY_STEP.toNanos());
+    try {
+      return Poll.of(REPLAY_STEP, most).until(this::isRecovered);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return isRecovered();
     }
-    return isRecovered();
   }
 
   /** The log entries that this member has not applied yet. */

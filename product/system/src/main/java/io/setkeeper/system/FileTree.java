@@ -1,4 +1,4 @@
-package io.setkeeper.server;
+package io.setkeeper.system;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /** Operations on a folder with everything in it. */
-public final class Tree {
-  private Tree() {}
+public final class FileTree {
+  private FileTree() {}
 
   /**
    * Copies a folder. The copy belongs to this user, and its folders are writable, whatever the
@@ -31,7 +31,10 @@ public final class Tree {
     }
   }
 
-  /** Deletes a folder if it exists. Another process may delete files in it meanwhile. */
+  /**
+   * Deletes a folder or a file if it exists. A link is deleted, and what it leads to stays. Another
+   * process may delete files meanwhile.
+   */
   public static void delete(Path folder) throws IOException {
     if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
       return;

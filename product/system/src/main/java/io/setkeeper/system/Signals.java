@@ -1,16 +1,20 @@
-package io.setkeeper.server.control;
+package io.setkeeper.system;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Signals to processes. Java itself can send only those that end one. */
-final class Signals {
+public final class Signals {
   private Signals() {}
 
-  /** Sends a signal. A process that has ended meanwhile needs none. */
-  static void send(String name, long pid) {
+  /**
+   * Sends a signal, also from an interrupted thread. A process that has ended needs none.
+   *
+   * @param pid a process, or the negative id of a process group
+   */
+  public static void send(String name, long pid) {
     try {
-      new ProcessBuilder("kill", "-" + name, Long.toString(pid))
+      new ProcessBuilder("kill", "-" + name, "--", Long.toString(pid))
           .redirectErrorStream(true)
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
           .start()
