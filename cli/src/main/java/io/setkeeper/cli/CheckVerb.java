@@ -38,12 +38,6 @@ import tools.jackson.databind.node.JsonNodeFactory;
       "2:the files can't be read, or have no replica set"
     })
 final class CheckVerb implements Callable<Integer> {
-  /** The output format. */
-  enum Format {
-    text,
-    json
-  }
-
   private final PrintWriter out;
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -59,7 +53,7 @@ final class CheckVerb implements Callable<Integer> {
       names = {"-o", "--output"},
       paramLabel = "text|json",
       description = "The output format.")
-  private Format format = Format.text;
+  private OutputFormat format = OutputFormat.text;
 
   @Option(
       names = "--kubernetes",
@@ -86,7 +80,7 @@ final class CheckVerb implements Callable<Integer> {
     Requirements.checkSets(objects);
     List<Finding> findings =
         Checks.run(Scope.ofFiles(objects, kubernetes.map(KubernetesVersion::parse)));
-    if (format == Format.json) {
+    if (format == OutputFormat.json) {
       ArrayNode all = JsonNodeFactory.instance.arrayNode();
       findings.forEach(finding -> all.add(FindingText.json(finding)));
       out.println(all.toPrettyString());

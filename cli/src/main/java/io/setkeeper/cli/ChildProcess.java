@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * The user's command after {@code --}, with the connection string in its environment. What it needs
- * stays open until it has ended, also if this process is told to end first.
+ * stays open until it has ended, also if this process is asked to end first.
  */
 public final class ChildProcess implements AutoCloseable {
   /** The environment variable that contains the connection string. */
@@ -32,7 +32,7 @@ public final class ChildProcess implements AutoCloseable {
    * Starts the command on this process's own terminal.
    *
    * @param environment variables to add to this process's own
-   * @param afterwards runs when the command has ended, if this process was told to end before that
+   * @param afterwards runs when the command has ended, if this process was asked to end before that
    * @throws Refusal if it can't be started
    */
   public static ChildProcess start(
@@ -84,12 +84,12 @@ public final class ChildProcess implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException ending) {
-      // This process was told to end too, and ends with the same code.
+      // This process was asked to end too, and ends with the same code.
     }
   }
 
   /**
-   * Runs when this process is told to end, and waits until the command has ended. A terminal
+   * Runs when this process is asked to end, and waits until the command has ended. A terminal
    * signals the command as well, and the command may use Ctrl-C for something else. Any other
    * sender signals only this process, which then ends the command.
    */

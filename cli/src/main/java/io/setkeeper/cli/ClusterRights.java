@@ -9,13 +9,13 @@ final class ClusterRights {
       "Works on the sandbox by default. For a Kubernetes cluster, set --context or --kubeconfig; as"
           + " a kubectl plugin it works on the current context's cluster.";
 
-  static final String TO_CHOOSE = "list on statefulsets.apps";
+  
 
   static final String TO_CONNECT =
       "get and list on statefulsets.apps, list and watch on pods, and get and create on"
           + " pods/portforward";
 
-  static final String TO_LOOK =
+  static final String TO_READ =
       "get and list on statefulsets.apps, pods, persistentvolumeclaims and configmaps, get on"
           + " leases.coordination.k8s.io, and get and create on pods/portforward";
 
@@ -39,7 +39,7 @@ final class ClusterRights {
           + " rolebindings, networkpolicies and pods; and in the new one get and create on all of"
           + " these except pods, get on pods and pods/log, ";
 
-  static final String TO_RESTORE = TO_COPY + TO_LOOK;
+  static final String TO_RESTORE = TO_COPY + TO_READ;
   static final String TO_OPEN_THE_PAST = TO_COPY + TO_CONNECT;
 
   static final String TO_DELETE = "get and delete on pods";

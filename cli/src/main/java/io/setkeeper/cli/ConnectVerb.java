@@ -43,12 +43,6 @@ import picocli.CommandLine.Spec;
       "2:failed; the message says why"
     })
 final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
-  /** The output format. */
-  enum Format {
-    text,
-    json
-  }
-
   private final PrintWriter out;
   @Mixin private SetOption set = new SetOption();
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -72,7 +66,7 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       paramLabel = "text|json",
       description =
           "The output format. json: one line when the proxies are open, and one for each change.")
-  private Format format = Format.text;
+  private OutputFormat format = OutputFormat.text;
 
   private List<String> command = List.of();
 
@@ -121,8 +115,8 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
   /** With a command, the standard output belongs to that command. */
   private ConnectReporter reporter() {
     PrintWriter words =
-        command.isEmpty() && format == Format.text ? out : spec.commandLine().getErr();
+        command.isEmpty() && format == OutputFormat.text ? out : spec.commandLine().getErr();
     return new ConnectReporter(
-        words, format == Format.json ? Optional.of(out) : Optional.empty(), command.isEmpty());
+        words, format == OutputFormat.json ? Optional.of(out) : Optional.empty(), command.isEmpty());
   }
 }

@@ -43,11 +43,7 @@ final class ControlVerb implements Callable<Integer> {
             .get(ChildProcess.VARIABLE)
             .orElseThrow(() -> new Refusal("No connection string", "Run it with: up --"));
     try (StatusReader observer =
-            StatusReader.of(
-                opened.kube(),
-                opened.place(),
-                opened.set(),
-                Access.at(opened.place(), opened.set(), Environment.ofProcess()));
+            opened.statusReader();
         BufferedReader requests =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       Control control = new Control(opened.kube(), opened.set(), observer, uri);

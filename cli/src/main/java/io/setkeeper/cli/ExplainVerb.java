@@ -50,12 +50,6 @@ import tools.jackson.databind.node.ObjectNode;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:the set was explained, healthy or not", "2:failed; the message says why"})
 final class ExplainVerb implements Callable<Integer> {
-  /** The output format. */
-  enum Format {
-    text,
-    json
-  }
-
   private final PrintWriter out;
   @Mixin private SetOption set = new SetOption();
 
@@ -63,7 +57,7 @@ final class ExplainVerb implements Callable<Integer> {
       names = {"-o", "--output"},
       paramLabel = "text|json",
       description = "The output format.")
-  private Format format = Format.text;
+  private OutputFormat format = OutputFormat.text;
 
   ExplainVerb(PrintWriter out) {
     this.out = out;
@@ -71,8 +65,8 @@ final class ExplainVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Explained explained = set.with(ClusterRights.TO_LOOK, ExplainVerb::explained);
-    if (format == Format.json) {
+    Explained explained = set.with(ClusterRights.TO_READ, ExplainVerb::explained);
+    if (format == OutputFormat.json) {
       ObjectNode json = ExplainJson.of(explained.explanation());
       json.set("problems", ProblemJson.of(explained.problems()));
       ArrayNode findings = json.putArray("findings");
@@ -100,12 +94,12 @@ final class ExplainVerb implements Callable<Integer> {
       SetExplanation explanation, List<Problem> problems, List<Finding> findings) {}
 
   private static Explained explained(SetOption.Opened opened) {
-    Look look = look(opened);
-    SetExplanation explanation = explain(opened, look.snapshot());
+    Reading reading = read(opened);
+    SetExplanation explanation = explain(opened, reading.snapshot());
     return new Explained(
         explanation,
         Stream.concat(
-                look.lacksLogin() ? Stream.of(LoginProblem.of(opened.set())) : Stream.empty(),
+                reading.lacksLogin() ? Stream.of(LoginProblem.of(opened.set())) : Stream.empty(),
                 problems(opened, explanation).stream())
             .toList(),
         findings(opened));
@@ -149,9 +143,9 @@ final class ExplainVerb implements Callable<Integer> {
    *
    * @param lacksLogin whether a mongod requires a login, and this command has none
    */
-  private record Look(Snapshot snapshot, boolean lacksLogin) {}
+  private record Reading(Snapshot snapshot, boolean lacksLogin) {}
 
-  private static Look look(SetOption.Opened opened) {
+  private static Reading read(SetOption.Opened opened) {
     try (SetReader reader =
         SetReader.open(
             opened.kube(),
@@ -159,7 +153,7 @@ final class ExplainVerb implements Callable<Integer> {
             opened.set(),
             Access.at(opened.place(), opened.set(), Environment.ofProcess()))) {
       Snapshot snapshot = reader.snapshot();
-      return new Look(snapshot, reader.lacksLogin());
+      return new Reading(snapshot, reader.lacksLogin());
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
     }

@@ -218,16 +218,16 @@ final class ModernizeVerb implements Callable<Integer> {
         context.isPresent() || kubeconfig.file().isPresent()
             ? Optional.of(ClusterFacts.ask(kubeconfig.file(), context, storageClass))
             : Optional.empty();
-    String keeper = image.orElseGet(() -> "setkeeper/keeper:" + Dist.ofProcess().version());
+    String sidecar = image.orElseGet(() -> "setkeeper/keeper:" + Dist.ofProcess().version());
     return new ModernizeOptions(
-        keeper,
+        sidecar,
         image.isPresent(),
         kubernetes.map(KubernetesVersion::parse).or(() -> cluster.map(ClusterFacts::version)),
         storageClass,
         namespace
             .or(() -> cluster.map(ClusterFacts::namespace))
             .orElse(Manifests.DEFAULT_NAMESPACE),
-        backup.map(repository -> new BackupWish(repository, newPassword(), backupImage(keeper))));
+        backup.map(repository -> new BackupWish(repository, newPassword(), backupImage(sidecar))));
   }
 
   private static String newPassword() {
@@ -237,11 +237,11 @@ final class ModernizeVerb implements Callable<Integer> {
   }
 
   /** The image of the backup process, which the build names like that of the sidecar. */
-  private static String backupImage(String keeper) {
-    String beside = keeper.replaceFirst("/keeper(?=[:@]|$)", "/backup");
+  private static String backupImage(String sidecar) {
+    String beside = sidecar.replaceFirst("/keeper(?=[:@]|$)", "/backup");
     String version = ":" + Dist.ofProcess().version();
     // A digest is that of the sidecar's image.
-    return beside.equals(keeper)
+    return beside.equals(sidecar)
         ? "setkeeper/backup" + version
         : beside.replaceFirst("(:[^/@]+)@.*$", "$1").replaceFirst("@.*$", version);
   }

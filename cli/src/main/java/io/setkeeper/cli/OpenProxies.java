@@ -16,7 +16,7 @@ record OpenProxies(Connect connect, ConnectReporter reporter) {
    * Runs a command, and follows the set meanwhile.
    *
    * @param uri the connection string, for its environment
-   * @param afterwards runs when the command has ended, if this process was told to end before that
+   * @param afterwards runs when the command has ended, if this process was asked to end before that
    * @return the command's exit code
    */
   int run(List<String> command, String uri, Runnable afterwards) throws InterruptedException {

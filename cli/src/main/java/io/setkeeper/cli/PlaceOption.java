@@ -52,7 +52,7 @@ final class PlaceOption {
      *
      * @throws Refusal if the API server refuses a request, with a message for the user
      */
-    <T> T told(String rights, Work<T> work) throws InterruptedException {
+    <T> T run(String rights, Work<T> work) throws InterruptedException {
       try {
         return work.with(this);
       } catch (ApiRefusal e) {
@@ -75,7 +75,7 @@ final class PlaceOption {
    */
   <T> T with(String rights, Work<T> work) throws InterruptedException {
     try (Opened opened = open()) {
-      return opened.told(rights, work);
+      return opened.run(rights, work);
     }
   }
 

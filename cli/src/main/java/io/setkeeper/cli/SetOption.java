@@ -1,5 +1,9 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.status.StatusReader;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
@@ -34,7 +38,13 @@ final class SetOption {
    *
    * @param kube is closed by the caller
    */
-  record Opened(Kube kube, Place place, MongoSet set) {}
+  record Opened(Kube kube, Place place, MongoSet set) {
+/** Opens a reader with the login and TLS of this process's environment. */
+StatusReader statusReader() { return statusReader(Access.at(place, set, Environment.ofProcess())); }
+
+StatusReader statusReader(MongodAccess access) {
+try { return StatusReader.of(kube, place, set, access); } catch (IllegalArgumentException e) { throw Access.unusable(e); } }
+}
 
   /** Work that needs a replica set. */
   @FunctionalInterface
@@ -71,7 +81,7 @@ final class SetOption {
   /** Does the same in a cluster: the named one, or else the current context's. */
   <T> T withCluster(String rights, Work<T> work) throws InterruptedException {
     try (PlaceOption.Opened opened = place.openCluster()) {
-      return opened.told(rights, at -> work.with(choose(at)));
+      return opened.run(rights, at -> work.with(choose(at)));
     }
   }
 

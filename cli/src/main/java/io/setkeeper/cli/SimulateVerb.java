@@ -31,12 +31,6 @@ import picocli.CommandLine.Option;
       "2:wrong arguments"
     })
 final class SimulateVerb implements Callable<Integer> {
-  /** The output format. */
-  enum Format {
-    text,
-    json
-  }
-
   private final PrintWriter out;
 
   @Option(
@@ -79,7 +73,7 @@ final class SimulateVerb implements Callable<Integer> {
       names = {"-o", "--output"},
       paramLabel = "text|json",
       description = "The output format.")
-  private Format format = Format.text;
+  private OutputFormat format = OutputFormat.text;
 
   SimulateVerb(PrintWriter out) {
     this.out = out;
@@ -89,9 +83,9 @@ final class SimulateVerb implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (mutants) {
       refuseWithMutants();
-      return Mutants.run(format == Format.json, out);
+      return Mutants.run(format == OutputFormat.json, out);
     }
-    Order order = Order.of(seeds, first, minutes, trace, report, format == Format.json);
+    Order order = Order.of(seeds, first, minutes, trace, report, format == OutputFormat.json);
     return Simulate.run(order, out);
   }
 

@@ -57,48 +57,38 @@ final class StatusVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return set.with(ClusterRights.TO_LOOK, this::show);
+    return set.with(ClusterRights.TO_READ, this::show);
   }
 
   private Integer show(SetOption.Opened opened) throws InterruptedException {
-    try (StatusReader observer = observer(opened)) {
-      StatusSnapshot picture = observer.look();
+    try (StatusReader observer = opened.statusReader()) {
+      StatusSnapshot snapshot = observer.look();
       if (watch) {
-        watch(observer, picture);
+        watch(observer, snapshot);
       } else if (format == Format.json) {
-        out.println(StatusJson.of(picture.status()).toPrettyString());
+        out.println(StatusJson.of(snapshot.status()).toPrettyString());
       } else {
-        Table.render(picture, Colours.NONE).forEach(out::println);
+        Table.render(snapshot, Colours.NONE).forEach(out::println);
       }
-      return picture.status().healthy() ? ExitCode.OK : ExitCode.NOT_HEALTHY;
+      return snapshot.status().healthy() ? ExitCode.OK : ExitCode.NOT_HEALTHY;
     }
   }
 
-  private static StatusReader observer(SetOption.Opened opened) {
-    try {
-      return StatusReader.of(
-          opened.kube(),
-          opened.place(),
-          opened.set(),
-          Access.at(opened.place(), opened.set(), Environment.ofProcess()));
-    } catch (IllegalArgumentException e) {
-      throw Access.unusable(e);
-    }
-  }
+
 
   private void watch(StatusReader observer, StatusSnapshot first) throws InterruptedException {
     Display display = Display.of(first.status().set(), Environment.ofProcess(), out);
-    StatusSnapshot picture = first;
+    StatusSnapshot snapshot = first;
     Optional<SetStatus> printed = Optional.empty();
     while (!out.checkError()) {
       if (format == Format.table) {
-        display.show(picture);
-      } else if (!printed.equals(Optional.of(picture.status()))) {
-        out.println(StatusJson.of(picture.status()));
-        printed = Optional.of(picture.status());
+        display.show(snapshot);
+      } else if (!printed.equals(Optional.of(snapshot.status()))) {
+        out.println(StatusJson.of(snapshot.status()));
+        printed = Optional.of(snapshot.status());
       }
       Thread.sleep(PAUSE);
-      picture = observer.look();
+      snapshot = observer.look();
     }
   }
 }

@@ -45,20 +45,14 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
     Environment environment = Environment.ofProcess();
     return new StatusWatch(
         set,
-        observer(kube, place, set, access),
+        new SetOption.Opened(kube, place, set).statusReader(access),
         verbose
             ? Display.of(set.setName(), environment, out)
             : StartDisplay.of(set.setName(), environment, out),
         new Commands(place, set.namespace()));
   }
 
-  private static StatusReader observer(Kube kube, Place place, MongoSet set, MongodAccess access) {
-    try {
-      return StatusReader.of(kube, place, set, access);
-    } catch (IllegalArgumentException e) {
-      throw Access.unusable(e);
-    }
-  }
+
 
   /**
    * Shows the set until it is healthy. A set that is scaled to 0 has nothing to wait for.
@@ -70,46 +64,46 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
   StatusSnapshot untilHealthy(Duration timeout) throws InterruptedException {
     Poll poll = Poll.of(PAUSE, timeout);
     while (true) {
-      StatusSnapshot picture = look();
-      if (picture.status().healthy() || picture.wanted() == 0) {
-        return picture;
+      StatusSnapshot snapshot = refresh();
+      if (snapshot.status().healthy() || snapshot.wanted() == 0) {
+        return snapshot;
       }
-      Optional<Refusal> inVain = StartupFailure.inVain(picture.status().problems());
+      Optional<Refusal> inVain = StartupFailure.inVain(snapshot.status().problems());
       if (inVain.isPresent()) {
         throw inVain.get();
       }
       if (!poll.pause()) {
-        throw tooLate(picture, timeout);
+        throw tooLate(snapshot, timeout);
       }
     }
   }
 
   /** Shows the present state, unless the process is ending and the state is only that. */
-  private StatusSnapshot look() {
-    StatusSnapshot picture = observer.look();
+  private StatusSnapshot refresh() {
+    StatusSnapshot snapshot = observer.look();
     if (!ShutdownSignal.received()) {
-      display.show(picture);
+      display.show(snapshot);
     }
-    return picture;
+    return snapshot;
   }
 
-  private Refusal tooLate(StatusSnapshot picture, Duration timeout) {
+  private Refusal tooLate(StatusSnapshot snapshot, Duration timeout) {
     String log =
-        sidecarsLog(picture).map(it -> "Read the sidecar's log: " + it + "; or ").orElse("");
+        sidecarsLog(snapshot).map(it -> "Read the sidecar's log: " + it + "; or ").orElse("");
     return StartupFailure.tooLate(
-        picture.status().set() + " is not healthy",
+        snapshot.status().set() + " is not healthy",
         timeout,
-        picture.status().problems(),
-        picture.status().obstacle(),
+        snapshot.status().problems(),
+        snapshot.status().obstacle(),
         log + "wait longer: --timeout TIME");
   }
 
   /** The command for the log of the primary's sidecar, or else of the first one. */
-  private Optional<String> sidecarsLog(StatusSnapshot picture) {
+  private Optional<String> sidecarsLog(StatusSnapshot snapshot) {
     Stream<PodInfo> writer =
-        picture.pods().stream()
-            .filter(pod -> picture.status().primary().equals(Optional.of(pod.name())));
-    return Stream.concat(writer, picture.pods().stream())
+        snapshot.pods().stream()
+            .filter(pod -> snapshot.status().primary().equals(Optional.of(pod.name())));
+    return Stream.concat(writer, snapshot.pods().stream())
         .findFirst()
         .flatMap(
             pod ->
@@ -124,7 +118,7 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
   void stay() throws InterruptedException {
     while (true) {
       Thread.sleep(PAUSE.multipliedBy(2));
-      var _ = look();
+      var _ = refresh();
     }
   }
 

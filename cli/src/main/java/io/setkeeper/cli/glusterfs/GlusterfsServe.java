@@ -95,7 +95,7 @@ public final class GlusterfsServe implements Callable<Integer> {
         ShutdownSignal.Action _ = ShutdownSignal.then("stop", service::close)) {
       out.printf("resturl: \"%s\"%n", service.url());
       out.println("volumenameprefix: setkeeper");
-      new CountDownLatch(1).await(); // until the process is told to end
+      new CountDownLatch(1).await(); // until the process is asked to end
       return ExitCode.OK;
     } catch (UnusableSettings e) {
       throw new Refusal(e.fault(), e.remedy());

@@ -1,5 +1,7 @@
 package io.setkeeper.cli.glusterfs;
 
+import io.setkeeper.glusterfs.provisioner.VolumeFailure;
+import io.setkeeper.glusterfs.provisioner.VolumeServiceClient;
 import io.setkeeper.cli.ExitCode;
 import io.setkeeper.cli.KubeconfigOption;
 import io.setkeeper.glusterfs.gluster.Gluster;
@@ -70,10 +72,8 @@ public final class GlusterfsVolumes implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private List<Volume> ofService(URI service) throws InterruptedException {
-    try (VolumeClient client = new VolumeClient(service, key.key())) {
-      return client.volumes();
-    } catch (IOException e) {
+  private List<Volume> ofService(URI service) {
+    try { return VolumeServiceClient.list(service, key.key()); } catch (VolumeFailure e) {
       throw new Refusal(
           "The volume service at %s does not list its volumes: %s"
               .formatted(service, e.getMessage()),

@@ -21,7 +21,7 @@ final class VolumeTable {
   /**
    * The lines, oldest volume first.
    *
-   * @param known the cluster's PersistentVolumes; without them, only a volume's name may tell its
+   * @param known the cluster's PersistentVolumes; without them, only a volume's name may show its
    *     claim
    */
   static List<String> render(List<Volume> volumes, Optional<PersistentVolumes> known, Instant now) {

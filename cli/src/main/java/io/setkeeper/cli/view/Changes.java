@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The changes between two pictures, one line each, for logs and pipes. Pure. */
+/** The changes between two snapshots, one line each, for logs and pipes. Pure. */
 public final class Changes {
   private Changes() {}
 
@@ -79,8 +79,8 @@ public final class Changes {
     return pod.readiness() + " " + pod.status() + restarts;
   }
 
-  private static Optional<PodInfo> find(StatusSnapshot picture, String pod) {
-    return picture.pods().stream().filter(p -> p.name().equals(pod)).findFirst();
+  static Optional<PodInfo> find(StatusSnapshot snapshot, String pod) {
+    return snapshot.pods().stream().filter(p -> p.name().equals(pod)).findFirst();
   }
 
   private static void members(SetStatus before, SetStatus now, List<String> lines) {
@@ -113,8 +113,8 @@ public final class Changes {
   }
 
   /** The line about the set's health. */
-  static String health(StatusSnapshot picture) {
-    SetStatus status = picture.status();
+  static String health(StatusSnapshot snapshot) {
+    SetStatus status = snapshot.status();
     if (!status.healthy()) {
       String issues = status.issues().isEmpty() ? "" : ": " + String.join("; ", status.issues());
       return "%s is not healthy%s".formatted(status.set(), issues);

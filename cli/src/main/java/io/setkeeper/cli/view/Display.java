@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 
-/** The output on which pictures are shown, one after the other. Used by one thread. */
+/** The output on which snapshots are shown, one after the other. Used by one thread. */
 public final class Display implements StatusOutput {
   private static final String CLEAR_BELOW = "\u001b[J";
   private static final String NO_WRAP = "\u001b[?7l";
@@ -58,7 +58,7 @@ public final class Display implements StatusOutput {
     out.flush();
   }
 
-  /** The picture that was shown last. */
+  /** The snapshot that was shown last. */
   public StatusSnapshot last() {
     return last;
   }

@@ -28,14 +28,14 @@ final class Milestones {
     this.wait = new Wait("", now, true);
   }
 
-  /** Returns the lines that a new picture adds. */
+  /** Returns the lines that a new snapshot adds. */
   List<String> after(StatusSnapshot now, Instant at) {
     List<String> lines = new ArrayList<>();
     for (PodInfo pod : now.pods()) {
-      pod(find(last, pod.name()), pod).ifPresent(lines::add);
+      pod(Changes.find(last, pod.name()), pod).ifPresent(lines::add);
     }
     last.pods().stream()
-        .filter(pod -> find(now, pod.name()).isEmpty())
+        .filter(pod -> Changes.find(now, pod.name()).isEmpty())
         .forEach(pod -> lines.add("pod/%s gone".formatted(pod.name())));
     now.status()
         .primary()
@@ -85,7 +85,5 @@ final class Milestones {
     return restarted || becameReady ? Optional.of(Changes.line(now)) : Optional.empty();
   }
 
-  private static Optional<PodInfo> find(StatusSnapshot picture, String pod) {
-    return picture.pods().stream().filter(p -> p.name().equals(pod)).findFirst();
-  }
+
 }

@@ -12,53 +12,53 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** The table for a picture. Pure. */
+/** The table for a snapshot. Pure. */
 public final class Table {
   private Table() {}
 
   /** The lines, without line ends. */
-  public static List<String> render(StatusSnapshot picture, Colours colours) {
+  public static List<String> render(StatusSnapshot snapshot, Colours colours) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NAME", "READY", "STATUS", "RESTARTS", "VOLUME", "MEMBER", "VOTES", "LAG"));
-    picture.pods().forEach(pod -> rows.add(row(picture, pod)));
-    picture.status().members().stream()
+    snapshot.pods().forEach(pod -> rows.add(row(snapshot, pod)));
+    snapshot.status().members().stream()
         .filter(member -> member.pod().isEmpty())
         .forEach(member -> rows.add(orphan(member)));
     List<String> lines =
         new ArrayList<>(Columns.aligned(rows, (word, padded) -> coloured(word, padded, colours)));
-    if (!picture.status().whole() && picture.wanted() > 0) {
-      lines.add(colours.waiting(waiting(picture)));
+    if (!snapshot.status().whole() && snapshot.wanted() > 0) {
+      lines.add(colours.waiting(waiting(snapshot)));
     }
-    if (picture.status().healthy()) {
-      lines.add(colours.good(Changes.health(picture)));
-    } else if (!picture.status().issues().isEmpty()) {
-      lines.add(colours.waiting(Changes.health(picture)));
+    if (snapshot.status().healthy()) {
+      lines.add(colours.good(Changes.health(snapshot)));
+    } else if (!snapshot.status().issues().isEmpty()) {
+      lines.add(colours.waiting(Changes.health(snapshot)));
     }
-    ProblemText.of(picture.status().problems()).forEach(text -> lines.addAll(text.lines()));
-    picture.status().backup().map(BackupStatus::sentence).ifPresent(lines::add);
-    if (!picture.status().mongodb().toString().isEmpty()) {
-      lines.add(picture.status().mongodb().toString());
+    ProblemText.of(snapshot.status().problems()).forEach(text -> lines.addAll(text.lines()));
+    snapshot.status().backup().map(BackupStatus::sentence).ifPresent(lines::add);
+    if (!snapshot.status().mongodb().toString().isEmpty()) {
+      lines.add(snapshot.status().mongodb().toString());
     }
-    picture.connection().ifPresent(lines::add);
+    snapshot.connection().ifPresent(lines::add);
     return List.copyOf(lines);
   }
 
-  private static String waiting(StatusSnapshot picture) {
-    SetStatus status = picture.status();
+  private static String waiting(StatusSnapshot snapshot) {
+    SetStatus status = snapshot.status();
     return "%s: %s"
         .formatted(
             status.set(),
             status.keeper().decision().isEmpty() ? "waiting for its pods" : status.obstacle());
   }
 
-  private static List<String> row(StatusSnapshot picture, PodInfo pod) {
-    Optional<SetStatus.MemberStatus> member = picture.member(pod.name());
+  private static List<String> row(StatusSnapshot snapshot, PodInfo pod) {
+    Optional<SetStatus.MemberStatus> member = snapshot.member(pod.name());
     return List.of(
         pod.name(),
         pod.readiness(),
         pod.status(),
         Integer.toString(pod.restarts()),
-        picture.volume(pod.name()),
+        snapshot.volume(pod.name()),
         member.map(SetStatus.MemberStatus::state).orElse(""),
         member.map(m -> Integer.toString(m.votes())).orElse(""),
         member.map(m -> lag(m.lagSeconds())).orElse(""));

@@ -24,13 +24,8 @@ final class GivenMongod {
 
   private GivenMongod() {}
 
-  /**
-   * Creates the root file system.
-   *
-   * @throws Unbuildable the file is not a mongod, or does not run on this machine
-   */
-  static Root layOut(Order order, Path binary) throws IOException {
-    var _ = release(binary);
+  /** Creates the root file system, for a mongod that {@link #release} has accepted. */
+static Root layOut(Order order, Path binary) throws IOException {
     Path root = order.root(Program.MONGOD);
     FileTree.delete(root);
     Folders.copy(binary, Layout.in(root, Layout.MONGOD + "/bin/mongod"));
@@ -83,16 +78,17 @@ final class GivenMongod {
   /**
    * Returns the release of a mongod, such as 8.0.
    *
+   * @param property the property that names it, for the message
    * @throws Unbuildable the file is not a mongod, or does not run on this machine
    */
-  static String release(Path binary) throws IOException {
+  static String release(Path binary, String property) throws IOException {
     if (!Files.isRegularFile(binary) || !MachineBase.isElf(binary)) {
-      throw new Unbuildable("-Dimage.mongod is no program for Linux: " + binary);
+      throw new Unbuildable("-D%s is no program for Linux: %s".formatted(property, binary));
     }
     Set<String> missing = missing(Commands.run(List.of("ldd", binary.toString())));
     if (!missing.isEmpty()) {
       throw new Unbuildable(
-          "%s needs libraries that this machine has not: %s. Install them"
+          "%s needs libraries that this machine lacks: %s. Install them"
               .formatted(binary, String.join(", ", missing)));
     }
     Matcher version = RELEASE.matcher(Commands.run(List.of(binary.toString(), "--version")));

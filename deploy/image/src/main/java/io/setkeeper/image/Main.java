@@ -22,12 +22,12 @@ public final class Main {
   }
 
   private static void build(Order order) throws IOException {
-    Root keeper = Root.layOut(order, Program.KEEPER);
+    Root sidecar = Root.layOut(order, Program.KEEPER);
     Root standin = Root.layOut(order, Program.STANDIN);
     if (order.aot()) {
-      new Training(keeper, standin, order.work().resolve("training")).run();
+      new Training(sidecar, standin, order.work().resolve("training")).run();
     }
-    for (Root root : List.of(keeper, standin, GlusterfsImage.layOut(order))) {
+    for (Root root : List.of(sidecar, standin, GlusterfsImage.layOut(order))) {
       packWithParts(order, root);
     }
     Optional<Path> restic = BackupImage.restic();
@@ -40,10 +40,11 @@ public final class Main {
           order.name(Program.BACKUP));
     }
     if (order.mongod().isPresent()) {
+var _ = GivenMongod.release(order.mongod().get(), "image.mongod");
       pack(order, GivenMongod.layOut(order, order.mongod().get()));
     }
     for (Path mongod : order.releases()) {
-      Order release = order.forRelease(GivenMongod.release(mongod));
+      Order release = order.forRelease(GivenMongod.release(mongod, "image.releases"));
       pack(release, GivenMongod.layOut(release, mongod));
     }
   }

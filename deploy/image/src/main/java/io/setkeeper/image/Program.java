@@ -6,7 +6,7 @@ import java.util.List;
 enum Program {
   /** The sidecar. */
   KEEPER(
-      "Setkeeper's keeper",
+      "Setkeeper's sidecar",
       "Keeps the MongoDB replica set of a StatefulSet: a sidecar beside each mongod.",
       "65532:65532",
       """

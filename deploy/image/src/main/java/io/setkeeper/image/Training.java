@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param scratch a folder that only the training uses
  */
-record Training(Root keeper, Root standin, Path scratch) {
+record Training(Root sidecar, Root standin, Path scratch) {
   private static final long PATIENCE_SECONDS = 300;
 
   /**
@@ -40,11 +40,11 @@ record Training(Root keeper, Root standin, Path scratch) {
         new SandboxSettings(
             scratch.resolve("state"),
             List.of(
-                new MongodImage(recording(standin), true), new SidecarImage(recording(keeper))));
+                new MongodImage(recording(standin), true), new SidecarImage(recording(sidecar))));
     try (Sandbox sandbox = Sandbox.start(settings)) {
       play(sandbox);
     }
-    for (Root root : List.of(keeper, standin)) {
+    for (Root root : List.of(sidecar, standin)) {
       make(root);
     }
     FileTree.delete(scratch);

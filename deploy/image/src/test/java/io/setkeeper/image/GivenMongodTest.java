@@ -13,32 +13,22 @@ import org.junit.jupiter.api.io.TempDir;
 class GivenMongodTest {
   @TempDir private Path folder;
 
-  private Order order() {
-    return Order.of(
-        "work=" + folder,
-        "flags=/",
-        "licence=/",
-        "version=1.2",
-        "time=2026-01-01T00:00:00Z",
-        "prefix=setkeeper",
-        "tag=1.2",
-        "aot=no");
-  }
+
 
   @Test
   void aFileThatIsNoProgramIsRefused() throws IOException {
     Path script = Files.writeString(folder.resolve("mongod"), "#!/bin/sh\n");
 
-    assertThatThrownBy(() -> GivenMongod.layOut(order(), script))
+    assertThatThrownBy(() -> GivenMongod.release(script, "image.releases"))
         .isInstanceOf(Unbuildable.class)
-        .hasMessage("-Dimage.mongod is no program for Linux: " + script);
+        .hasMessage("-Dimage.releases is no program for Linux: " + script);
   }
 
   @Test
   void aProgramThatIsNoMongodIsRefused() {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
 
-    assertThatThrownBy(() -> GivenMongod.layOut(order(), java))
+    assertThatThrownBy(() -> GivenMongod.release(java, "image.mongod"))
         .isInstanceOf(Unbuildable.class)
         .hasMessage(java + " --version does not say that it is a mongod");
   }

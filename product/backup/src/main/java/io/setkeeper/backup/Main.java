@@ -25,7 +25,7 @@ public final class Main {
     } catch (BackupFailure e) {
       System.err.println(e.getMessage());
       System.exit(FAILED);
-    } catch (InterruptedException told) {
+    } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     }
   }

@@ -23,7 +23,7 @@ public final class SandboxServer {
   private SandboxServer() {}
 
   /**
-   * Runs until the process is told to end. The process then waits until everything is closed.
+   * Runs until the process is asked to end. The process then waits until everything is closed.
    *
    * @param gluster whether a new sandbox gets its own GlusterFS
    * @param owner the process that the server ends with, if there is one

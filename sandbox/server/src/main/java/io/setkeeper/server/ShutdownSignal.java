@@ -1,7 +1,7 @@
 package io.setkeeper.server;
 
 /**
- * The signal that tells this process to end, such as Ctrl-C at a terminal. After it, other threads
+ * The signal that asks this process to end, such as Ctrl-C at a terminal. After it, other threads
  * run on for a moment, and what they wait for goes away. They have nothing to report any more.
  */
 public final class ShutdownSignal {
@@ -23,7 +23,7 @@ public final class ShutdownSignal {
   }
 
   /**
-   * Runs an action if the process is told to end before the result is closed.
+   * Runs an action if the process is asked to end before the result is closed.
    *
    * @param name the name of the action's thread
    * @throws IllegalStateException if the process is ending already

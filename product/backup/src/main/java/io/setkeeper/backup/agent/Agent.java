@@ -20,14 +20,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The backup process beside a member. It runs until it is told to end. */
+/** The backup process beside a member. It runs until it is asked to end. */
 public final class Agent {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
-  private static final Duration LOOK = Duration.ofSeconds(5);
+  private static final Duration REFRESH = Duration.ofSeconds(5);
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
 
   /** The time for which a command waits until this pod's mongod can be reached. */
-  static final Duration PATIENCE = Duration.ofSeconds(5);
+  static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
 
   private final Settings settings;
   private final Path work;
@@ -101,7 +101,7 @@ public final class Agent {
       try {
         threads.add(start("archive", archiver::run));
         threads.add(start("copy", copier::run));
-        look(mongods, role);
+        watch(mongods, role);
       } finally {
         end(threads);
       }
@@ -110,19 +110,19 @@ public final class Agent {
 
   private MongoClient client(MongodAccess access) {
     try {
-      return DirectClient.open(settings.mongod(), access, "setkeeper-backup", PATIENCE);
+      return DirectClient.open(settings.mongod(), access, "setkeeper-backup", CLIENT_TIMEOUT);
     } catch (IllegalArgumentException e) {
       throw new BackupFailure(String.valueOf(e.getMessage()), e);
     }
   }
 
-  private void look(Mongods mongods, Role role) throws InterruptedException {
+  private void watch(Mongods mongods, Role role) throws InterruptedException {
     while (true) {
       if (mongods.endBackupLock(settings.mongod(), false)) {
         LOG.warn("Unlocked the mongod, which an earlier backup process had left locked");
       }
-      role.look();
-      Thread.sleep(LOOK);
+      role.refresh();
+      Thread.sleep(REFRESH);
     }
   }
 

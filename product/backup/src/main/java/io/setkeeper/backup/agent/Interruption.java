@@ -4,7 +4,7 @@ package io.setkeeper.backup.agent;
 final class Interruption {
   private Interruption() {}
 
-  /** Throws if this thread was told to end. */
+  /** Throws if this thread was asked to end. */
   static void check() throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();

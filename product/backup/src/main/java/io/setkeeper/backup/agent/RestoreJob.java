@@ -119,7 +119,7 @@ public final class RestoreJob {
                   text.words(Instant.ofEpochSecond(second)), text.instead(backups.windows())));
     }
     Backups own = backups.only(plans.getFirst().copy().set());
-    try (Progress _ = new Progress(own.lastProof(), out)) {
+    try (RestoreProgress _ = new RestoreProgress(own.lastProof(), out)) {
       Fetched fetched = new Fetched(repository, work.resolve("oplog"));
       Plan plan = fetch(plans, fetched, data, text);
       try {

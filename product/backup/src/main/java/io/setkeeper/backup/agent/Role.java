@@ -27,8 +27,8 @@ final class Role {
     this.mongod = mongod;
   }
 
-  /** Looks at the set again. */
-  synchronized void look() {
+  /** Reads the set again. */
+  synchronized void refresh() {
     seen = mongods.ask(mongod) instanceof Mongod.InSet in ? Optional.of(in) : Optional.empty();
     // A mongod that does not answer for a moment changes nothing.
     if (seen.isPresent()) {
@@ -86,7 +86,7 @@ final class Role {
    * Otherwise two members could be locked at once.
    */
   boolean mayBeLocked() {
-    look();
+    refresh();
     return seen.filter(Role::mayCopy).isPresent();
   }
 

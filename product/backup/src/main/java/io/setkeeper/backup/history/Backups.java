@@ -112,7 +112,7 @@ public record Backups(List<Copy> copies, List<Stretch> stretches, List<Proof> pr
 
   /**
    * The plans that restore everything up to the end of a second, the one with the newest copy
-   * first. There is none if the second can't be had.
+   * first. There is none if the second is not available.
    */
   public List<Plan> plans(long second) {
     return copies.reversed().stream()

@@ -28,7 +28,7 @@ import org.bson.BsonInt32;
  */
 public final class CloneMongod implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(100);
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(1);
 
   private final Process process;
   private final RecoveryLog log;
@@ -76,7 +76,7 @@ public final class CloneMongod implements AutoCloseable {
     Thread reader = Thread.ofPlatform().daemon().name("mongod-log").start(() -> read(process, log));
     MongoClient client =
         DirectClient.open(
-            new HostPort("127.0.0.1", port), MongodAccess.OPEN, "setkeeper-restore", PATIENCE);
+            new HostPort("127.0.0.1", port), MongodAccess.OPEN, "setkeeper-restore", CLIENT_TIMEOUT);
     CloneMongod clone = new CloneMongod(process, log, client, reader);
     boolean answers = false;
     try {

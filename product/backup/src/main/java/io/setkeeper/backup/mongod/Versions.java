@@ -21,14 +21,14 @@ public final class Versions {
   private Versions() {}
 
   /** The release of a mongod; empty if the program does not say it. */
-  public static Optional<MongoVersion> release(Path program) throws InterruptedException {
+  public static Optional<MongoVersion> release(Path program) {
     try {
       Matcher said =
           RELEASE.matcher(new Subprocess(List.of(program.toString(), "--version")).run().output());
       return said.find() ? MongoVersion.parse(said.group(1)) : Optional.empty();
     } catch (IOException e) {
-      throw new BackupFailure("mongod can't be started: " + e.getMessage(), e);
-    }
+      throw new BackupFailure("mongod can't be started: " + e.getMessage(), e); } catch (InterruptedException e) {
+Thread.currentThread().interrupt(); throw new BackupFailure("interrupted while mongod was asked for its release", e); }
   }
 
   /** The featureCompatibilityVersion in a member's files; empty if the user may not read it. */

@@ -139,7 +139,7 @@ public record ReportText(Instant now, ZoneId zone) {
   /** The remedy for a second that is in none of these windows. */
   public String instead(List<Window> windows) {
     return windows.isEmpty()
-        ? "There is no complete backup yet. Look again in a minute: setkeeper status"
+        ? "There is no complete backup yet. Check again in a minute: setkeeper status"
         : "It can be restored to any second "
             + windows.stream().map(this::words).collect(Collectors.joining(", and "));
   }

@@ -1,4 +1,4 @@
-/** What people are told about the backups of a replica set. */
+/** The reports about the backups of a replica set. */
 @NullMarked
 package io.setkeeper.backup.report;
 

@@ -21,7 +21,7 @@ final class MountProbe {
   /** The kernel's message (ENOTCONN) when the process behind a FUSE mount has ended. */
   private static final String DEAD = "Transport endpoint is not connected";
 
-  private final Duration patience;
+  private final Duration timeout;
   private final Map<Path, CompletableFuture<Answer>> questions = new ConcurrentHashMap<>();
 
   /** What a volume answers. */
@@ -31,15 +31,15 @@ final class MountProbe {
     SILENT
   }
 
-  MountProbe(Duration patience) {
-    this.patience = patience;
+  MountProbe(Duration timeout) {
+    this.timeout = timeout;
   }
 
   Answer ask(Path path) throws IOException {
     try {
       return questions
           .computeIfAbsent(path, this::question)
-          .get(patience.toMillis(), TimeUnit.MILLISECONDS);
+          .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException _) {
       return Answer.SILENT;
     } catch (ExecutionException e) {

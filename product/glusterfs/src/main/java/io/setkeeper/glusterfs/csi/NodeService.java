@@ -93,7 +93,7 @@ final class NodeService extends NodeGrpc.NodeImplBase {
     LOG.info("Mounted {} at {}", wanted.volume(), wanted.target());
   }
 
-  /** Refuses a second call for a path, because a kubelet that lost its patience asks again. */
+  /** Refuses a second call for a path, because a kubelet whose call has timed out asks again. */
   private void alone(String target, Work work) throws IOException {
     if (!busy.add(target)) {
       throw Status.ABORTED

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The kubelet's plugin registration: tells the kubelet where the driver's socket is. */
+/** The kubelet's plugin registration: reports to the kubelet where the driver's socket is. */
 final class RegistrationService extends RegistrationGrpc.RegistrationImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(RegistrationService.class);
 

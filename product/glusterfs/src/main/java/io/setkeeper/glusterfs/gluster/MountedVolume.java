@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** A volume that is mounted on this machine. Closing it unmounts it. */
 public final class MountedVolume implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MountedVolume.class);
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   private final Path folder;
@@ -93,7 +93,7 @@ public final class MountedVolume implements AutoCloseable {
 
   /** A volume that was started a moment ago has no connection to its bricks yet. */
   private void awaitBricks(String volume) throws GlusterFailure, InterruptedException {
-    Poll poll = Poll.of(PAUSE, PATIENCE);
+    Poll poll = Poll.of(PAUSE, TIMEOUT);
     while (true) {
       try (var entries = Files.newDirectoryStream(folder)) {
         var _ = entries.iterator().hasNext();

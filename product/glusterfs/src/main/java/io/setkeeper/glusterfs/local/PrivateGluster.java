@@ -22,7 +22,7 @@ import java.util.function.Function;
  * folder. It does not touch the system's glusterd.
  */
 public final class PrivateGluster implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final Path folder;
@@ -72,7 +72,7 @@ public final class PrivateGluster implements AutoCloseable {
   }
 
   private void await(Process daemon) throws GlusterFailure, InterruptedException {
-    Poll poll = Poll.of(PAUSE, PATIENCE);
+    Poll poll = Poll.of(PAUSE, TIMEOUT);
     GlusterFailure last = new GlusterFailure("glusterd lists no machine");
     do {
       try {

@@ -47,14 +47,14 @@ record ClassParameters(
   /**
    * Reads the parameters. Their names have any case.
    *
-   * @throws Refusal if one is unknown, missing or malformed
+   * @throws VolumeFailure if one is unknown, missing or malformed
    */
-  static ClassParameters parse(Map<String, String> parameters) throws Refusal {
+  static ClassParameters parse(Map<String, String> parameters) throws VolumeFailure {
     Map<String, String> given = new TreeMap<>();
     parameters.forEach((name, value) -> given.put(name.toLowerCase(Locale.ROOT), value));
     for (String name : given.keySet()) {
       if (!KNOWN.contains(name)) {
-        throw new Refusal("the parameter %s is unknown: remove it".formatted(name));
+        throw new VolumeFailure("the parameter %s is unknown: remove it".formatted(name));
       }
     }
     return new ClassParameters(
@@ -76,7 +76,7 @@ record ClassParameters(
     return text.isEmpty() ? List.of() : List.of(text.split("\\s*,\\s*", -1));
   }
 
-  private static URI service(String text) throws Refusal {
+  private static URI service(String text) throws VolumeFailure {
     try {
       URI address = new URI(text.replaceFirst("/+$", ""));
       if (("http".equals(address.getScheme()) || "https".equals(address.getScheme()))
@@ -86,13 +86,13 @@ record ClassParameters(
     } catch (URISyntaxException _) {
       // The message below fits.
     }
-    throw new Refusal(
+    throw new VolumeFailure(
         "resturl is no URL: '%s'. Write the address of the volume service there, such as"
                 .formatted(text)
             + " http://10.0.0.5:8080");
   }
 
-  private static Credentials credentials(Map<String, String> given) throws Refusal {
+  private static Credentials credentials(Map<String, String> given) throws VolumeFailure {
     String user = value(given, "restuser");
     String key = value(given, "restuserkey");
     String namespace = value(given, "secretnamespace");
@@ -101,7 +101,7 @@ record ClassParameters(
       return new Credentials.None();
     }
     if (namespace.isEmpty() != name.isEmpty()) {
-      throw new Refusal("secretNamespace and secretName go together: set both or none");
+      throw new VolumeFailure("secretNamespace and secretName go together: set both or none");
     }
     if (!name.isEmpty()) {
       return new Credentials.InSecret(user, namespace, name);
@@ -111,19 +111,19 @@ record ClassParameters(
         : new Credentials.Key(user, key);
   }
 
-  private static String prefix(String text) throws Refusal {
+  private static String prefix(String text) throws VolumeFailure {
     if (text.isEmpty()) {
       return VolumeName.PREFIX;
     }
     if (!text.matches("[A-Za-z0-9][A-Za-z0-9-]{0,29}")) {
-      throw new Refusal(
+      throw new VolumeFailure(
           "volumenameprefix may have up to 30 letters, digits and hyphens, and is '%s'"
               .formatted(text));
     }
     return text;
   }
 
-  private static double snapFactor(String text) throws Refusal {
+  private static double snapFactor(String text) throws VolumeFailure {
     try {
       double factor = text.isEmpty() ? 1 : Double.parseDouble(text);
       if (factor >= 1 && factor <= 100) {
@@ -132,6 +132,6 @@ record ClassParameters(
     } catch (NumberFormatException _) {
       // The message below fits.
     }
-    throw new Refusal("snapfactor must be a number from 1 to 100, and is '%s'".formatted(text));
+    throw new VolumeFailure("snapfactor must be a number from 1 to 100, and is '%s'".formatted(text));
   }
 }

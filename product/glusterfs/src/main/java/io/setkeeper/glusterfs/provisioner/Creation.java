@@ -90,7 +90,7 @@ final class Creation {
               parameters.options(),
               parameters.snapFactor()),
           plan(claim, storageClass));
-    } catch (Refusal e) {
+    } catch (VolumeFailure e) {
       return new Task.Refuse(id, e.reason());
     }
   }
@@ -98,39 +98,39 @@ final class Creation {
   /**
    * Reads the parameters of a class.
    *
-   * @throws Refusal with the name of the class, if they can't be used
+   * @throws VolumeFailure with the name of the class, if they can't be used
    */
-  static ClassParameters parameters(StorageClass storageClass) throws Refusal {
+  static ClassParameters parameters(StorageClass storageClass) throws VolumeFailure {
     try {
       return ClassParameters.parse(
           Objects.requireNonNullElse(storageClass.getParameters(), Map.of()));
-    } catch (Refusal e) {
-      throw new Refusal(
+    } catch (VolumeFailure e) {
+      throw new VolumeFailure(
           "StorageClass %s: %s".formatted(storageClass.getMetadata().getName(), e.reason()), e);
     }
   }
 
   /** Checks what the claim asks for, and returns the size. */
-  private static int check(PersistentVolumeClaim claim) throws Refusal {
+  private static int check(PersistentVolumeClaim claim) throws VolumeFailure {
     if (claim.getSpec().getSelector() != null) {
-      throw new Refusal("a new volume has no labels to select: remove the claim's selector");
+      throw new VolumeFailure("a new volume has no labels to select: remove the claim's selector");
     }
     if ("Block".equals(claim.getSpec().getVolumeMode())) {
-      throw new Refusal("GlusterFS has no block devices: set the claim's volumeMode to Filesystem");
+      throw new VolumeFailure("GlusterFS has no block devices: set the claim's volumeMode to Filesystem");
     }
     if (claim.getSpec().getDataSource() != null || claim.getSpec().getDataSourceRef() != null) {
-      throw new Refusal("a volume can't be made from another one: remove the claim's dataSource");
+      throw new VolumeFailure("a volume can't be made from another one: remove the claim's dataSource");
     }
     for (String mode : accessModes(claim)) {
       if (!ACCESS_MODES.contains(mode)) {
-        throw new Refusal(
+        throw new VolumeFailure(
             "the access mode %s is not supported: use one of %s".formatted(mode, ACCESS_MODES));
       }
     }
     return Stream.ofNullable(claim.getSpec().getResources())
         .flatMap(resources -> Sizes.storage(resources.getRequests()).stream())
         .findFirst()
-        .orElseThrow(() -> new Refusal("the claim asks for no storage: set resources.requests"));
+        .orElseThrow(() -> new VolumeFailure("the claim asks for no storage: set resources.requests"));
   }
 
   private static List<String> accessModes(PersistentVolumeClaim claim) {

@@ -27,12 +27,12 @@ sealed interface Durability {
   /**
    * Reads {@code replicate:3}, {@code disperse:4:2} or {@code none}.
    *
-   * @throws Refusal if it is none of these
+   * @throws VolumeFailure if it is none of these
    */
-  static Durability parse(String text) throws Refusal {
+  static Durability parse(String text) throws VolumeFailure {
     Matcher given = FORM.matcher(text);
     if (!given.matches()) {
-      throw new Refusal(
+      throw new VolumeFailure(
           "volumetype may be replicate:COPIES, disperse:DATA:REDUNDANCY or none, and is '%s'"
               .formatted(text));
     }

@@ -16,20 +16,20 @@ record GidRange(int min, int max) {
   /**
    * Reads the parameters {@code gidMin} and {@code gidMax}, which may be empty.
    *
-   * @throws Refusal if one is out of range, or no group is left between them
+   * @throws VolumeFailure if one is out of range, or no group is left between them
    */
-  static GidRange parse(String min, String max) throws Refusal {
+  static GidRange parse(String min, String max) throws VolumeFailure {
     GidRange range =
         new GidRange(
             min.isEmpty() ? LOWEST : gid("gidMin", min),
             max.isEmpty() ? HIGHEST : gid("gidMax", max));
     if (range.min > range.max) {
-      throw new Refusal("gidMin %s is greater than gidMax %s".formatted(min, max));
+      throw new VolumeFailure("gidMin %s is greater than gidMax %s".formatted(min, max));
     }
     return range;
   }
 
-  private static int gid(String name, String text) throws Refusal {
+  private static int gid(String name, String text) throws VolumeFailure {
     try {
       long gid = Long.parseLong(text);
       if (gid >= LOWEST && gid <= Integer.MAX_VALUE) {
@@ -38,7 +38,7 @@ record GidRange(int min, int max) {
     } catch (NumberFormatException _) {
       // The message below fits.
     }
-    throw new Refusal(
+    throw new VolumeFailure(
         "%s must be a number from %d to %d, and is '%s'"
             .formatted(name, LOWEST, Integer.MAX_VALUE, text));
   }
@@ -47,9 +47,9 @@ record GidRange(int min, int max) {
    * Chooses the group for a claim. The search begins at a place that the claim's UID determines. So
    * a provisioner that was restarted asks for the same group again, without having noted it.
    *
-   * @throws Refusal if all are taken
+   * @throws VolumeFailure if all are taken
    */
-  int choose(String uid, Set<String> taken) throws Refusal {
+  int choose(String uid, Set<String> taken) throws VolumeFailure {
     long size = (long) max - min + 1;
     long start = Math.floorMod((long) uid.hashCode(), size);
     for (long step = 0; step < Math.min(size, taken.size() + 1L); step++) {
@@ -58,7 +58,7 @@ record GidRange(int min, int max) {
         return gid;
       }
     }
-    throw new Refusal(
+    throw new VolumeFailure(
         "All groups from gidMin %d to gidMax %d of the StorageClass are taken: widen the range"
             .formatted(min, max));
   }

@@ -21,9 +21,9 @@ record Logins(KubernetesClient client) {
   /**
    * Finds the user and the key.
    *
-   * @throws Refusal if the Secret is missing, or of another kind
+   * @throws VolumeFailure if the Secret is missing, or of another kind
    */
-  Optional<Credentials.Key> find(Credentials credentials) throws Refusal {
+  Optional<Credentials.Key> find(Credentials credentials) throws VolumeFailure {
     return switch (credentials) {
       case Credentials.None() -> Optional.empty();
       case Credentials.Key key -> Optional.of(key);
@@ -32,16 +32,16 @@ record Logins(KubernetesClient client) {
     };
   }
 
-  private String key(String namespace, String name) throws Refusal {
+  private String key(String namespace, String name) throws VolumeFailure {
     Secret secret =
         Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get())
             .orElseThrow(
                 () ->
-                    new Refusal(
+                    new VolumeFailure(
                         "Secret %s/%s, which the StorageClass names, does not exist: create it"
                             .formatted(namespace, name)));
     if (!TYPE.equals(secret.getType())) {
-      throw new Refusal(
+      throw new VolumeFailure(
           "Secret %s/%s has the type %s, and must have %s: create it again with --type=%s"
               .formatted(namespace, name, secret.getType(), TYPE, TYPE));
     }
@@ -51,7 +51,7 @@ record Logins(KubernetesClient client) {
         .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8))
         .orElseThrow(
             () ->
-                new Refusal(
+                new VolumeFailure(
                     "Secret %s/%s is empty: give it the entry '%s'"
                         .formatted(namespace, name, KEY)));
   }

@@ -15,7 +15,7 @@ final class PersistentVolumes {
 
   /** The PersistentVolume for a new volume. Kubernetes binds it to the claim that it names. */
   static PersistentVolume of(
-      String name, Task.Create task, VolumeServiceClient.Volume made, List<String> servers) {
+      String name, Task.Create task, VolumeServiceClient.Provisioned made, List<String> servers) {
     int gid = made.gid().orElse(task.request().gid());
     return new PersistentVolumeBuilder()
         .withNewMetadata()

@@ -31,9 +31,9 @@ public final class Provisioner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Provisioner.class);
 
   /** How long the volume service may take for one volume. */
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  /** How often everything is looked at again without a change. */
+  /** How often everything is read again without a change. */
   private static final Duration RESYNC = Duration.ofMinutes(1);
 
   private final KubernetesClient client;
@@ -62,7 +62,7 @@ public final class Provisioner implements AutoCloseable {
         new TaskRunner(
             client,
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(10)).build(),
-            PATIENCE);
+            TIMEOUT);
     this.events = new Events(client);
     this.claims =
         informer("persistentvolumeclaims", client.persistentVolumeClaims().inAnyNamespace());
@@ -125,7 +125,7 @@ public final class Provisioner implements AutoCloseable {
     try {
       runner.run(task);
       succeeded = true;
-    } catch (Refusal e) {
+    } catch (VolumeFailure e) {
       LOG.warn("{}: {}", task.subject(), e.reason());
       report(task, e.reason());
     } catch (RuntimeException e) {

@@ -35,36 +35,40 @@ record ServiceConnection(HttpClient http, URI address, Optional<Credentials.Key>
    */
   record Answer(String path, int code, String text, boolean pending, Optional<String> location) {
     boolean succeeded() {
-      return code < 400;
-    }
+      return code < 400; }
+
+/** The JSON of an answer with code 200. Any other is refused, with this text before its own. */
+JsonNode result(String otherwise) throws VolumeFailure {
+if (code != 200) { throw new VolumeFailure(otherwise + code + " " + text); }
+return json(); }
 
     /**
      * Reads the answer as JSON.
      *
-     * @throws Refusal if it is none: some other server stands at the address
+     * @throws VolumeFailure if it is none: some other server stands at the address
      */
-    JsonNode json() throws Refusal {
+    JsonNode json() throws VolumeFailure {
       try {
         return JSON.readTree(text);
       } catch (JacksonException e) {
-        throw new Refusal("the volume service answers with something else than JSON: " + text, e);
+        throw new VolumeFailure("the volume service answers with something else than JSON: " + text, e);
       }
     }
   }
 
-  Answer get(String path) throws Refusal {
+  Answer get(String path) throws VolumeFailure {
     return send("GET", path, HttpRequest.BodyPublishers.noBody());
   }
 
-  Answer delete(String path) throws Refusal {
+  Answer delete(String path) throws VolumeFailure {
     return send("DELETE", path, HttpRequest.BodyPublishers.noBody());
   }
 
-  Answer post(String path, Map<String, Object> body) throws Refusal {
+  Answer post(String path, Map<String, Object> body) throws VolumeFailure {
     return send("POST", path, HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)));
   }
 
-  private Answer send(String method, String path, HttpRequest.BodyPublisher body) throws Refusal {
+  private Answer send(String method, String path, HttpRequest.BodyPublisher body) throws VolumeFailure {
     URI target = URI.create(address + path);
     HttpRequest.Builder request =
         HttpRequest.newBuilder(target)
@@ -87,11 +91,11 @@ record ServiceConnection(HttpClient http, URI address, Optional<Credentials.Key>
           answer.headers().firstValue("X-Pending").filter("true"::equals).isPresent(),
           answer.headers().firstValue("Location").flatMap(location -> path(target, location)));
     } catch (IOException e) {
-      throw new Refusal(
+      throw new VolumeFailure(
           "the volume service at %s can't be reached: %s".formatted(address, words(e)), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Refusal("interrupted while the volume service was asked", e);
+      throw new VolumeFailure("interrupted while the volume service was asked", e);
     }
   }
 

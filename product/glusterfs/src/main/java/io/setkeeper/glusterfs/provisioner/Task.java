@@ -21,7 +21,7 @@ sealed interface Task {
     }
   }
 
-  /** Grows a volume, and tells Kubernetes. */
+  /** Grows a volume, and reports it to Kubernetes. */
   record Expand(ClaimId claim, ServiceAccess service, String volume, String handle, int size)
       implements Task {
     @Override

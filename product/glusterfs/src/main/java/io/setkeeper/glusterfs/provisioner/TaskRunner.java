@@ -17,31 +17,31 @@ import org.slf4j.LoggerFactory;
  * Carries out tasks. They were decided from cached objects, so each reads its object again before
  * it acts.
  *
- * @param patience how long the volume service may take for a volume
+ * @param timeout how long the volume service may take for a volume
  */
-record TaskRunner(KubernetesClient client, HttpClient http, Duration patience) {
+record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
   private static final Logger LOG = LoggerFactory.getLogger(TaskRunner.class);
 
   /**
    * Carries out a task.
    *
-   * @throws Refusal if that is not possible now
+   * @throws VolumeFailure if that is not possible now
    */
-  void run(Task task) throws Refusal {
+  void run(Task task) throws VolumeFailure {
     try {
       switch (task) {
         case Task.Create create -> create(create);
         case Task.Expand expand -> expand(expand);
         case Task.Delete delete -> delete(delete);
-        case Task.Refuse(_, String reason) -> throw new Refusal(reason);
-        case Task.Keep(_, String reason) -> throw new Refusal(reason);
+        case Task.Refuse(_, String reason) -> throw new VolumeFailure(reason);
+        case Task.Keep(_, String reason) -> throw new VolumeFailure(reason);
       }
     } catch (KubernetesClientException e) {
-      throw new Refusal("the API server refused a request: " + e.getMessage(), e);
+      throw new VolumeFailure("the API server refused a request: " + e.getMessage(), e);
     }
   }
 
-  private void create(Task.Create task) throws Refusal {
+  private void create(Task.Create task) throws VolumeFailure {
     String name = "pvc-" + task.claim().uid();
     Optional<PersistentVolumeClaim> claim = claim(task.claim());
     if (claim.isEmpty()
@@ -50,7 +50,7 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration patience) {
       return;
     }
     VolumeServiceClient service = service(task.service());
-    VolumeServiceClient.Volume made = service.create(task.request());
+    VolumeServiceClient.Provisioned made = service.create(task.request());
     List<String> servers = service.servers(made.cluster());
     try {
       var _ =
@@ -71,7 +71,7 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration patience) {
             "Created volume %s of GlusterFS".formatted(made.name()));
   }
 
-  private void expand(Task.Expand task) throws Refusal {
+  private void expand(Task.Expand task) throws VolumeFailure {
     if (claim(task.claim()).isEmpty()) {
       return;
     }
@@ -82,7 +82,7 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration patience) {
       size = service.volume(task.handle()).size();
     }
     if (size < task.size()) {
-      throw new Refusal(
+      throw new VolumeFailure(
           "the volume service reports %d GiB after growing the volume to %d"
               .formatted(size, task.size()));
     }
@@ -102,7 +102,7 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration patience) {
   }
 
   /** Deletes the data first: without its PersistentVolume, nobody would know of them. */
-  private void delete(Task.Delete task) throws Refusal {
+  private void delete(Task.Delete task) throws VolumeFailure {
     Optional<PersistentVolume> volume = volume(task.volume()).filter(Upkeep::isReleased);
     if (volume.isEmpty()) {
       return;
@@ -116,11 +116,11 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration patience) {
     LOG.info("Deleted volume {}, whose claim {} is gone", task.volume(), owner.getName());
   }
 
-  private VolumeServiceClient service(Task.ServiceAccess access) throws Refusal {
+  private VolumeServiceClient service(Task.ServiceAccess access) throws VolumeFailure {
     return new VolumeServiceClient(
         new ServiceConnection(
             http, access.address(), new Logins(client).find(access.credentials())),
-        patience);
+        timeout);
   }
 
   private Optional<PersistentVolume> volume(String name) {

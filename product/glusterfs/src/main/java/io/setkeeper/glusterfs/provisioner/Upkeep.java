@@ -51,7 +51,7 @@ final class Upkeep {
     try {
       return new Task.Delete(
           name, service(observed, volume), volume.getSpec().getCsi().getVolumeHandle());
-    } catch (Refusal e) {
+    } catch (VolumeFailure e) {
       return new Task.Keep(name, e.reason());
     }
   }
@@ -63,7 +63,7 @@ final class Upkeep {
             ? 0
             : Sizes.storage(claim.getSpec().getResources().getRequests()).orElse(0);
     int size = Sizes.storage(volume.getSpec().getCapacity()).orElse(0);
-    int told =
+    int reported =
         claim.getStatus() == null ? 0 : Sizes.storage(claim.getStatus().getCapacity()).orElse(0);
     boolean allowed =
         observed
@@ -71,7 +71,7 @@ final class Upkeep {
             .map(StorageClass::getAllowVolumeExpansion)
             .orElse(false);
     // A claim without a capacity is just being bound.
-    if (!allowed || told == 0 || wanted <= Math.min(size, told)) {
+    if (!allowed || reported == 0 || wanted <= Math.min(size, reported)) {
       return Optional.empty();
     }
     ClaimId id = Observed.id(claim);
@@ -83,21 +83,21 @@ final class Upkeep {
               volume.getMetadata().getName(),
               volume.getSpec().getCsi().getVolumeHandle(),
               wanted));
-    } catch (Refusal e) {
+    } catch (VolumeFailure e) {
       return Optional.of(new Task.Refuse(id, e.reason()));
     }
   }
 
   /** The volume service of a volume's class, as it is now. */
   private static Task.ServiceAccess service(Observed observed, PersistentVolume volume)
-      throws Refusal {
+      throws VolumeFailure {
     String name = Objects.requireNonNullElse(volume.getSpec().getStorageClassName(), "");
     StorageClass storageClass =
         observed
             .storageClass(name)
             .orElseThrow(
                 () ->
-                    new Refusal(
+                    new VolumeFailure(
                         "StorageClass %s, which names the volume service, is gone: create it again"
                             .formatted(name)));
     ClassParameters parameters = Creation.parameters(storageClass);

@@ -1,5 +1,11 @@
 package io.setkeeper.glusterfs.provisioner;
 
+import java.net.http.HttpClient;
+import java.net.URI;
+import io.setkeeper.glusterfs.token.TokenCheck;
+import io.setkeeper.glusterfs.gluster.Brick;
+import io.setkeeper.glusterfs.volume.Volume;
+import io.setkeeper.system.Poll;
 import io.setkeeper.glusterfs.provisioner.ServiceConnection.Answer;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,9 +20,9 @@ import tools.jackson.databind.JsonNode;
  * The client of the volume service, which speaks heketi's API. Creating, growing and deleting take
  * their time: the service answers with a place where its progress can be read.
  *
- * @param patience how long such an operation may take
+ * @param timeout how long such an operation may take
  */
-record VolumeServiceClient(ServiceConnection service, Duration patience) {
+public record VolumeServiceClient(ServiceConnection service, Duration timeout) {
   private static final Duration POLL = Duration.ofMillis(400);
 
   /**
@@ -35,17 +41,17 @@ record VolumeServiceClient(ServiceConnection service, Duration patience) {
    * @param size in GiB
    * @param gid the group that the volume belongs to; empty if the service does not say it
    */
-  record Volume(String id, String name, int size, String cluster, Optional<Integer> gid) {
-    private static Volume of(JsonNode json) throws Refusal {
-      Volume volume =
-          new Volume(
+  record Provisioned(String id, String name, int size, String cluster, Optional<Integer> gid) {
+    private static Provisioned of(JsonNode json) throws VolumeFailure {
+      Provisioned volume =
+          new Provisioned(
               json.path("id").asString(""),
               json.path("name").asString(""),
               json.path("size").asInt(0),
               json.path("cluster").asString(""),
               Optional.of(json.path("gid").asInt(0)).filter(gid -> gid > 0));
       if (volume.id.isEmpty() || volume.name.isEmpty() || volume.size <= 0) {
-        throw new Refusal(
+        throw new VolumeFailure(
             "the volume service describes a volume without id, name or size: " + json);
       }
       return volume;
@@ -55,14 +61,14 @@ record VolumeServiceClient(ServiceConnection service, Duration patience) {
   /**
    * Creates a volume, or finds the one that an earlier request with this name has created.
    *
-   * @throws Refusal if the service can't be reached, or refuses
+   * @throws VolumeFailure if the service can't be reached, or refuses
    */
-  Volume create(VolumeRequest request) throws Refusal {
+  Provisioned create(VolumeRequest request) throws VolumeFailure {
     try {
-      return Volume.of(
+      return Provisioned.of(
           finish("create volume " + request.name(), service.post("/volumes", request.json()))
               .json());
-    } catch (Refusal e) {
+    } catch (VolumeFailure e) {
       if (TAKEN.matcher(e.reason()).find()) {
         return named(request.name()).orElseThrow(() -> e);
       }
@@ -70,9 +76,42 @@ record VolumeServiceClient(ServiceConnection service, Duration patience) {
     }
   }
 
-  private Optional<Volume> named(String name) throws Refusal {
+  /**
+ * Lists the complete volumes of Setkeeper's own service, with their bricks.
+ *
+ * @param url the {@code resturl} of the StorageClass
+ * @param key the {@code restuserkey}, if the service has one
+ * @throws IllegalArgumentException if the URL is not one of HTTP
+ */
+public static List<Volume> list(URI url, Optional<String> key) throws VolumeFailure {
+if (url.getHost() == null || !List.of("http", "https").contains(url.getScheme())) {
+throw new IllegalArgumentException(url + " is not a URL such as http://10.0.0.1:8080");
+}
+try (HttpClient http = HttpClient.newHttpClient()) {
+var service = new ServiceConnection(http, URI.create(url.toString().replaceAll("/+$", "")), key.map(secret -> new Credentials.Key(TokenCheck.USER, secret)));
+List<Volume> volumes = new ArrayList<>();
+for (JsonNode id : service.get("/volumes").result("").path("volumes")) {
+volumes.add(withBricks(service.get("/volumes/" + id.asString("")).result("")));
+}
+return volumes;
+}
+}
+
+private static Volume withBricks(JsonNode json) {
+List<Brick> bricks = new ArrayList<>();
+for (JsonNode brick : json.path("bricks")) {
+bricks.add(new Brick(text(brick, "node"), text(brick, "host"), text(brick, "path")));
+}
+Instant created = Instant.parse(text(json, "created"));
+int size = json.path("size").asInt(0);
+return new Volume(text(json, "id"), text(json, "name"), size, json.path("gid").asInt(0), created, bricks);
+}
+
+private static String text(JsonNode json, String field) { return json.path(field).asString(""); }
+
+private Optional<Provisioned> named(String name) throws VolumeFailure {
     for (JsonNode id : read("/volumes").path("volumes")) {
-      Volume volume = volume(id.asString(""));
+      Provisioned volume = volume(id.asString(""));
       if (volume.name().equals(name)) {
         return Optional.of(volume);
       }
@@ -80,12 +119,12 @@ record VolumeServiceClient(ServiceConnection service, Duration patience) {
     return Optional.empty();
   }
 
-  Volume volume(String id) throws Refusal {
-    return Volume.of(read("/volumes/" + id));
+  Provisioned volume(String id) throws VolumeFailure {
+    return Provisioned.of(read("/volumes/" + id));
   }
 
   /** Adds space to a volume. */
-  void expand(String id, int gib) throws Refusal {
+  void expand(String id, int gib) throws VolumeFailure {
     var _ =
         finish(
             "expand volume " + id,
@@ -93,15 +132,15 @@ record VolumeServiceClient(ServiceConnection service, Duration patience) {
   }
 
   /** Deletes a volume. One that the service does not have is deleted. */
-  void delete(String id) throws Refusal {
+  void delete(String id) throws VolumeFailure {
     Answer answer = service.delete("/volumes/" + id);
     if (answer.code() != 404 || !answer.text().contains(UNKNOWN)) {
       var _ = finish("delete volume " + id, answer);
     }
   }
 
-  /** The addresses of the machines in a cluster. Each can tell a client about every volume. */
-  List<String> servers(String cluster) throws Refusal {
+  /** The addresses of the machines in a cluster. Each knows every volume. */
+  List<String> servers(String cluster) throws VolumeFailure {
     List<String> servers = new ArrayList<>();
     for (JsonNode node : read("/clusters/" + cluster).path("nodes")) {
       String address = read("/nodes/" + node.asString("")).at("/hostnames/storage/0").asString("");
@@ -110,27 +149,23 @@ record VolumeServiceClient(ServiceConnection service, Duration patience) {
       }
     }
     if (servers.isEmpty()) {
-      throw new Refusal("the volume service names no machine of cluster " + cluster);
+      throw new VolumeFailure("the volume service names no machine of cluster " + cluster);
     }
     return List.copyOf(servers);
   }
 
-  private JsonNode read(String path) throws Refusal {
-    Answer answer = service.get(path);
-    if (answer.code() != 200) {
-      throw refused("answer to GET " + path, answer);
-    }
-    return answer.json();
+  private JsonNode read(String path) throws VolumeFailure {
+    return service.get(path).result("the volume service did not answer to GET %s: ".formatted(path));
   }
 
   /** Follows an operation to its end, and returns the last answer. */
-  private Answer finish(String what, Answer first) throws Refusal {
-    Instant end = Instant.now().plus(patience);
+  private Answer finish(String what, Answer first) throws VolumeFailure {
+    Poll poll = Poll.of(POLL, timeout);
     Answer answer = first;
     while (answer.succeeded() && (answer.pending() || answer.location().isPresent())) {
-      if (Instant.now().isAfter(end)) {
-        throw new Refusal(
-            "the volume service did not %s within %d s".formatted(what, patience.toSeconds()));
+      if (poll.isOver()) {
+        throw new VolumeFailure(
+            "the volume service did not %s within %d s".formatted(what, timeout.toSeconds()));
       }
       if (answer.pending()) {
         pause();
@@ -144,17 +179,17 @@ record VolumeServiceClient(ServiceConnection service, Duration patience) {
     return answer;
   }
 
-  private static Refusal refused(String what, Answer answer) {
-    return new Refusal(
+  private static VolumeFailure refused(String what, Answer answer) {
+    return new VolumeFailure(
         "the volume service did not %s: %d %s".formatted(what, answer.code(), answer.text()));
   }
 
-  private static void pause() throws Refusal {
+  private static void pause() throws VolumeFailure {
     try {
       Thread.sleep(POLL);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Refusal("interrupted while the volume service worked", e);
+      throw new VolumeFailure("interrupted while the volume service worked", e);
     }
   }
 }

@@ -45,11 +45,11 @@ final class Api {
    * Answers a request.
    *
    * @param path such as {@code /volumes/ID}
-   * @throws Refusal if it can't be fulfilled as it is
+   * @throws RefusedRequest if it can't be fulfilled as it is
    * @throws GlusterFailure if Gluster does not answer
    */
   Reply answer(String method, String path, String body)
-      throws Refusal, GlusterFailure, InterruptedException {
+      throws RefusedRequest, GlusterFailure, InterruptedException {
     String[] parts = path.substring(1).split("/", -1);
     String id = parts.length > 1 ? parts[1] : "";
     return switch (method + " " + form(parts)) {
@@ -63,7 +63,7 @@ final class Api {
       case "GET /clusters/ID" -> cluster(id);
       case "GET /nodes/ID" -> node(id);
       default ->
-          throw new Refusal(
+          throw new RefusedRequest(
               HttpURLConnection.HTTP_NOT_FOUND,
               "This service has no %s %s. It offers what Kubernetes needs of heketi's API"
                   .formatted(method, path));
@@ -81,7 +81,7 @@ final class Api {
    * A repeated request gets the volume that exists. Without a name, nothing tells a repetition from
    * another claim's request.
    */
-  private Reply create(VolumeRequest request) throws Refusal, GlusterFailure, InterruptedException {
+  private Reply create(VolumeRequest request) throws RefusedRequest, GlusterFailure, InterruptedException {
     if (request.name().isPresent()) {
       String name = request.name().get();
       Pool pool = reader.read();
@@ -90,10 +90,10 @@ final class Api {
         if (existing.get().fulfils(request)) {
           return Reply.accepted(new Operation.Create(existing.get().id()));
         }
-        throw Refusal.conflict(request, existing.get().size(), existing.get().gid());
+        throw RefusedRequest.conflict(request, existing.get().size(), existing.get().gid());
       }
       if (pool.isForeign(name)) {
-        throw new Refusal(
+        throw new RefusedRequest(
             HttpURLConnection.HTTP_CONFLICT,
             "The pool has a volume %s that this service has not created".formatted(name));
       }
@@ -103,14 +103,14 @@ final class Api {
         operations.create(new Operation.Create(id), request, () -> creation.create(id, request)));
   }
 
-  private Reply volume(String id) throws Refusal, GlusterFailure, InterruptedException {
+  private Reply volume(String id) throws RefusedRequest, GlusterFailure, InterruptedException {
     Pool pool = reader.read();
-    return Reply.json(Answers.volume(pool.volume(id).orElseThrow(Refusal::idNotFound), pool));
+    return Reply.json(Answers.volume(pool.volume(id).orElseThrow(RefusedRequest::idNotFound), pool));
   }
 
-  private Reply delete(String id) throws Refusal, GlusterFailure, InterruptedException {
+  private Reply delete(String id) throws RefusedRequest, GlusterFailure, InterruptedException {
     if (!reader.read().has(id)) {
-      throw Refusal.idNotFound();
+      throw RefusedRequest.idNotFound();
     }
     Operation deletion = new Operation.Delete(id);
     operations.start(deletion, () -> removal.delete(id));
@@ -118,13 +118,13 @@ final class Api {
   }
 
   /** Volumes share the disks below them, so that only the size in the books grows. */
-  private Reply expand(String id, int growth) throws Refusal, GlusterFailure, InterruptedException {
-    Volume volume = reader.read().volume(id).orElseThrow(Refusal::idNotFound);
+  private Reply expand(String id, int growth) throws RefusedRequest, GlusterFailure, InterruptedException {
+    Volume volume = reader.read().volume(id).orElseThrow(RefusedRequest::idNotFound);
     int size;
     try {
       size = Math.addExact(volume.size(), growth);
     } catch (ArithmeticException e) {
-      throw Refusal.badRequest("No volume can grow by %d GiB".formatted(growth));
+      throw RefusedRequest.badRequest("No volume can grow by %d GiB".formatted(growth));
     }
     Operation expansion = new Operation.Expand(id, size);
     operations.start(expansion, () -> gluster.set(volume.name(), VolumeLabels.size(size)));
@@ -136,19 +136,19 @@ final class Api {
    * right after a restart too. An operation that was cut short is an error, and Kubernetes makes
    * its request again. It must not be "not found", which counts as done for a deletion.
    */
-  private Reply queue(String id) throws Refusal, InterruptedException {
+  private Reply queue(String id) throws RefusedRequest, InterruptedException {
     Operation operation =
         Operation.parse(id)
-            .orElseThrow(() -> new Refusal(HttpURLConnection.HTTP_NOT_FOUND, "No operation " + id));
+            .orElseThrow(() -> new RefusedRequest(HttpURLConnection.HTTP_NOT_FOUND, "No operation " + id));
     return switch (operations.progress(operation)) {
       case Operations.Progress.Pending() -> Reply.pending();
       case Operations.Progress.Failed(String reason) ->
-          throw new Refusal(HttpURLConnection.HTTP_INTERNAL_ERROR, reason);
+          throw new RefusedRequest(HttpURLConnection.HTTP_INTERNAL_ERROR, reason);
       case Operations.Progress.Ended() -> outcome(operation);
     };
   }
 
-  private Reply outcome(Operation operation) throws Refusal, InterruptedException {
+  private Reply outcome(Operation operation) throws RefusedRequest, InterruptedException {
     Pool pool;
     try {
       pool = reader.read();
@@ -163,7 +163,7 @@ final class Api {
           case Operation.Expand(_, int size) -> volume.filter(v -> v.size() >= size).isPresent();
         };
     if (!done) {
-      throw new Refusal(
+      throw new RefusedRequest(
           HttpURLConnection.HTTP_INTERNAL_ERROR,
           operation + " was cut short by a restart of the service: make the request again");
     }
@@ -172,23 +172,23 @@ final class Api {
         : Reply.seeVolume(operation.volume());
   }
 
-  private Reply cluster(String id) throws Refusal, GlusterFailure, InterruptedException {
+  private Reply cluster(String id) throws RefusedRequest, GlusterFailure, InterruptedException {
     if (!id.equals(Answers.CLUSTER)) {
-      throw Refusal.idNotFound();
+      throw RefusedRequest.idNotFound();
     }
     return Reply.json(Answers.cluster(reader.read()));
   }
 
-  private Reply node(String id) throws Refusal, GlusterFailure, InterruptedException {
+  private Reply node(String id) throws RefusedRequest, GlusterFailure, InterruptedException {
     Peer peer =
         reader.peers().stream()
             .filter(one -> one.id().equals(id))
             .findFirst()
-            .orElseThrow(Refusal::idNotFound);
+            .orElseThrow(RefusedRequest::idNotFound);
     try {
       return Reply.json(Answers.node(peer, InetAddress.getByName(peer.host()).getHostAddress()));
     } catch (UnknownHostException e) {
-      throw new Refusal(
+      throw new RefusedRequest(
           HttpURLConnection.HTTP_INTERNAL_ERROR,
           "The pool's machine %s has no address: add it to /etc/hosts".formatted(peer.host()));
     }

@@ -68,7 +68,7 @@ final class HttpEndpoint implements HttpHandler {
     }
     try {
       return api.answer(method, path, new String(body, StandardCharsets.UTF_8));
-    } catch (Refusal e) {
+    } catch (RefusedRequest e) {
       return Reply.text(e.status(), e.reason());
     } catch (GlusterFailure e) {
       return Reply.text(HttpURLConnection.HTTP_UNAVAILABLE, e.reason());

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * A change that takes a while. Its text is the id in {@code /queue/ID}. It says what was asked for,
- * so that a restarted service can look in Gluster whether it was done.
+ * so that a restarted service can check in Gluster whether it was done.
  */
 sealed interface Operation {
   /** The creation of the volume with this id. */

@@ -53,10 +53,10 @@ final class Operations implements AutoCloseable {
    * Starts a creation, unless one with the same name is running.
    *
    * @return the creation that runs now
-   * @throws Refusal if the running one is for another volume
+   * @throws RefusedRequest if the running one is for another volume
    */
   synchronized Operation create(Operation.Create creation, VolumeRequest request, Work work)
-      throws Refusal {
+      throws RefusedRequest {
     for (Map.Entry<Operation, Optional<VolumeRequest>> other : running.entrySet()) {
       Optional<VolumeRequest> earlier =
           other.getValue().filter(r -> r.name().isPresent() && r.name().equals(request.name()));
@@ -64,7 +64,7 @@ final class Operations implements AutoCloseable {
         if (earlier.get().isSame(request)) {
           return other.getKey();
         }
-        throw Refusal.conflict(request, earlier.get().size(), earlier.get().gid());
+        throw RefusedRequest.conflict(request, earlier.get().size(), earlier.get().gid());
       }
     }
     start(creation, Optional.of(request), work);

@@ -21,7 +21,7 @@ final class RequestReader {
    *
    * @param copies for a StorageClass that has no wish
    */
-  static VolumeRequest volume(String body, int copies) throws Refusal {
+  static VolumeRequest volume(String body, int copies) throws RefusedRequest {
     JsonNode request = parse(body);
     checkCluster(request.path("clusters"));
     JsonNode durability = request.path("durability");
@@ -36,20 +36,20 @@ final class RequestReader {
               copies),
           options(request.path("glustervolumeoptions")));
     } catch (IllegalArgumentException e) {
-      throw Refusal.badRequest(String.valueOf(e.getMessage()));
+      throw RefusedRequest.badRequest(String.valueOf(e.getMessage()));
     }
   }
 
   /** Reads by how many GiB a volume shall grow. */
-  static int growth(String body) throws Refusal {
+  static int growth(String body) throws RefusedRequest {
     int growth = number(parse(body), "expand_size");
     if (growth < 1) {
-      throw Refusal.badRequest("A volume grows by 1 GiB or more, not by " + growth);
+      throw RefusedRequest.badRequest("A volume grows by 1 GiB or more, not by " + growth);
     }
     return growth;
   }
 
-  private static JsonNode parse(String body) throws Refusal {
+  private static JsonNode parse(String body) throws RefusedRequest {
     try {
       JsonNode request = JSON.readTree(body);
       if (request.isObject()) {
@@ -58,13 +58,13 @@ final class RequestReader {
     } catch (JacksonException notJson) {
       // The refusal below says so.
     }
-    throw Refusal.badRequest("The request's body is not a JSON object");
+    throw RefusedRequest.badRequest("The request's body is not a JSON object");
   }
 
-  private static int number(JsonNode request, String field) throws Refusal {
+  private static int number(JsonNode request, String field) throws RefusedRequest {
     JsonNode number = request.path(field);
     if (!number.isIntegralNumber() || !number.canConvertToInt()) {
-      throw Refusal.badRequest("The request needs a whole number as " + field);
+      throw RefusedRequest.badRequest("The request needs a whole number as " + field);
     }
     return number.intValue();
   }
@@ -76,10 +76,10 @@ final class RequestReader {
   }
 
   /** A clusterid is left from heketi, which could have several pools. */
-  private static void checkCluster(JsonNode clusters) throws Refusal {
+  private static void checkCluster(JsonNode clusters) throws RefusedRequest {
     for (JsonNode cluster : clusters) {
       if (!cluster.asString("").equals(Answers.CLUSTER)) {
-        throw Refusal.badRequest(
+        throw RefusedRequest.badRequest(
             "This service has no cluster %s: remove clusterid from the StorageClass"
                 .formatted(cluster.asString("")));
       }

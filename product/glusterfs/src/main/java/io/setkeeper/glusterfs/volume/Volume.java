@@ -49,7 +49,7 @@ public record Volume(
     }
   }
 
-  /** The claim that the volume was created for, if its name tells it. */
+  /** The claim that the volume was created for, if its name shows it. */
   public Optional<ClaimName> claim() {
     return ClaimName.parse(name);
   }

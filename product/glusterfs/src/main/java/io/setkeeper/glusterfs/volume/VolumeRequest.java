@@ -40,12 +40,12 @@ public record VolumeRequest(
     }
   }
 
-  /** The claim that the volume is for, if its name tells it. */
+  /** The claim that the volume is for, if its name shows it. */
   Optional<ClaimName> claim() {
     return name.flatMap(ClaimName::parse);
   }
 
-  /** The set that the claim belongs to, if the volume's name tells it. */
+  /** The set that the claim belongs to, if the volume's name shows it. */
   Optional<String> set() {
     return claim().map(ClaimName::set);
   }

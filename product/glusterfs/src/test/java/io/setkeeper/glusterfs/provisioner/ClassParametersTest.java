@@ -15,7 +15,7 @@ class ClassParametersTest {
   private static final String URL = "http://10.0.0.5:8080/";
 
   @Test
-  void allParametersOfTheFormerPluginAreRead() throws Refusal {
+  void allParametersOfTheFormerPluginAreRead() throws VolumeFailure {
     assertThat(
             ClassParameters.parse(
                 Map.of(
@@ -42,7 +42,7 @@ class ClassParametersTest {
   }
 
   @Test
-  void aSecretWinsOverAKeyInTheClass() throws Refusal {
+  void aSecretWinsOverAKeyInTheClass() throws VolumeFailure {
     assertThat(
             ClassParameters.parse(
                     Map.of(
@@ -81,7 +81,7 @@ class ClassParametersTest {
     Map<String, String> parameters = new HashMap<>(Map.of("resturl", URL));
     parameters.put(parameter, value);
     assertThatThrownBy(() -> ClassParameters.parse(parameters))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(VolumeFailure.class)
         .hasMessageContaining(message);
   }
 }

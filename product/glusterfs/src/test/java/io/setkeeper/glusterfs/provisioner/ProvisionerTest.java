@@ -121,7 +121,7 @@ class ProvisionerTest {
   }
 
   @Test
-  void aProvisionerThatWasRestartedMakesNoSecondVolume() throws Refusal {
+  void aProvisionerThatWasRestartedMakesNoSecondVolume() throws VolumeFailure {
     PersistentVolumeClaim claim = create(Recipe.claim());
     Task task =
         Creation.decide(

@@ -44,30 +44,30 @@ class VolumeServiceClientTest {
   }
 
   @Test
-  void aRepeatedRequestFindsTheFirstOnesVolume() throws Refusal {
-    VolumeServiceClient.Volume first = client(Optional.empty()).create(REQUEST);
-    VolumeServiceClient.Volume second = client(Optional.empty()).create(REQUEST);
+  void aRepeatedRequestFindsTheFirstOnesVolume() throws VolumeFailure {
+    VolumeServiceClient.Provisioned first = client(Optional.empty()).create(REQUEST);
+    VolumeServiceClient.Provisioned second = client(Optional.empty()).create(REQUEST);
     assertThat(second).isEqualTo(first);
     assertThat(first.gid()).contains(3000);
     assertThat(service.volumes()).hasSize(1);
   }
 
   @Test
-  void aConflictAlsoLeadsToTheFirstOnesVolume() throws Refusal {
+  void aConflictAlsoLeadsToTheFirstOnesVolume() throws VolumeFailure {
     service.refusesNamesWith(409);
     String id = client(Optional.empty()).create(REQUEST).id();
     assertThat(client(Optional.empty()).create(REQUEST).id()).isEqualTo(id);
   }
 
   @Test
-  void aVolumeIsGrownByTheDifference() throws Refusal {
+  void aVolumeIsGrownByTheDifference() throws VolumeFailure {
     String id = client(Optional.empty()).create(REQUEST).id();
     client(Optional.empty()).expand(id, 50);
     assertThat(client(Optional.empty()).volume(id).size()).isEqualTo(150);
   }
 
   @Test
-  void aVolumeThatTheServiceDoesNotHaveIsDeleted() throws Refusal {
+  void aVolumeThatTheServiceDoesNotHaveIsDeleted() throws VolumeFailure {
     String id = client(Optional.empty()).create(REQUEST).id();
     client(Optional.empty()).delete(id);
     client(Optional.empty()).delete(id);
@@ -89,7 +89,7 @@ class VolumeServiceClientTest {
   }
 
   @Test
-  void withoutALoginNoTokenIsSent() throws Refusal {
+  void withoutALoginNoTokenIsSent() throws VolumeFailure {
     assertThat(client(Optional.empty()).servers("c1")).containsExactly("10.0.0.1", "10.0.0.2");
     assertThat(service.tokens()).isEmpty();
   }
@@ -98,7 +98,7 @@ class VolumeServiceClientTest {
   void theServicesOwnReasonIsPassedOn() {
     service.refuses("No space left on any machine");
     assertThatThrownBy(() -> client(Optional.empty()).create(REQUEST))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(VolumeFailure.class)
         .hasMessageContaining("500 No space left on any machine");
   }
 
@@ -107,7 +107,7 @@ class VolumeServiceClientTest {
     HttpServer other = server(404, "<html>Not Found</html>", "");
     try {
       assertThatThrownBy(() -> client(address(other), Optional.empty()).delete("id-1"))
-          .isInstanceOf(Refusal.class)
+          .isInstanceOf(VolumeFailure.class)
           .hasMessageContaining("did not delete volume id-1");
     } finally {
       other.stop(0);
@@ -119,7 +119,7 @@ class VolumeServiceClientTest {
     HttpServer other = server(303, "", service.address() + "/volumes");
     try {
       assertThatThrownBy(() -> client(address(other), Optional.empty()).create(REQUEST))
-          .isInstanceOf(Refusal.class)
+          .isInstanceOf(VolumeFailure.class)
           .hasMessageContaining("303");
       assertThat(service.requests()).isEmpty();
     } finally {
@@ -132,7 +132,7 @@ class VolumeServiceClientTest {
     String address = service.address();
     service.close();
     assertThatThrownBy(() -> client(address, Optional.empty()).create(REQUEST))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(VolumeFailure.class)
         .hasMessageContaining("%s can't be reached".formatted(address));
   }
 

@@ -4,6 +4,7 @@ import static io.setkeeper.glusterfs.service.RunningService.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.glusterfs.provisioner.VolumeServiceClient;
 import io.setkeeper.glusterfs.volume.Volume;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
@@ -80,11 +81,8 @@ class RefusedRequestsTest {
     service.restart(Optional.of("secret"));
     client = service.client();
 
-    try (VolumeClient right = new VolumeClient(service.url(), Optional.of("secret"));
-        VolumeClient wrong = new VolumeClient(service.url(), Optional.of("guess"))) {
-      assertThat(right.volumes()).extracting(Volume::name).containsExactly("mine");
-      assertThatThrownBy(wrong::volumes).hasMessageContaining("restuserkey");
-    }
+    assertThat(VolumeServiceClient.list(service.url(), Optional.of("secret"))).extracting(Volume::name).containsExactly("mine");
+assertThatThrownBy(() -> VolumeServiceClient.list(service.url(), Optional.of("guess"))).hasMessageContaining("restuserkey");
   }
 
   @Test

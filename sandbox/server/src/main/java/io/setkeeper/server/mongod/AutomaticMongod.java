@@ -19,7 +19,7 @@ final class AutomaticMongod {
   static final WantedVersion CURRENT = new WantedVersion("8.0");
 
   /** A machine that is offline waits this long for each of MongoDB's two servers. */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final Environment environment;
   private final Machine machine;
@@ -104,7 +104,7 @@ final class AutomaticMongod {
     }
     try {
       return Optional.of(
-          new PublishedReleases(environment, machine, PATIENCE, out).fetch(CURRENT, cache));
+          new PublishedReleases(environment, machine, TIMEOUT, out).fetch(CURRENT, cache));
     } catch (Unavailable e) {
       if (e.kind() == Unavailable.Kind.UNREACHED) {
         unreached.write();

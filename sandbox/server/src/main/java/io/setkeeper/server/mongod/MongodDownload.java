@@ -24,7 +24,7 @@ final class MongodDownload implements AutoCloseable {
   static final String SERVER_VARIABLE = "SETKEEPER_MONGODB_URL";
 
   private static final String SERVER = "https://fastdl.mongodb.org";
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration CHECKSUM_TIMEOUT = Duration.ofSeconds(15);
 
   /** Storage services answer 403 for a file that does not exist. */
   private static final List<Integer> MISSING =
@@ -59,14 +59,14 @@ final class MongodDownload implements AutoCloseable {
   /**
    * Asks the server for an archive.
    *
-   * @param patience how long to wait for the answer
+   * @param timeout how long to wait for the answer
    * @throws IOException if the server can't be reached; the message says why
    */
-  static MongodDownload open(String path, Environment environment, Duration patience)
+  static MongodDownload open(String path, Environment environment, Duration timeout)
       throws IOException {
     String address = server(environment) + path;
     return new MongodDownload(
-        address, environment, RemoteFile.open(address, environment, patience));
+        address, environment, RemoteFile.open(address, environment, timeout));
   }
 
   /** Whether the server answers that it has no such archive. */
@@ -129,7 +129,7 @@ final class MongodDownload implements AutoCloseable {
   }
 
   private Optional<String> checksum(String beside) throws IOException {
-    try (RemoteFile file = RemoteFile.open(beside, environment, PATIENCE)) {
+    try (RemoteFile file = RemoteFile.open(beside, environment, CHECKSUM_TIMEOUT)) {
       if (file.status() != HttpURLConnection.HTTP_OK) {
         return Optional.empty();
       }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * server, or else from conda-forge.
  */
 record NamedRelease(MongodCache cache, PublishedReleases published, CondaForge condaForge) {
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   /**
    * The sources of this machine.
@@ -22,7 +22,7 @@ record NamedRelease(MongodCache cache, PublishedReleases published, CondaForge c
   static NamedRelease of(Environment environment, Consumer<String> out) {
     return new NamedRelease(
         MongodCache.of(environment),
-        new PublishedReleases(environment, Machine.here(), PATIENCE, out),
+        new PublishedReleases(environment, Machine.here(), TIMEOUT, out),
         new CondaForge(environment, ToolRun.Pace.USUAL, out));
   }
 

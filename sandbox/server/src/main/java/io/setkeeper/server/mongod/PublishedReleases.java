@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 /**
  * MongoDB's own server, or a mirror of it, as a source of mongods.
  *
- * @param patience how long to wait for each answer
+ * @param timeout how long to wait for each answer
  * @param out receives lines for the user
  */
 record PublishedReleases(
-    Environment environment, Machine machine, Duration patience, Consumer<String> out) {
+    Environment environment, Machine machine, Duration timeout, Consumer<String> out) {
 
   /** Downloads the newest release that will do and that the server has for this machine. */
   MongodProgram.Native fetch(WantedVersion wanted, MongodCache cache) throws Unavailable {
@@ -40,7 +40,7 @@ record PublishedReleases(
   /** The newest release of each series that Setkeeper works with, for a message. */
   List<String> newest() {
     List<String> newest = new ArrayList<>();
-    for (String release : ReleaseFeed.releases(environment, patience)) {
+    for (String release : ReleaseFeed.releases(environment, timeout)) {
       WantedVersion series = new WantedVersion(release.substring(0, release.lastIndexOf('.')));
       if (!series.isTooOld() && newest.stream().noneMatch(series::accepts)) {
         newest.add(release);
@@ -54,7 +54,7 @@ record PublishedReleases(
       return List.of(wanted.text());
     }
     List<String> listed =
-        ReleaseFeed.releases(environment, patience).stream().filter(wanted::accepts).toList();
+        ReleaseFeed.releases(environment, timeout).stream().filter(wanted::accepts).toList();
     // Asking for the first release tells a series that does not exist from a server that is away.
     return listed.isEmpty() ? List.of(wanted + ".0") : listed;
   }
@@ -75,7 +75,7 @@ record PublishedReleases(
 
   private MongodDownload open(String path) throws Unavailable {
     try {
-      return MongodDownload.open(path, environment, patience);
+      return MongodDownload.open(path, environment, timeout);
     } catch (IOException e) {
       throw new Unavailable(
           Kind.UNREACHED, "%s can't be reached (%s)".formatted(server(), e.getMessage()));

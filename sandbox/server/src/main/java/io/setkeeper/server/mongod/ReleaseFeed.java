@@ -26,17 +26,17 @@ final class ReleaseFeed {
   private ReleaseFeed() {}
 
   /** The releases in the feed, if it can be read, and those that this build knows; newest first. */
-  static List<String> releases(Environment environment, Duration patience) {
-    return Stream.concat(read(environment, patience).stream(), KNOWN.stream())
+  static List<String> releases(Environment environment, Duration timeout) {
+    return Stream.concat(read(environment, timeout).stream(), KNOWN.stream())
         .distinct()
         .sorted(WantedVersion.NEWEST_FIRST)
         .toList();
   }
 
-  private static List<String> read(Environment environment, Duration patience) {
+  private static List<String> read(Environment environment, Duration timeout) {
     String address =
         MongodDownload.mirror(environment).map(mirror -> mirror + "/current.json").orElse(FEED);
-    try (RemoteFile feed = RemoteFile.open(address, environment, patience)) {
+    try (RemoteFile feed = RemoteFile.open(address, environment, timeout)) {
       return feed.status() == HttpURLConnection.HTTP_OK ? parse(feed.text(LONGEST)) : List.of();
     } catch (IOException | JacksonException unreadable) {
       return List.of();

@@ -42,22 +42,22 @@ final class RemoteFile implements AutoCloseable {
    * Asks for a file, through the environment's proxy if there is one, and waits for the server's
    * answer.
    *
-   * @param patience how long to wait. This includes the look-up of the server's name, which has no
+   * @param timeout how long to wait. This includes the look-up of the server's name, which has no
    *     time-out of its own.
    * @throws IOException if the server does not answer in time
    */
-  static RemoteFile open(String text, Environment environment, Duration patience)
+  static RemoteFile open(String text, Environment environment, Duration timeout)
       throws IOException {
     try {
       URI address = webAddress(text);
       Optional<ProxyAddress> proxy = new EnvironmentProxies(environment).to(address);
       if (proxy.isEmpty()) {
-        return new RemoteFile(ask(address, Proxy.NO_PROXY, patience), Optional.empty());
+        return new RemoteFile(ask(address, Proxy.NO_PROXY, timeout), Optional.empty());
       }
       Tunnel tunnel = Tunnel.open(Tunnel.destination(address), proxy);
       try {
         Proxy local = new Proxy(Proxy.Type.HTTP, tunnel.address());
-        return new RemoteFile(ask(address, local, patience), Optional.of(tunnel));
+        return new RemoteFile(ask(address, local, timeout), Optional.of(tunnel));
       } catch (IOException e) {
         Optional<String> why = tunnel.failure();
         tunnel.close();
@@ -79,10 +79,10 @@ final class RemoteFile implements AutoCloseable {
     return address;
   }
 
-  private static HttpURLConnection ask(URI address, Proxy proxy, Duration patience)
+  private static HttpURLConnection ask(URI address, Proxy proxy, Duration timeout)
       throws IOException {
     HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection(proxy);
-    connection.setConnectTimeout(Math.toIntExact(patience.toMillis()));
+    connection.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
     connection.setReadTimeout(Math.toIntExact(SILENCE.toMillis()));
     CompletableFuture<Integer> answer = new CompletableFuture<>();
     Thread.ofVirtual()
@@ -95,10 +95,10 @@ final class RemoteFile implements AutoCloseable {
               }
             });
     try {
-      answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return connection;
     } catch (TimeoutException e) {
-      throw new IOException("no answer in %d s".formatted(patience.toSeconds()), e);
+      throw new IOException("no answer in %d s".formatted(timeout.toSeconds()), e);
     } catch (ExecutionException e) {
       throw new IOException(reason(Objects.requireNonNullElse(e.getCause(), e)), e.getCause());
     } catch (InterruptedException e) {

@@ -85,14 +85,14 @@ final class Handover {
    * in time. If the process is shutting down, the shutdown timeout sets that time. Returns true at
    * once if this member is no longer primary.
    */
-  private boolean handOver(Duration patience, Instant restUntil) throws InterruptedException {
+  private boolean handOver(Duration timeout, Instant restUntil) throws InterruptedException {
     var raft = member.raft();
     if (raft.isEmpty()) {
       return false;
     }
     member.handingOver(true);
     try {
-      var end = Instant.now().plus(patience);
+      var end = Instant.now().plus(timeout);
       do {
         if (raft.get().role() != RaftNode.Role.LEADER) {
           return true; // another handover came first, or another member was elected

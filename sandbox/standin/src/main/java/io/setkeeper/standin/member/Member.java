@@ -310,7 +310,7 @@ public final class Member implements AutoCloseable {
       order.run();
     }
     known.search(now);
-    known.saved().ifPresent(saved -> participation.look(saved, now));
+    known.saved().ifPresent(saved -> participation.reconcile(saved, now));
     known.follow(store.config());
     publish();
   }

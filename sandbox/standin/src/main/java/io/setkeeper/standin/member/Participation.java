@@ -69,7 +69,7 @@ final class Participation {
   }
 
   /** Reacts to the current state. */
-  void look(Saved known, Instant now) {
+  void reconcile(Saved known, Instant now) {
     keepRaft(known, now);
     var self = member.self();
     if (raft.isEmpty() || self.isEmpty()) {

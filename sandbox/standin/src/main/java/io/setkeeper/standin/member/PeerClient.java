@@ -106,8 +106,8 @@ final class PeerClient implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
-      boolean told = replies.offer(new Document());
-      if (told || !replies.isEmpty()) {
+      boolean queued = replies.offer(new Document());
+      if (queued || !replies.isEmpty()) {
         ended.run();
       }
     }

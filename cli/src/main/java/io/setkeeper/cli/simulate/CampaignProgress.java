@@ -12,7 +12,7 @@ import java.util.Optional;
  * The progress of a campaign. On a terminal, it is one line that is redrawn; elsewhere, one line
  * for each tenth.
  */
-final class Progress {
+final class CampaignProgress {
   private static final Duration PAUSE = Duration.ofMillis(200);
   private static final int PARTS = 10;
 
@@ -23,18 +23,18 @@ final class Progress {
   private long drawn = System.nanoTime();
   private long parts;
 
-  private Progress(PrintWriter out, boolean terminal, Campaign campaign) {
+  private CampaignProgress(PrintWriter out, boolean terminal, Campaign campaign) {
     this.out = out;
     this.terminal = terminal;
     this.campaign = campaign;
   }
 
   /** The progress of a campaign that has not begun. */
-  static Progress of(PrintWriter out, Campaign campaign) {
+  static CampaignProgress of(PrintWriter out, Campaign campaign) {
     boolean terminal =
         Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
             && !Environment.ofProcess().get("TERM").orElse("dumb").equals("dumb");
-    return new Progress(out, terminal, campaign);
+    return new CampaignProgress(out, terminal, campaign);
   }
 
   /** Called after each seed, from any thread. */

@@ -4,7 +4,7 @@ import io.setkeeper.glusterfs.volume.VolumeRequest;
 import java.net.HttpURLConnection;
 
 /** A request that the service does not fulfil. The message says why. */
-final class Refusal extends Exception {
+final class RefusedRequest extends Exception {
   private static final long serialVersionUID = 1L;
 
   /**
@@ -16,23 +16,23 @@ final class Refusal extends Exception {
   private final int status;
   private final String reason;
 
-  Refusal(int status, String reason) {
+  RefusedRequest(int status, String reason) {
     super(reason);
     this.status = status;
     this.reason = reason;
   }
 
-  static Refusal badRequest(String reason) {
-    return new Refusal(HttpURLConnection.HTTP_BAD_REQUEST, reason);
+  static RefusedRequest badRequest(String reason) {
+    return new RefusedRequest(HttpURLConnection.HTTP_BAD_REQUEST, reason);
   }
 
-  static Refusal idNotFound() {
-    return new Refusal(HttpURLConnection.HTTP_NOT_FOUND, ID_NOT_FOUND);
+  static RefusedRequest idNotFound() {
+    return new RefusedRequest(HttpURLConnection.HTTP_NOT_FOUND, ID_NOT_FOUND);
   }
 
   /** The refusal of a name that another volume has. */
-  static Refusal conflict(VolumeRequest request, int size, int gid) {
-    return new Refusal(
+  static RefusedRequest conflict(VolumeRequest request, int size, int gid) {
+    return new RefusedRequest(
         HttpURLConnection.HTTP_CONFLICT,
         "The volume %s exists with %d GiB and gid %d, and not with %d GiB and gid %d"
             .formatted(request.name().orElse(""), size, gid, request.size(), request.gid()));

@@ -8,23 +8,23 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The lines that say twice a minute for how long a restore will still run. */
-final class Progress implements AutoCloseable {
+final class RestoreProgress implements AutoCloseable {
   private static final Duration EVERY = Duration.ofSeconds(30);
 
   private final Thread thread;
 
   /**
-   * Begins to tell.
+   * Begins to print.
    *
    * @param proof the last proof, which has restored about the same data
    */
-  Progress(Optional<ProofResult> proof, Consumer<String> out) {
+  RestoreProgress(Optional<ProofResult> proof, Consumer<String> out) {
     Instant begun = Instant.now();
     out.accept(ReportText.estimate(proof, Duration.ZERO));
-    thread = Thread.ofVirtual().name("progress").start(() -> tell(proof, begun, out));
+    thread = Thread.ofVirtual().name("progress").start(() -> print(proof, begun, out));
   }
 
-  private static void tell(Optional<ProofResult> proof, Instant begun, Consumer<String> out) {
+  private static void print(Optional<ProofResult> proof, Instant begun, Consumer<String> out) {
     try {
       while (true) {
         Thread.sleep(EVERY);

@@ -2,15 +2,15 @@ package io.setkeeper.glusterfs.provisioner;
 
 import java.util.Objects;
 
-/** The reason why a volume can't be had as asked for. People read it in an Event. */
-final class Refusal extends Exception {
+/** The reason why a request about a volume has failed. People read it, mostly in an Event. */
+public final class VolumeFailure extends Exception {
   private static final long serialVersionUID = 1;
 
-  Refusal(String reason) {
+  VolumeFailure(String reason) {
     super(reason);
   }
 
-  Refusal(String reason, Throwable cause) {
+  VolumeFailure(String reason, Throwable cause) {
     super(reason, cause);
   }
 
