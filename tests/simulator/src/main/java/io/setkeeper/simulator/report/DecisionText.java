@@ -3,7 +3,7 @@ package io.setkeeper.simulator.report;
 /**
  * The parts of a decision's text.
  *
- * @param kind Act, Wait, LookAgain, Refuse or Rest
+ * @param kind Act, Wait, ReadAgain, Refuse or Converged
  * @param what the action, or what the sidecar waits for
  * @param because the reason, with the rule and the quorum; empty if there is none
  */

@@ -3,6 +3,7 @@ package io.setkeeper.simulator.report;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.simulator.trace.Trace;
 import java.util.List;
 import java.util.Set;
@@ -52,6 +53,13 @@ class PageTest {
     assertThat(page())
         .startsWith("<!doctype html>")
         .doesNotContain("http", "src=", "url(", "@import", "<script", "<link");
+  }
+
+  @Test
+  void theStylesNameOnlyDecisionsThatExist() {
+    assertThat(Decision.class.getPermittedSubclasses())
+        .extracting(Class::getSimpleName)
+        .containsAll(found("(?:\\.decision\\.|class=\"decision )(\\w+)"));
   }
 
   @Test
