@@ -20,6 +20,10 @@
   <dependencies>
     <dependency>
       <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-system</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-operations</artifactId>
     </dependency>
     <dependency>

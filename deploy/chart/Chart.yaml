@@ -1,6 +1,6 @@
 apiVersion: v2
 name: setkeeper-mongo
-description: A MongoDB replica set that Setkeeper's keepers form and keep.
+description: A MongoDB replica set that Setkeeper's sidecars form and maintain.
 type: application
 version: 0.1.0
 # The version of the sidecar, which is also the tag of its image.

@@ -20,6 +20,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-system</artifactId>
+    </dependency>
     <!-- The contents of a release are in cli/target/dist, which this module builds. -->
     <dependency>
       <groupId>io.setkeeper</groupId>

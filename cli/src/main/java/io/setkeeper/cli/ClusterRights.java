@@ -9,8 +9,6 @@ final class ClusterRights {
       "Works on the sandbox by default. For a Kubernetes cluster, set --context or --kubeconfig; as"
           + " a kubectl plugin it works on the current context's cluster.";
 
-  
-
   static final String TO_CONNECT =
       "get and list on statefulsets.apps, list and watch on pods, and get and create on"
           + " pods/portforward";

@@ -117,6 +117,8 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
     PrintWriter words =
         command.isEmpty() && format == OutputFormat.text ? out : spec.commandLine().getErr();
     return new ConnectReporter(
-        words, format == OutputFormat.json ? Optional.of(out) : Optional.empty(), command.isEmpty());
+        words,
+        format == OutputFormat.json ? Optional.of(out) : Optional.empty(),
+        command.isEmpty());
   }
 }

@@ -2,7 +2,6 @@ package io.setkeeper.cli;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.server.control.Control;
 import io.setkeeper.status.StatusReader;
 import java.io.BufferedReader;
@@ -42,8 +41,7 @@ final class ControlVerb implements Callable<Integer> {
         Environment.ofProcess()
             .get(ChildProcess.VARIABLE)
             .orElseThrow(() -> new Refusal("No connection string", "Run it with: up --"));
-    try (StatusReader observer =
-            opened.statusReader();
+    try (StatusReader observer = opened.statusReader();
         BufferedReader requests =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       Control control = new Control(opened.kube(), opened.set(), observer, uri);

@@ -61,8 +61,8 @@ record PlainSet(Kube kube, Place place, Ref ref, PrintWriter out) {
         lasting.report(found, Instant.now()).forEach(out::println);
         check(set.get(), found, ready.size(), poll, timeout);
       }
-      // Pods that are all ready may use their time to prove steady, also after the deadline.
-      Thread.sleep(poll.interval());
+      // Not poll.pause(): once all pods are ready, the wait for them to stay so has no deadline.
+      Thread.sleep(PAUSE);
     }
   }
 

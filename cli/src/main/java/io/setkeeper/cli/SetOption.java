@@ -1,14 +1,14 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.status.StatusReader;
-import io.setkeeper.remote.cluster.Access;
-import io.setkeeper.remote.Environment;
-import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.status.StatusReader;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import picocli.CommandLine.Mixin;
@@ -39,12 +39,19 @@ final class SetOption {
    * @param kube is closed by the caller
    */
   record Opened(Kube kube, Place place, MongoSet set) {
-/** Opens a reader with the login and TLS of this process's environment. */
-StatusReader statusReader() { return statusReader(Access.at(place, set, Environment.ofProcess())); }
+    /** Opens a reader with the login and TLS of this process's environment. */
+    StatusReader statusReader() {
+      return statusReader(Access.at(place, set, Environment.ofProcess()));
+    }
 
-StatusReader statusReader(MongodAccess access) {
-try { return StatusReader.of(kube, place, set, access); } catch (IllegalArgumentException e) { throw Access.unusable(e); } }
-}
+    StatusReader statusReader(MongodAccess access) {
+      try {
+        return StatusReader.of(kube, place, set, access);
+      } catch (IllegalArgumentException e) {
+        throw Access.unusable(e);
+      }
+    }
+  }
 
   /** Work that needs a replica set. */
   @FunctionalInterface

@@ -4,7 +4,6 @@ import io.setkeeper.cli.view.Colours;
 import io.setkeeper.cli.view.Display;
 import io.setkeeper.cli.view.Table;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusJson;
 import io.setkeeper.status.StatusReader;
@@ -73,8 +72,6 @@ final class StatusVerb implements Callable<Integer> {
       return snapshot.status().healthy() ? ExitCode.OK : ExitCode.NOT_HEALTHY;
     }
   }
-
-
 
   private void watch(StatusReader observer, StatusSnapshot first) throws InterruptedException {
     Display display = Display.of(first.status().set(), Environment.ofProcess(), out);

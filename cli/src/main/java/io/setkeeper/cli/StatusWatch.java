@@ -52,8 +52,6 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
         new Commands(place, set.namespace()));
   }
 
-
-
   /**
    * Shows the set until it is healthy. A set that is scaled to 0 has nothing to wait for.
    *

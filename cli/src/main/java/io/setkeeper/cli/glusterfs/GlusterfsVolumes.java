@@ -1,12 +1,11 @@
 package io.setkeeper.cli.glusterfs;
 
-import io.setkeeper.glusterfs.provisioner.VolumeFailure;
-import io.setkeeper.glusterfs.provisioner.VolumeServiceClient;
 import io.setkeeper.cli.ExitCode;
 import io.setkeeper.cli.KubeconfigOption;
 import io.setkeeper.glusterfs.gluster.Gluster;
 import io.setkeeper.glusterfs.gluster.GlusterFailure;
-import io.setkeeper.glusterfs.service.VolumeClient;
+import io.setkeeper.glusterfs.provisioner.VolumeFailure;
+import io.setkeeper.glusterfs.provisioner.VolumeServiceClient;
 import io.setkeeper.glusterfs.volume.PoolVolume;
 import io.setkeeper.glusterfs.volume.Volume;
 import io.setkeeper.manifests.model.Kind;
@@ -15,7 +14,6 @@ import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -73,7 +71,9 @@ public final class GlusterfsVolumes implements Callable<Integer> {
   }
 
   private List<Volume> ofService(URI service) {
-    try { return VolumeServiceClient.list(service, key.key()); } catch (VolumeFailure e) {
+    try {
+      return VolumeServiceClient.list(service, key.key());
+    } catch (VolumeFailure e) {
       throw new Refusal(
           "The volume service at %s does not list its volumes: %s"
               .formatted(service, e.getMessage()),

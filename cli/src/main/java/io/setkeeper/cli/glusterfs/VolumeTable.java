@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.setkeeper.glusterfs.gluster.Brick;
 import io.setkeeper.glusterfs.volume.Volume;
 import io.setkeeper.status.explain.Columns;
-import java.time.Duration;
+import io.setkeeper.system.DurationText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +36,7 @@ final class VolumeTable {
                         volume.name(),
                         volume.size() + "Gi",
                         volume.bricks().stream().map(Brick::host).collect(joining(",")),
-                        age(Duration.between(volume.created(), now)),
+                        age(volume.created(), now),
                         claim(volume, known))));
     return Columns.aligned(rows);
   }
@@ -47,14 +47,8 @@ final class VolumeTable {
         .orElseGet(() -> volume.claim().map(Object::toString).orElse("unknown"));
   }
 
-  /** The largest unit, as kubectl prints it. */
-  private static String age(Duration age) {
-    if (age.toDays() > 0) {
-      return age.toDays() + "d";
-    }
-    if (age.toHours() > 0) {
-      return age.toHours() + "h";
-    }
-    return age.toMinutes() > 0 ? age.toMinutes() + "m" : Math.max(0, age.toSeconds()) + "s";
+  /** The clock of the service's machine may be ahead of this one. */
+  private static String age(Instant created, Instant now) {
+    return DurationText.age(created.isAfter(now) ? now : created, now);
   }
 }

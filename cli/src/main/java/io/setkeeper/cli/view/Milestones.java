@@ -84,6 +84,4 @@ final class Milestones {
     boolean becameReady = now.isReady() && before.filter(PodInfo::isReady).isEmpty();
     return restarted || becameReady ? Optional.of(Changes.line(now)) : Optional.empty();
   }
-
-
 }

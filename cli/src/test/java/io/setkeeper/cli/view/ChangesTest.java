@@ -24,7 +24,7 @@ class ChangesTest {
     return new PodInfo("mongo-0", ready, status, "127.1.1.10", "", List.of(one, two));
   }
 
-  private static StatusSnapshot picture(String state, boolean whole, String... issues) {
+  private static StatusSnapshot snapshot(String state, boolean whole, String... issues) {
     SetStatus.MemberStatus member =
         new SetStatus.MemberStatus(
             0, "mongo-0.mongo:27017", Optional.of("mongo-0"), state, 1, 1, 1, OptionalLong.of(0));
@@ -50,7 +50,7 @@ class ChangesTest {
 
   @Test
   void theFormationOfASetIsReported() {
-    assertThat(Changes.between(BLANK, picture("PRIMARY", true)))
+    assertThat(Changes.between(BLANK, snapshot("PRIMARY", true)))
         .containsExactly(
             "persistentvolumeclaim/data-mongo-0 Bound",
             "pod/mongo-0 2/2 Running",
@@ -60,22 +60,22 @@ class ChangesTest {
   }
 
   @Test
-  void anUnchangedPictureGivesNoLine() {
-    assertThat(Changes.between(picture("PRIMARY", true), picture("PRIMARY", true))).isEmpty();
+  void anUnchangedSnapshotGivesNoLine() {
+    assertThat(Changes.between(snapshot("PRIMARY", true), snapshot("PRIMARY", true))).isEmpty();
   }
 
   @Test
   void aMemberThatGoesDownIsReportedWithTheSetsHealth() {
-    assertThat(Changes.between(picture("PRIMARY", true), picture("SECONDARY", false)))
+    assertThat(Changes.between(snapshot("PRIMARY", true), snapshot("SECONDARY", false)))
         .containsExactly("rs0: mongo-0 SECONDARY", "rs0 is not healthy");
   }
 
   @Test
   void aLaggingMemberIsNamedOnce() {
-    StatusSnapshot behind = picture("PRIMARY", true, "mongo-2 is 170 s behind the primary");
-    StatusSnapshot still = picture("PRIMARY", true, "mongo-2 is 171 s behind the primary");
+    StatusSnapshot behind = snapshot("PRIMARY", true, "mongo-2 is 170 s behind the primary");
+    StatusSnapshot still = snapshot("PRIMARY", true, "mongo-2 is 171 s behind the primary");
 
-    assertThat(Changes.between(picture("PRIMARY", true), behind))
+    assertThat(Changes.between(snapshot("PRIMARY", true), behind))
         .containsExactly("rs0 is not healthy: mongo-2 is 170 s behind the primary");
     assertThat(Changes.between(behind, still)).isEmpty();
     assertThat(Table.render(still, Colours.NONE))
@@ -85,7 +85,7 @@ class ChangesTest {
 
   @Test
   void aTableHasARowForEachPodAndTheConnectionString() {
-    assertThat(Table.render(picture("PRIMARY", true), Colours.NONE))
+    assertThat(Table.render(snapshot("PRIMARY", true), Colours.NONE))
         .containsExactly(
             "NAME      READY   STATUS    RESTARTS   VOLUME   MEMBER    VOTES   LAG",
             "mongo-0   2/2     Running   0          Bound    PRIMARY   1       0s",
@@ -104,7 +104,7 @@ class ChangesTest {
             "Create one",
             List.of(),
             false);
-    StatusSnapshot before = picture("STARTUP", false);
+    StatusSnapshot before = snapshot("STARTUP", false);
     StatusSnapshot now = before.with(before.status().with(List.of(missing)));
 
     assertThat(Table.render(now, Colours.NONE))

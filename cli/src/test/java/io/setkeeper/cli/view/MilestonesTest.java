@@ -22,7 +22,7 @@ class MilestonesTest {
   private final Milestones milestones = new Milestones(StatusSnapshot.blank("rs0"), START);
 
   /** A pod with one container, in a set whose sidecar has published a decision. */
-  private static StatusSnapshot picture(boolean ready, boolean whole, String decision) {
+  private static StatusSnapshot snapshot(boolean ready, boolean whole, String decision) {
     PodInfo.Container mongod = new PodInfo.Container("mongo", OptionalLong.of(7), 0, "", "");
     PodInfo pod =
         new PodInfo("mongo-0", ready ? 1 : 0, "Running", "127.1.1.10", "", List.of(mongod));
@@ -41,16 +41,16 @@ class MilestonesTest {
     return new StatusSnapshot(1, List.of(pod), Map.of(), status, Optional.of(URI));
   }
 
-  private List<String> after(int seconds, StatusSnapshot picture) {
-    return milestones.after(picture, START.plusSeconds(seconds));
+  private List<String> after(int seconds, StatusSnapshot snapshot) {
+    return milestones.after(snapshot, START.plusSeconds(seconds));
   }
 
   @Test
   void aStartShowsWhatHasHappenedAndHowToConnect() {
-    assertThat(after(1, picture(false, false, "Waiting for mongo-0"))).isEmpty();
-    assertThat(after(2, picture(true, false, "Initiating rs0")))
+    assertThat(after(1, snapshot(false, false, "Waiting for mongo-0"))).isEmpty();
+    assertThat(after(2, snapshot(true, false, "Initiating rs0")))
         .containsExactly("pod/mongo-0 1/1 Running");
-    assertThat(after(3, picture(true, true, "Nothing to do")))
+    assertThat(after(3, snapshot(true, true, "Nothing to do")))
         .containsExactly(
             "rs0: mongo-0 is primary",
             "rs0 is healthy: 0 members, 0 votes, primary mongo-0, config version 5",
@@ -59,7 +59,7 @@ class MilestonesTest {
 
   @Test
   void aWaitThatLastsIsReportedOnce() {
-    StatusSnapshot waits = picture(false, false, "Waiting for mongo-0");
+    StatusSnapshot waits = snapshot(false, false, "Waiting for mongo-0");
     assertThat(after(1, waits)).isEmpty();
     assertThat(after(5, waits)).isEmpty();
     assertThat(after(6, waits)).containsExactly("rs0: Waiting for mongo-0");
@@ -68,7 +68,7 @@ class MilestonesTest {
 
   @Test
   void aProblemIsReportedOnceAndOnlyIfItLasts() {
-    StatusSnapshot waits = picture(false, false, "Waiting for mongo-0");
+    StatusSnapshot waits = snapshot(false, false, "Waiting for mongo-0");
     StatusSnapshot fails =
         waits.with(waits.status().with(List.of(crash("mongo-0"), crash("mongo-1"))));
     after(1, waits);
@@ -96,9 +96,9 @@ class MilestonesTest {
 
   @Test
   void aTerminalShowsForHowLongTheSetHasWaited() {
-    after(1, picture(false, false, "Waiting for mongo-0"));
+    after(1, snapshot(false, false, "Waiting for mongo-0"));
     assertThat(milestones.waiting(START.plusSeconds(4))).contains("rs0: Waiting for mongo-0, 3 s");
-    after(5, picture(true, true, ""));
+    after(5, snapshot(true, true, ""));
     assertThat(milestones.waiting(START.plusSeconds(6))).isEmpty();
   }
 }

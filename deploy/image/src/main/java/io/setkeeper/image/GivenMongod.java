@@ -25,7 +25,7 @@ final class GivenMongod {
   private GivenMongod() {}
 
   /** Creates the root file system, for a mongod that {@link #release} has accepted. */
-static Root layOut(Order order, Path binary) throws IOException {
+  static Root layOut(Order order, Path binary) throws IOException {
     Path root = order.root(Program.MONGOD);
     FileTree.delete(root);
     Folders.copy(binary, Layout.in(root, Layout.MONGOD + "/bin/mongod"));

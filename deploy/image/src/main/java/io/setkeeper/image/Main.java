@@ -40,7 +40,7 @@ public final class Main {
           order.name(Program.BACKUP));
     }
     if (order.mongod().isPresent()) {
-var _ = GivenMongod.release(order.mongod().get(), "image.mongod");
+      var _ = GivenMongod.release(order.mongod().get(), "image.mongod");
       pack(order, GivenMongod.layOut(order, order.mongod().get()));
     }
     for (Path mongod : order.releases()) {

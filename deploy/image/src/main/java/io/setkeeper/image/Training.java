@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  * @param scratch a folder that only the training uses
  */
 record Training(Root sidecar, Root standin, Path scratch) {
-  private static final long PATIENCE_SECONDS = 300;
+  private static final long TIMEOUT_SECONDS = 300;
 
   /**
    * Trains both programs.
@@ -68,11 +68,11 @@ record Training(Root sidecar, Root standin, Path scratch) {
           .pods()
           .inNamespace("default")
           .withName("mongo-0")
-          .waitUntilCondition(Training::isKept, PATIENCE_SECONDS, TimeUnit.SECONDS);
+          .waitUntilCondition(Training::isKept, TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (KubernetesClientTimeoutException e) {
       throw new Unbuildable(
           "The training's set did not come up in %d s; its logs are in %s"
-              .formatted(PATIENCE_SECONDS, sandbox.state()),
+              .formatted(TIMEOUT_SECONDS, sandbox.state()),
           e);
     }
   }

@@ -13,8 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 class GivenMongodTest {
   @TempDir private Path folder;
 
-
-
   @Test
   void aFileThatIsNoProgramIsRefused() throws IOException {
     Path script = Files.writeString(folder.resolve("mongod"), "#!/bin/sh\n");

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * The entry point of the backup process. Without an argument, it makes backups until it is told to
+ * The entry point of the backup process. Without an argument, it makes backups until it is asked to
  * end. With {@code restore}, it restores a member's data and ends. With {@code install} and a
  * folder, it copies the program there.
  */

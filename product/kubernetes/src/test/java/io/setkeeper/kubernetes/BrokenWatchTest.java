@@ -22,7 +22,7 @@ class BrokenWatchTest {
   private static final String PATH = "/apis/apps/v1/namespaces/default/statefulsets/mongo";
 
   /** A busy machine may be slow. */
-  private static final ConditionFactory PATIENCE = await().atMost(Duration.ofMinutes(1));
+  private static final ConditionFactory WAIT = await().atMost(Duration.ofMinutes(1));
 
   private final FakeApi api = new FakeApi().has(PATH, statefulSet(3));
   private final KubernetesClient client = api.client();
@@ -31,9 +31,9 @@ class BrokenWatchTest {
 
   @BeforeEach
   void openTheWatch() {
-    PATIENCE.until(() -> cachedStatefulSet() instanceof StatefulSetView.Known);
+    WAIT.until(() -> cachedStatefulSet() instanceof StatefulSetView.Known);
     later();
-    PATIENCE.until(() -> !cluster.isBroken());
+    WAIT.until(() -> !cluster.isBroken());
   }
 
   @AfterEach
@@ -55,7 +55,7 @@ class BrokenWatchTest {
   private void breakTheWatchAndScaleTo(int replicas) {
     api.breaksWatches();
     api.has(PATH, statefulSet(replicas));
-    PATIENCE.until(
+    WAIT.until(
         () -> {
           later();
           return cluster.isBroken();
@@ -110,7 +110,7 @@ class BrokenWatchTest {
     breakTheWatchAndScaleTo(3);
     api.mendsWatches();
     api.forbids("get statefulsets");
-    PATIENCE.until(() -> cluster.outdated(cachedStatefulSet()).isEmpty());
+    WAIT.until(() -> cluster.outdated(cachedStatefulSet()).isEmpty());
   }
 
   private static String statefulSet(int replicas) {

@@ -50,9 +50,9 @@ class ListerTest {
     assertThat(claims.getFirst().name()).contains("list persistentvolumeclaims", why);
   }
 
-  private static List<Claim> claims(CrowdedApi.Lists lists, Duration patience) throws IOException {
+  private static List<Claim> claims(CrowdedApi.Lists lists, Duration timeout) throws IOException {
     try (CrowdedApi api = new CrowdedApi((int) Lister.PAGE, lists);
-        KubernetesClient client = ReadingProgram.client(api.port(), patience)) {
+        KubernetesClient client = ReadingProgram.client(api.port(), timeout)) {
       return new ClusterReader(client, ReadingProgram.SCOPE).read().claims();
     }
   }

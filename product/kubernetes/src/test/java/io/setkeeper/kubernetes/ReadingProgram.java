@@ -33,11 +33,11 @@ final class ReadingProgram {
     System.exit(0);
   }
 
-  static KubernetesClient client(int port, Duration patience) {
+  static KubernetesClient client(int port, Duration timeout) {
     Config config =
         new ConfigBuilder(Config.empty())
             .withMasterUrl("http://localhost:" + port)
-            .withRequestTimeout((int) patience.toMillis())
+            .withRequestTimeout((int) timeout.toMillis())
             .withRequestRetryBackoffLimit(0)
             .build();
     return new KubernetesClientBuilder()

@@ -30,7 +30,7 @@ class RightsTest {
       new SetScope("default", "mongo", Map.of(), "mongo", "cluster.local", 27017);
 
   /** A busy machine may be slow. */
-  private static final ConditionFactory PATIENCE = await().atMost(Duration.ofMinutes(1));
+  private static final ConditionFactory WAIT = await().atMost(Duration.ofMinutes(1));
 
   private static final String STATEFUL_SETS = "/apis/apps/v1/namespaces/default/statefulsets";
   private static final String PODS = "/api/v1/namespaces/default/pods";
@@ -130,7 +130,7 @@ class RightsTest {
   void theCachedViewReportsThatPodsCantBeWatched() {
     api.forbids("list pods");
     try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
-      PATIENCE.until(
+      WAIT.until(
           () ->
               cluster.cached().statefulSet() instanceof StatefulSetView.Unknown(String why)
                   && why.contains("may not list and watch pods in namespace default")
@@ -142,8 +142,8 @@ class RightsTest {
   void withoutTheRightToWatchTheRecordOnlyTheRecordIsUnknown() {
     api.forbids("list configmaps");
     try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
-      PATIENCE.until(() -> cluster.cached().statefulSet() instanceof StatefulSetView.Known);
-      PATIENCE.until(
+      WAIT.until(() -> cluster.cached().statefulSet() instanceof StatefulSetView.Known);
+      WAIT.until(
           () ->
               cluster.cached().record() instanceof SetRecord.Unknown(String why)
                   && why.contains("may not list and watch configmaps"));
@@ -155,7 +155,7 @@ class RightsTest {
   void theCachedViewReportsThatTheStatefulSetCantBeListed() {
     api.forbids("list statefulsets");
     try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
-      PATIENCE.until(
+      WAIT.until(
           () ->
               cluster.cached().statefulSet() instanceof StatefulSetView.Unknown(String why)
                   && why.contains("may not list and watch statefulsets.apps"));
@@ -171,7 +171,7 @@ class RightsTest {
         kind == Kind.POD ? namespace.informer(SCOPE.pods()) : namespace.informer(kind, "mongo");
     try (Informer watch = new Informer(kind, namespace, objects, System::nanoTime, () -> {})) {
       watch.start();
-      PATIENCE.until(
+      WAIT.until(
           () ->
               watch
                   .trouble()

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests over a real TLS socket: which certificates are trusted, and what is reported otherwise. */
 class TlsTest {
   /** A failed handshake is retried until the time for an answer is over, so this time is short. */
-  private static final Timeouts PATIENCE =
+  private static final Timeouts TIMEOUTS =
       new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(3));
 
   private static final String HOST = "mongo-0.mongo.default.svc.cluster.local";
@@ -154,7 +154,7 @@ class TlsTest {
   private static Mongods mongods(TlsSettings settings, String name) {
     return new Mongods(
         new MongodAccess(Optional.of(Credentials.of("keeper", "secret")), Optional.of(settings)),
-        PATIENCE,
+        TIMEOUTS,
         (HostPort address) -> name,
         () -> {});
   }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 final class Sandbox implements AutoCloseable {
   private static final int LINES_KEPT = 40;
   private static final int JAVA = 25;
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private final Process process;
   private final PrintWriter requests;
@@ -115,7 +115,7 @@ final class Sandbox implements AutoCloseable {
   public void close() {
     requests.close();
     try {
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroy();
       }
     } catch (InterruptedException e) {

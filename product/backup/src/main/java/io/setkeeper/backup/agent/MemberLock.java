@@ -40,7 +40,8 @@ final class MemberLock implements AutoCloseable {
    * @throws MongoException if the mongod can't be locked
    */
   MemberLock(HostPort mongod, MongodAccess access, HostPort primary, BooleanSupplier mayGoOn) {
-    this.client = DirectClient.open(mongod, access.onLoopback(), BackupLock.HOLDER, Agent.CLIENT_TIMEOUT);
+    this.client =
+        DirectClient.open(mongod, access.onLoopback(), BackupLock.HOLDER, Agent.CLIENT_TIMEOUT);
     this.lock =
         new BackupLock(
             (database, command) ->

@@ -76,7 +76,10 @@ public final class CloneMongod implements AutoCloseable {
     Thread reader = Thread.ofPlatform().daemon().name("mongod-log").start(() -> read(process, log));
     MongoClient client =
         DirectClient.open(
-            new HostPort("127.0.0.1", port), MongodAccess.OPEN, "setkeeper-restore", CLIENT_TIMEOUT);
+            new HostPort("127.0.0.1", port),
+            MongodAccess.OPEN,
+            "setkeeper-restore",
+            CLIENT_TIMEOUT);
     CloneMongod clone = new CloneMongod(process, log, client, reader);
     boolean answers = false;
     try {

@@ -37,7 +37,6 @@ public record ReadOnlyMember(HostPort proxy) {
    * @return whether it could in time
    */
   public boolean awaitSecondary(Duration timeout) throws InterruptedException {
-
     try (MongoClient client = DirectClient.open(proxy, MongodAccess.OPEN, "setkeeper", PAUSE)) {
       return Poll.of(PAUSE, timeout).until(() -> isSecondary(client));
     }

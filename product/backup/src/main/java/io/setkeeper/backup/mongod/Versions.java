@@ -27,8 +27,11 @@ public final class Versions {
           RELEASE.matcher(new Subprocess(List.of(program.toString(), "--version")).run().output());
       return said.find() ? MongoVersion.parse(said.group(1)) : Optional.empty();
     } catch (IOException e) {
-      throw new BackupFailure("mongod can't be started: " + e.getMessage(), e); } catch (InterruptedException e) {
-Thread.currentThread().interrupt(); throw new BackupFailure("interrupted while mongod was asked for its release", e); }
+      throw new BackupFailure("mongod can't be started: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new BackupFailure("interrupted while mongod was asked for its release", e);
+    }
   }
 
   /** The featureCompatibilityVersion in a member's files; empty if the user may not read it. */

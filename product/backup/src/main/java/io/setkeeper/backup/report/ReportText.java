@@ -4,6 +4,7 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.system.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -84,7 +85,7 @@ public record ReportText(Instant now, ZoneId zone) {
                 " Last proof: %s, in %s, %s."
                     .formatted(
                         words(proof.ended()),
-                        words(proof.took()),
+                        DurationText.exact(proof.took()),
                         proof.fault().isEmpty() ? "identical" : "FAILED: " + proof.fault()))
         .orElse(" No proof yet: it follows the second copy.");
   }
@@ -95,7 +96,7 @@ public record ReportText(Instant now, ZoneId zone) {
    * @param passed the time since the restore began
    */
   public static String estimate(Optional<ProofResult> proof, Duration passed) {
-    String soFar = passed.isZero() ? "" : words(passed) + " so far. ";
+    String soFar = passed.isZero() ? "" : DurationText.exact(passed) + " so far. ";
     return soFar
         + proof
             .filter(it -> it.fault().isEmpty())
@@ -103,7 +104,8 @@ public record ReportText(Instant now, ZoneId zone) {
             .map(
                 left ->
                     left.isPositive()
-                        ? "About %s left, judging by the last proof".formatted(words(left))
+                        ? "About %s left, judging by the last proof"
+                            .formatted(DurationText.exact(left))
                         : "It takes longer than the last proof")
             .orElse("No proof says how long a restore takes");
   }
@@ -157,10 +159,5 @@ public record ReportText(Instant now, ZoneId zone) {
     LocalDate today = now.atZone(zone).toLocalDate();
     String day = at.toLocalDate().equals(today) ? "today" : DAY.format(at);
     return day + " " + TIME.format(at);
-  }
-
-  private static String words(Duration time) {
-    long minutes = time.toMinutes();
-    return (minutes > 0 ? minutes + " min " : "") + time.toSecondsPart() + " s";
   }
 }

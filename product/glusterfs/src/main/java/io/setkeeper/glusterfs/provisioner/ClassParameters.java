@@ -132,6 +132,7 @@ record ClassParameters(
     } catch (NumberFormatException _) {
       // The message below fits.
     }
-    throw new VolumeFailure("snapfactor must be a number from 1 to 100, and is '%s'".formatted(text));
+    throw new VolumeFailure(
+        "snapfactor must be a number from 1 to 100, and is '%s'".formatted(text));
   }
 }

@@ -116,10 +116,12 @@ final class Creation {
       throw new VolumeFailure("a new volume has no labels to select: remove the claim's selector");
     }
     if ("Block".equals(claim.getSpec().getVolumeMode())) {
-      throw new VolumeFailure("GlusterFS has no block devices: set the claim's volumeMode to Filesystem");
+      throw new VolumeFailure(
+          "GlusterFS has no block devices: set the claim's volumeMode to Filesystem");
     }
     if (claim.getSpec().getDataSource() != null || claim.getSpec().getDataSourceRef() != null) {
-      throw new VolumeFailure("a volume can't be made from another one: remove the claim's dataSource");
+      throw new VolumeFailure(
+          "a volume can't be made from another one: remove the claim's dataSource");
     }
     for (String mode : accessModes(claim)) {
       if (!ACCESS_MODES.contains(mode)) {
@@ -130,7 +132,8 @@ final class Creation {
     return Stream.ofNullable(claim.getSpec().getResources())
         .flatMap(resources -> Sizes.storage(resources.getRequests()).stream())
         .findFirst()
-        .orElseThrow(() -> new VolumeFailure("the claim asks for no storage: set resources.requests"));
+        .orElseThrow(
+            () -> new VolumeFailure("the claim asks for no storage: set resources.requests"));
   }
 
   private static List<String> accessModes(PersistentVolumeClaim claim) {

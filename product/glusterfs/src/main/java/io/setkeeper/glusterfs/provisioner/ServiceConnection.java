@@ -35,12 +35,16 @@ record ServiceConnection(HttpClient http, URI address, Optional<Credentials.Key>
    */
   record Answer(String path, int code, String text, boolean pending, Optional<String> location) {
     boolean succeeded() {
-      return code < 400; }
+      return code < 400;
+    }
 
-/** The JSON of an answer with code 200. Any other is refused, with this text before its own. */
-JsonNode result(String otherwise) throws VolumeFailure {
-if (code != 200) { throw new VolumeFailure(otherwise + code + " " + text); }
-return json(); }
+    /** The JSON of an answer with code 200. Any other is refused, with this text before its own. */
+    JsonNode result(String otherwise) throws VolumeFailure {
+      if (code != 200) {
+        throw new VolumeFailure(otherwise + code + " " + text);
+      }
+      return json();
+    }
 
     /**
      * Reads the answer as JSON.
@@ -51,7 +55,8 @@ return json(); }
       try {
         return JSON.readTree(text);
       } catch (JacksonException e) {
-        throw new VolumeFailure("the volume service answers with something else than JSON: " + text, e);
+        throw new VolumeFailure(
+            "the volume service answers with something else than JSON: " + text, e);
       }
     }
   }
@@ -68,7 +73,8 @@ return json(); }
     return send("POST", path, HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)));
   }
 
-  private Answer send(String method, String path, HttpRequest.BodyPublisher body) throws VolumeFailure {
+  private Answer send(String method, String path, HttpRequest.BodyPublisher body)
+      throws VolumeFailure {
     URI target = URI.create(address + path);
     HttpRequest.Builder request =
         HttpRequest.newBuilder(target)

@@ -1,12 +1,12 @@
 package io.setkeeper.glusterfs.provisioner;
 
-import java.net.http.HttpClient;
-import java.net.URI;
-import io.setkeeper.glusterfs.token.TokenCheck;
 import io.setkeeper.glusterfs.gluster.Brick;
+import io.setkeeper.glusterfs.provisioner.ServiceConnection.Answer;
+import io.setkeeper.glusterfs.token.TokenCheck;
 import io.setkeeper.glusterfs.volume.Volume;
 import io.setkeeper.system.Poll;
-import io.setkeeper.glusterfs.provisioner.ServiceConnection.Answer;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,39 +77,46 @@ public record VolumeServiceClient(ServiceConnection service, Duration timeout) {
   }
 
   /**
- * Lists the complete volumes of Setkeeper's own service, with their bricks.
- *
- * @param url the {@code resturl} of the StorageClass
- * @param key the {@code restuserkey}, if the service has one
- * @throws IllegalArgumentException if the URL is not one of HTTP
- */
-public static List<Volume> list(URI url, Optional<String> key) throws VolumeFailure {
-if (url.getHost() == null || !List.of("http", "https").contains(url.getScheme())) {
-throw new IllegalArgumentException(url + " is not a URL such as http://10.0.0.1:8080");
-}
-try (HttpClient http = HttpClient.newHttpClient()) {
-var service = new ServiceConnection(http, URI.create(url.toString().replaceAll("/+$", "")), key.map(secret -> new Credentials.Key(TokenCheck.USER, secret)));
-List<Volume> volumes = new ArrayList<>();
-for (JsonNode id : service.get("/volumes").result("").path("volumes")) {
-volumes.add(withBricks(service.get("/volumes/" + id.asString("")).result("")));
-}
-return volumes;
-}
-}
+   * Lists the complete volumes of Setkeeper's own service, with their bricks.
+   *
+   * @param url the {@code resturl} of the StorageClass
+   * @param key the {@code restuserkey}, if the service has one
+   * @throws IllegalArgumentException if the URL is not one of HTTP
+   */
+  public static List<Volume> list(URI url, Optional<String> key) throws VolumeFailure {
+    if (url.getHost() == null || !List.of("http", "https").contains(url.getScheme())) {
+      throw new IllegalArgumentException(url + " is not a URL such as http://10.0.0.1:8080");
+    }
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      var service =
+          new ServiceConnection(
+              http,
+              URI.create(url.toString().replaceAll("/+$", "")),
+              key.map(secret -> new Credentials.Key(TokenCheck.USER, secret)));
+      List<Volume> volumes = new ArrayList<>();
+      for (JsonNode id : service.get("/volumes").result("").path("volumes")) {
+        volumes.add(withBricks(service.get("/volumes/" + id.asString("")).result("")));
+      }
+      return volumes;
+    }
+  }
 
-private static Volume withBricks(JsonNode json) {
-List<Brick> bricks = new ArrayList<>();
-for (JsonNode brick : json.path("bricks")) {
-bricks.add(new Brick(text(brick, "node"), text(brick, "host"), text(brick, "path")));
-}
-Instant created = Instant.parse(text(json, "created"));
-int size = json.path("size").asInt(0);
-return new Volume(text(json, "id"), text(json, "name"), size, json.path("gid").asInt(0), created, bricks);
-}
+  private static Volume withBricks(JsonNode json) {
+    List<Brick> bricks = new ArrayList<>();
+    for (JsonNode brick : json.path("bricks")) {
+      bricks.add(new Brick(text(brick, "node"), text(brick, "host"), text(brick, "path")));
+    }
+    Instant created = Instant.parse(text(json, "created"));
+    int size = json.path("size").asInt(0);
+    return new Volume(
+        text(json, "id"), text(json, "name"), size, json.path("gid").asInt(0), created, bricks);
+  }
 
-private static String text(JsonNode json, String field) { return json.path(field).asString(""); }
+  private static String text(JsonNode json, String field) {
+    return json.path(field).asString("");
+  }
 
-private Optional<Provisioned> named(String name) throws VolumeFailure {
+  private Optional<Provisioned> named(String name) throws VolumeFailure {
     for (JsonNode id : read("/volumes").path("volumes")) {
       Provisioned volume = volume(id.asString(""));
       if (volume.name().equals(name)) {
@@ -155,7 +162,9 @@ private Optional<Provisioned> named(String name) throws VolumeFailure {
   }
 
   private JsonNode read(String path) throws VolumeFailure {
-    return service.get(path).result("the volume service did not answer to GET %s: ".formatted(path));
+    return service
+        .get(path)
+        .result("the volume service did not answer to GET %s: ".formatted(path));
   }
 
   /** Follows an operation to its end, and returns the last answer. */

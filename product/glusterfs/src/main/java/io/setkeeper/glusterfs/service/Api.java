@@ -81,7 +81,8 @@ final class Api {
    * A repeated request gets the volume that exists. Without a name, nothing tells a repetition from
    * another claim's request.
    */
-  private Reply create(VolumeRequest request) throws RefusedRequest, GlusterFailure, InterruptedException {
+  private Reply create(VolumeRequest request)
+      throws RefusedRequest, GlusterFailure, InterruptedException {
     if (request.name().isPresent()) {
       String name = request.name().get();
       Pool pool = reader.read();
@@ -105,7 +106,8 @@ final class Api {
 
   private Reply volume(String id) throws RefusedRequest, GlusterFailure, InterruptedException {
     Pool pool = reader.read();
-    return Reply.json(Answers.volume(pool.volume(id).orElseThrow(RefusedRequest::idNotFound), pool));
+    return Reply.json(
+        Answers.volume(pool.volume(id).orElseThrow(RefusedRequest::idNotFound), pool));
   }
 
   private Reply delete(String id) throws RefusedRequest, GlusterFailure, InterruptedException {
@@ -118,7 +120,8 @@ final class Api {
   }
 
   /** Volumes share the disks below them, so that only the size in the books grows. */
-  private Reply expand(String id, int growth) throws RefusedRequest, GlusterFailure, InterruptedException {
+  private Reply expand(String id, int growth)
+      throws RefusedRequest, GlusterFailure, InterruptedException {
     Volume volume = reader.read().volume(id).orElseThrow(RefusedRequest::idNotFound);
     int size;
     try {
@@ -139,7 +142,8 @@ final class Api {
   private Reply queue(String id) throws RefusedRequest, InterruptedException {
     Operation operation =
         Operation.parse(id)
-            .orElseThrow(() -> new RefusedRequest(HttpURLConnection.HTTP_NOT_FOUND, "No operation " + id));
+            .orElseThrow(
+                () -> new RefusedRequest(HttpURLConnection.HTTP_NOT_FOUND, "No operation " + id));
     return switch (operations.progress(operation)) {
       case Operations.Progress.Pending() -> Reply.pending();
       case Operations.Progress.Failed(String reason) ->

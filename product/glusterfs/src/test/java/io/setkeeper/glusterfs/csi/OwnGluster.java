@@ -14,7 +14,7 @@ import java.util.List;
 record OwnGluster(Path folder, Process glusterd) implements AutoCloseable {
   static final String ADDRESS = "127.0.20.1";
 
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   static OwnGluster start(Path folder) throws IOException {
     Path settings =
@@ -45,7 +45,7 @@ record OwnGluster(Path folder, Process glusterd) implements AutoCloseable {
             .start();
     OwnGluster gluster = new OwnGluster(folder, glusterd);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> gluster.gluster("pool", "list").output().contains("Connected"));
     return gluster;
   }
@@ -66,7 +66,7 @@ record OwnGluster(Path folder, Process glusterd) implements AutoCloseable {
                 "--glusterd-sock=" + folder.resolve("cli"),
                 "--log-file=" + folder.resolve("cli.log")));
     command.addAll(List.of(arguments));
-    return new Processes(PATIENCE).run(command);
+    return new Processes(TIMEOUT).run(command);
   }
 
   @Override

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** The provisioner with an API server and a volume service of the test's own. */
 class ProvisionerTest {
-  private static final ConditionFactory PATIENCE = await().atMost(Duration.ofMinutes(5));
+  private static final ConditionFactory WAIT = await().atMost(Duration.ofMinutes(5));
 
   private KubernetesMockServer server;
   private KubernetesClient client;
@@ -106,7 +106,7 @@ class ProvisionerTest {
     service.refuses("No space left on any machine");
     loop.start();
     PersistentVolumeClaim claim = create(Recipe.claim());
-    PATIENCE.until(() -> service.requests().stream().filter("POST /volumes"::equals).count() > 1);
+    WAIT.until(() -> service.requests().stream().filter("POST /volumes"::equals).count() > 1);
     assertThat(events())
         .singleElement()
         .satisfies(
@@ -132,7 +132,7 @@ class ProvisionerTest {
     runner.run(task);
     // As if the provisioner had ended after the service's answer.
     var _ = client.persistentVolumes().delete();
-    PATIENCE.until(() -> client.persistentVolumes().list().getItems().isEmpty());
+    WAIT.until(() -> client.persistentVolumes().list().getItems().isEmpty());
     loop.start();
     assertThat(volumeOf(claim).getSpec().getCsi().getVolumeHandle())
         .isEqualTo(service.volumes().keySet().iterator().next());
@@ -145,10 +145,10 @@ class ProvisionerTest {
     PersistentVolumeClaim claim = create(Recipe.claim());
     PersistentVolume volume = volumeOf(claim);
     var _ = client.resource(claim).delete();
-    PATIENCE.until(() -> client.resource(claim).get() == null);
+    WAIT.until(() -> client.resource(claim).get() == null);
     assertThat(service.volumes()).hasSize(1);
     setPhase(volume, "Released");
-    PATIENCE.until(() -> client.persistentVolumes().list().getItems().isEmpty());
+    WAIT.until(() -> client.persistentVolumes().list().getItems().isEmpty());
     assertThat(service.volumes()).isEmpty();
   }
 
@@ -179,8 +179,7 @@ class ProvisionerTest {
             .inNamespace("default")
             .withName(claim.getMetadata().getName())
             .editStatus(bound -> PersistentVolumes.withCapacity(bound, 100));
-    PATIENCE.until(
-        () -> Sizes.of(150).equals(client.resource(claim).get().getStatus().getCapacity()));
+    WAIT.until(() -> Sizes.of(150).equals(client.resource(claim).get().getStatus().getCapacity()));
     assertThat(service.volumes().values().iterator().next().path("size").asInt()).isEqualTo(150);
     assertThat(client.resource(volume).get().getSpec().getCapacity()).isEqualTo(Sizes.of(150));
   }
@@ -240,8 +239,7 @@ class ProvisionerTest {
   }
 
   private PersistentVolume volumeOf(PersistentVolumeClaim claim) {
-    return PATIENCE
-        .until(
+    return WAIT.until(
             () ->
                 client.persistentVolumes().list().getItems().stream()
                     .filter(volume -> Observed.isFor(volume, claim.getMetadata().getUid()))

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * loopback address. The system's glusterd is not touched.
  */
 final class GlusterPool implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private final Path folder;
   private final List<Process> daemons = new ArrayList<>();
@@ -126,14 +126,14 @@ final class GlusterPool implements AutoCloseable {
   void awaitDaemon(int machine) {
     Gluster gluster = new Gluster("gluster", Optional.of(socket(machine)));
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreException(GlusterFailure.class)
         .until(() -> !gluster.peers().isEmpty());
   }
 
   void awaitConnected(int machines) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> assertThat(gluster().peers()).hasSize(machines).allMatch(Peer::connected));
   }
@@ -142,7 +142,7 @@ final class GlusterPool implements AutoCloseable {
   void stopDaemon(int machine) throws InterruptedException {
     Process daemon = daemons.remove(machine);
     daemon.destroy();
-    assertThat(daemon.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(daemon.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   static void run(String... command) throws IOException, InterruptedException {

@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Asks the service what Kubernetes' provisioner asks, in the same order. */
 final class HeketiClient implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final JsonMapper JSON = JsonMapper.shared();
 
   private final HttpClient http = HttpClient.newHttpClient();
@@ -77,7 +77,7 @@ final class HeketiClient implements AutoCloseable {
   HttpResponse<String> end(String queue) {
     AtomicReference<HttpResponse<String>> last = new AtomicReference<>();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               last.set(send("GET", queue, ""));

@@ -81,8 +81,11 @@ class RefusedRequestsTest {
     service.restart(Optional.of("secret"));
     client = service.client();
 
-    assertThat(VolumeServiceClient.list(service.url(), Optional.of("secret"))).extracting(Volume::name).containsExactly("mine");
-assertThatThrownBy(() -> VolumeServiceClient.list(service.url(), Optional.of("guess"))).hasMessageContaining("restuserkey");
+    assertThat(VolumeServiceClient.list(service.url(), Optional.of("secret")))
+        .extracting(Volume::name)
+        .containsExactly("mine");
+    assertThatThrownBy(() -> VolumeServiceClient.list(service.url(), Optional.of("guess")))
+        .hasMessageContaining("restuserkey");
   }
 
   @Test

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  */
 class VolumeApiTest {
   private static final String UNKNOWN = "ffffffffffffffffffffffffffffffff";
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir private Path folder = Path.of("");
   private RunningService service;
@@ -167,7 +167,7 @@ class VolumeApiTest {
     service.restart(Optional.empty());
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> assertThat(gluster.volumes()).containsExactlyInAnyOrder("mine", "foreign"));
   }

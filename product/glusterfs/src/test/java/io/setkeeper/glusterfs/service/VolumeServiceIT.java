@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 @Needs(Need.GLUSTERFS)
 class VolumeServiceIT {
   private static final int MACHINES = 3;
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   @TempDir private static Path folder = Path.of("");
   private static GlusterPool pool;
@@ -161,7 +161,7 @@ class VolumeServiceIT {
         other.start("POST", "/volumes", HeketiClient.request("", 1));
       }
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(50))
           .until(() -> !pool.gluster().volumes().isEmpty());
     }
@@ -172,7 +172,7 @@ class VolumeServiceIT {
     client = new HeketiClient(service.url());
 
     assertThat(client.get("/volumes").path("volumes")).isEmpty();
-    await().atMost(PATIENCE).until(() -> pool.gluster().volumes().isEmpty());
+    await().atMost(TIMEOUT).until(() -> pool.gluster().volumes().isEmpty());
   }
 
   @Test
@@ -188,7 +188,7 @@ class VolumeServiceIT {
       client.close();
       client = new HeketiClient(service.url());
 
-      await().atMost(PATIENCE).until(() -> !Files.exists(left.root()));
+      await().atMost(TIMEOUT).until(() -> !Files.exists(left.root()));
     }
     try (MountedVolume again = mount(name)) {
       assertThat(again.root().resolve("a")).hasContent("data");

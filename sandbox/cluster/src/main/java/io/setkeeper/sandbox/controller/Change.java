@@ -33,7 +33,7 @@ public sealed interface Change {
   record DeleteFolder(Path folder, String provisioner) implements Change {}
 
   /** Changes nothing, and requests another pass at this time. */
-  record LookAgain(Instant at) implements Change {}
+  record Requeue(Instant at) implements Change {}
 
   /** Writes an Event. */
   record Say(Note note) implements Change {}

@@ -116,8 +116,8 @@ public final class Loop implements AutoCloseable {
   private static Optional<Instant> nextPass(List<List<Change>> batches) {
     return batches.stream()
         .flatMap(List::stream)
-        .filter(Change.LookAgain.class::isInstance)
-        .map(change -> ((Change.LookAgain) change).at())
+        .filter(Change.Requeue.class::isInstance)
+        .map(change -> ((Change.Requeue) change).at())
         .min(Instant::compareTo);
   }
 

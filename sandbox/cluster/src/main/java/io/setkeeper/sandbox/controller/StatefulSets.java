@@ -126,7 +126,7 @@ final class StatefulSets {
       return false;
     }
     if (new PodObject(pod).isRunningAndReady() && !SetStatus.available(view, pod)) {
-      changes.add(new Change.LookAgain(SetStatus.availableAt(view, pod)));
+      changes.add(new Change.Requeue(SetStatus.availableAt(view, pod)));
     }
     return SetStatus.available(view, pod);
   }

@@ -63,7 +63,7 @@ public final class Writer {
       case Change.MakeFolder make -> make(make.folder(), storageOf(make.provisioner()));
       case Change.DeleteFolder delete ->
           deleteTree(delete.folder(), storageOf(delete.provisioner()));
-      case Change.LookAgain _ -> {}
+      case Change.Requeue _ -> {}
       case Change.Say say -> recorder.write(say.note());
     }
   }

@@ -2,6 +2,7 @@ package io.setkeeper.sandbox.kinds;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.store.Column;
+import io.setkeeper.system.DurationText;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
@@ -42,7 +43,7 @@ final class Columns {
   }
 
   static String age(String time, Instant now) {
-    return time.isEmpty() ? "<unknown>" : Ages.between(Instant.parse(time), now);
+    return time.isEmpty() ? "<unknown>" : DurationText.age(Instant.parse(time), now);
   }
 
   /** A column with the text at the path. */

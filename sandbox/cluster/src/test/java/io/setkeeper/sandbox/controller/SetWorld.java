@@ -102,7 +102,7 @@ final class SetWorld {
         case Change.Delete delete -> done.addAll(delete(delete.object()));
         case Change.UpdateStatus status -> set.set("status", status.object().path("status"));
         case Change.Update update -> done.add("update " + words(update.object()));
-        case Change.LookAgain again -> done.add("look again at " + again.at());
+        case Change.Requeue again -> done.add("look again at " + again.at());
         case Change.MakeFolder _, Change.DeleteFolder _, Change.Say _ -> {}
       }
     }

@@ -43,7 +43,7 @@ final class AutomaticMongod {
     this.machine = machine;
     this.nativeProgramsRun = nativeProgramsRun;
     this.out = out;
-    this.condaForge = new CondaForge(environment, ToolRun.Pace.USUAL, out);
+    this.condaForge = new CondaForge(environment, ToolRun.Timing.USUAL, out);
   }
 
   MongodProgram choose() {

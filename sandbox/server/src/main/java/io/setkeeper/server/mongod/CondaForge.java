@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  *
  * @param out receives lines for the user
  */
-record CondaForge(Environment environment, ToolRun.Pace pace, Consumer<String> out) {
+record CondaForge(Environment environment, ToolRun.Timing timing, Consumer<String> out) {
   /** The tools that can install from the channel. */
   List<CondaTool> tools() {
     return CondaTool.find(environment);
@@ -62,7 +62,7 @@ record CondaForge(Environment environment, ToolRun.Pace pace, Consumer<String> o
         new ToolRun(
             environment,
             log,
-            pace,
+            timing,
             passed ->
                 out.accept(
                     "mongod: %s is still at work (%d s)"

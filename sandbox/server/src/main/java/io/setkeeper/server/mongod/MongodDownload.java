@@ -65,8 +65,7 @@ final class MongodDownload implements AutoCloseable {
   static MongodDownload open(String path, Environment environment, Duration timeout)
       throws IOException {
     String address = server(environment) + path;
-    return new MongodDownload(
-        address, environment, RemoteFile.open(address, environment, timeout));
+    return new MongodDownload(address, environment, RemoteFile.open(address, environment, timeout));
   }
 
   /** Whether the server answers that it has no such archive. */

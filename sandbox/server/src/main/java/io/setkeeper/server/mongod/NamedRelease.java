@@ -23,7 +23,7 @@ record NamedRelease(MongodCache cache, PublishedReleases published, CondaForge c
     return new NamedRelease(
         MongodCache.of(environment),
         new PublishedReleases(environment, Machine.here(), TIMEOUT, out),
-        new CondaForge(environment, ToolRun.Pace.USUAL, out));
+        new CondaForge(environment, ToolRun.Timing.USUAL, out));
   }
 
   /**

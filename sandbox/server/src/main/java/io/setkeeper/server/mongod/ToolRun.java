@@ -22,7 +22,7 @@ final class ToolRun {
 
   private final Environment environment;
   private final Path log;
-  private final Pace pace;
+  private final Timing timing;
   private final Consumer<Duration> progress;
   private final long start = System.nanoTime();
   private Optional<Process> current = Optional.empty();
@@ -34,8 +34,8 @@ final class ToolRun {
    * @param report the time between two reports of progress
    * @param limit the time after which the tool counts as hanging
    */
-  record Pace(Duration report, Duration limit) {
-    static final Pace USUAL = new Pace(Duration.ofSeconds(10), Duration.ofMinutes(10));
+  record Timing(Duration report, Duration limit) {
+    static final Timing USUAL = new Timing(Duration.ofSeconds(10), Duration.ofMinutes(10));
   }
 
   /**
@@ -44,10 +44,10 @@ final class ToolRun {
    * @param log receives the output of the commands
    * @param progress receives the time that has passed
    */
-  ToolRun(Environment environment, Path log, Pace pace, Consumer<Duration> progress) {
+  ToolRun(Environment environment, Path log, Timing timing, Consumer<Duration> progress) {
     this.environment = environment;
     this.log = log;
-    this.pace = pace;
+    this.timing = timing;
     this.progress = progress;
   }
 
@@ -59,9 +59,9 @@ final class ToolRun {
   void run(List<String> command) throws IOException, InterruptedException {
     Process process = start(command);
     process.getOutputStream().close(); // a tool that asks a question fails, and does not wait
-    while (!process.waitFor(pace.report())) {
+    while (!process.waitFor(timing.report())) {
       Duration passed = Duration.ofNanos(System.nanoTime() - start);
-      if (passed.compareTo(pace.limit()) >= 0) {
+      if (passed.compareTo(timing.limit()) >= 0) {
         throw new IOException("not done after %d s".formatted(passed.toSeconds()));
       }
       progress.accept(passed);

@@ -198,11 +198,11 @@ class CondaForgeTest {
   void aToolThatHangsIsEndedWithItsChildren() throws Exception {
     Path child = folder.resolve("child");
     tool("micromamba", INSTALLS + "sleep 600 & echo $! >'%s'; wait".formatted(child));
-    ToolRun.Pace pace = new ToolRun.Pace(Duration.ofMillis(100), Duration.ofSeconds(3));
+    ToolRun.Timing timing = new ToolRun.Timing(Duration.ofMillis(100), Duration.ofSeconds(3));
     List<String> reasons = new ArrayList<>(List.of("offline"));
 
     assertThat(
-            new CondaForge(environment(), pace, told::add)
+            new CondaForge(environment(), timing, told::add)
                 .fetch(new WantedVersion("8.0"), MongodCache.of(environment()), reasons))
         .isEmpty();
     assertThat(reasons).last().asString().contains("micromamba", "not done after");

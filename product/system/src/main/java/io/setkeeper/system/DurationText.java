@@ -1,20 +1,26 @@
-package io.setkeeper.sandbox.kinds;
+package io.setkeeper.system;
 
 import java.time.Duration;
 import java.time.Instant;
 
-/** The durations that kubectl prints. They have at most two units, and get coarser with length. */
-final class Ages {
+/** Durations as a person reads them. */
+public final class DurationText {
   private static final int HOURS_PER_DAY = 24;
   private static final int DAYS_PER_YEAR = 365;
 
-  private Ages() {}
+  private DurationText() {}
+
+  /** Formats a measured time for a sentence: {@code 30 s}, {@code 4 min 12 s}. */
+  public static String exact(Duration time) {
+    long minutes = time.toMinutes();
+    return (minutes > 0 ? minutes + " min " : "") + time.toSecondsPart() + " s";
+  }
 
   /**
-   * Formats a duration: {@code 5s}, {@code 2m30s}, {@code 15m}, {@code 3h20m}, {@code 20h}, {@code
-   * 2d3h}, {@code 400d}.
+   * Formats an age as kubectl does in a table, coarser as it grows: {@code 5s}, {@code 2m30s},
+   * {@code 15m}, {@code 3h20m}, {@code 20h}, {@code 2d3h}, {@code 400d}.
    */
-  static String between(Instant from, Instant to) {
+  public static String age(Instant from, Instant to) {
     long seconds = Duration.between(from, to).toSeconds();
     if (seconds < -1) {
       return "<invalid>";
