@@ -20,9 +20,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The client of the set that an operation changes. */
-public record SetClient(Kube kube, Place place, MongoSet set, StatusReader observer) implements AutoCloseable {
+public record SetClient(Kube kube, Place place, MongoSet set, StatusReader observer)
+    implements AutoCloseable {
   /** Reads the present state. This takes seconds if a member does not answer. */
   public ObservedSet look() {
+    ObservedSet seen = readOnce();
+    // The problems are read before the pods. If a deleted pod has gone in between, its failure
+    // would count against its successor. So a halt is confirmed by a second read.
+    return seen.forPlan().isHalted() ? readOnce() : seen;
+  }
+
+  private ObservedSet readOnce() {
     StatusSnapshot picture = observer.look();
     ObjectNode object = kube.find(statefulSet()).orElseThrow(set::gone);
     return new ObservedSet(object, set.container(), observer.snapshot(), picture.status(), pods());
