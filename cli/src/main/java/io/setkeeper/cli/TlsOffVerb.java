@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.operations.tls.TlsRequest;
 import io.setkeeper.operations.tls.TlsSwitch;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -32,12 +33,9 @@ final class TlsOffVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    TlsRequest request = new TlsRequest.Off(forClients);
     return set.with(
         ClusterRights.TO_SWITCH_TLS,
-        opened -> {
-          new TlsSwitch(opened.kube(), opened.place(), opened.set(), steps.timeout(), out::println)
-              .off(forClients, steps.dryRun());
-          return ExitCode.OK;
-        });
+        opened -> steps.run(opened, target -> TlsSwitch.of(target, request), out));
   }
 }

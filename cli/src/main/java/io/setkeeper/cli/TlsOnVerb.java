@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.operations.tls.TlsRequest;
 import io.setkeeper.operations.tls.TlsSecret;
 import io.setkeeper.operations.tls.TlsSwitch;
 import io.setkeeper.remote.Refusal;
@@ -75,12 +76,9 @@ final class TlsOnVerb implements Callable<Integer> {
             name ->
                 new TlsSecret(
                     name, certificate.orElse(TlsSecret.CERTIFICATE), ca.orElse(TlsSecret.CA)));
+    TlsRequest request = new TlsRequest.On(named, require, anyClient, shutOut);
     return set.with(
         ClusterRights.TO_SWITCH_TLS,
-        opened -> {
-          new TlsSwitch(opened.kube(), opened.place(), opened.set(), steps.timeout(), out::println)
-              .on(new TlsSwitch.Choice(named, require, anyClient, shutOut), steps.dryRun());
-          return ExitCode.OK;
-        });
+        opened -> steps.run(opened, target -> TlsSwitch.of(target, request), out));
   }
 }

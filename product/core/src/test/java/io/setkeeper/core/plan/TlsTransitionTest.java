@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The roads between the modes of TLS, and every mixture of pods on them. */
+/** The paths between the modes of TLS, and every mixture of pods on them. */
 class TlsTransitionTest {
   private static final TlsUse PLAIN = TlsUse.of(TlsMode.DISABLED);
 
@@ -90,7 +90,7 @@ class TlsTransitionTest {
   }
 
   @Test
-  void theRoadIsThatOfMongoDbsManual() {
+  void thePathIsThatOfMongoDbsManual() {
     List<TlsUse> up = TlsTransition.steps(PLAIN, TlsMode.REQUIRE);
 
     assertThat(up)

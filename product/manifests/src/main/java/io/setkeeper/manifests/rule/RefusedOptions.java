@@ -4,6 +4,7 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.option.OptionEditor;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.template.RemovedOptions;
 import java.util.Optional;
@@ -27,11 +28,15 @@ final class RefusedOptions implements Rule.OfSet {
                     || RemovedOptions.isRefused(option, set.member().version()))
         .flatMap(
             removed ->
-                new OptionEdits(set, bundle)
-                    .remove(
-                        option,
-                        "mongod without " + name(option),
-                        removed.reason() + "; a mongod with it does not start"));
+                new OptionEditor(set.template(), set.member())
+                    .remove(option)
+                    .map(
+                        edit ->
+                            edit.step(
+                                set,
+                                bundle,
+                                "mongod without " + name(option),
+                                removed.reason() + "; a mongod with it does not start")));
   }
 
   private static String name(MongodOption option) {

@@ -1,77 +1,61 @@
 package io.setkeeper.operations.tls;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.template.Origin;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.StepResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The refusal for a mongod whose options are not on the command line in its StatefulSet. It has the
- * lines to write by hand.
- */
+/** The steps that a person must make if mongod's options can't be changed in the StatefulSet. */
 final class ManualTlsSteps {
   private ManualTlsSteps() {}
 
   /**
-   * The refusal; empty if the options can be changed in the StatefulSet.
+   * Checks that the operation can make all steps itself.
    *
-   * @param restart the command that replaces the pods
+   * @throws BlockedException with the lines to write by hand
    */
-  static Optional<Refusal> of(PodTemplate template, TlsGoal goal, String restart) {
-    List<TlsUse> steps = goal.uses(template);
-    return template
-        .member()
-        .filter(_ -> !steps.isEmpty())
-        .flatMap(
-            mongod ->
-                place(mongod)
-                    .map(
-                        place ->
-                            new Refusal(
-                                "mongod has options in %s, which this command does not change"
-                                    .formatted(place),
-                                "Make these changes by hand. After each one, run %s, and wait until all members are back:\n%s"
-                                    .formatted(
-                                        restart,
-                                        lines(
-                                            steps,
-                                            goal.lines(template),
-                                            mongod.has("--config"))))));
-  }
-
-  private static String lines(List<TlsUse> steps, TlsLines text, boolean isFile) {
-    List<String> lines = new ArrayList<>();
-    for (TlsUse use : steps) {
-      lines.add(
-          "  %d. %s; %s with %s"
-              .formatted(
-                  lines.size() + 1,
-                  isFile ? text.section(use.mode()) : text.options(use.mode()),
-                  text.clients(),
-                  text.variables(use)));
+  static void requireNone(PodTemplate template, TlsGoal goal) {
+    Optional<Mongod> member = template.member();
+    if (member.isEmpty()) {
+      return;
     }
-    lines.add("  From the first step on: " + text.volume());
-    return String.join("\n", lines);
+    Mongod mongod = member.get();
+    List<TlsUse> uses = goal.uses(template);
+    List<TlsUse> steps = uses.isEmpty() ? List.of(TlsUse.of(goal.mode())) : uses;
+    boolean isAllShown =
+        !mongod.has("--config") && mongod.has("--replSet") && mongod.gaps().isEmpty();
+    if ((uses.isEmpty() || isAllShown)
+        && steps.stream().allMatch(use -> goal.canEdit(template, use))) {
+      return;
+    }
+    TlsLines text = goal.lines(template);
+    List<StepReason> lines = new ArrayList<>();
+    for (TlsUse use : steps) {
+      String options = mongod.has("--config") ? text.section(use.mode()) : text.options(use.mode());
+      lines.add(
+          TlsReason.MANUAL_STEP.with(
+              lines.size() + 1, options, text.clients(), text.variables(use)));
+    }
+    lines.add(TlsReason.MANUAL_VOLUME.with(text.volume()));
+    throw new BlockedException(
+        new StepResult.Blocked(TlsReason.OPTIONS_ELSEWHERE.with(place(mongod)), false, lines));
   }
 
-  /** Where options are that this command can't change. */
-  private static Optional<String> place(Mongod mongod) {
+  /** Where the options are, as a fact of a reason. */
+  private static Object place(Mongod mongod) {
     return mongod.options().stream()
         .map(MongodOption::origin)
         .filter(origin -> !(origin instanceof Origin.Item))
         .findFirst()
-        .map(Origin::described)
+        .<Object>map(Origin::described)
         .or(() -> mongod.value("--config"))
-        .or(() -> mongod.has("--replSet") ? Optional.empty() : Optional.of("its image"))
-        .or(
-            () ->
-                mongod.gaps().stream()
-                    .findFirst()
-                    .map(_ -> "a place that is not in the StatefulSet"));
+        .orElse((mongod.has("--replSet") ? TlsReason.IN_UNKNOWN_PLACE : TlsReason.IN_IMAGE).with());
   }
 }

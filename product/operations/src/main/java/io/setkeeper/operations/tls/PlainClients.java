@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The clients that are connected to a mongod without TLS. With {@code preferTLS}, mongod logs each
- * such connection, and no command of MongoDB tells them. So this knows as much as the log has.
+ * such connection, and no command of MongoDB lists them. So this knows as much as the log has.
  */
 final class PlainClients {
   private static final int ACCEPTED = 22943;

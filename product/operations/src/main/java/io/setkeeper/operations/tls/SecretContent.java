@@ -4,8 +4,8 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.mongodb.TlsSettings;
+import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.PrivateFolder;
-import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +13,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,28 +25,23 @@ record SecretContent(TlsSecret secret, Map<String, String> files) {
   /**
    * Reads the Secret.
    *
-   * @throws Refusal if it does not exist, or lacks a file
+   * @throws BlockedException if it does not exist, or lacks a file
    */
   static SecretContent read(Kube kube, String namespace, TlsSecret secret) {
     ObjectNode object =
         kube.find(Ref.to(Kind.SECRET, namespace, secret.name()))
             .orElseThrow(
                 () ->
-                    new Refusal(
-                        "There is no Secret '%s' in namespace '%s'"
-                            .formatted(secret.name(), namespace),
-                        "Create it with cert-manager, or: kubectl create secret generic %s -n %s --from-file=%s --from-file=%s"
-                            .formatted(
-                                secret.name(), namespace, secret.certificate(), secret.ca())));
+                    new BlockedException(
+                        TlsReason.NO_SECRET.with(
+                            secret.name(), secret.certificate(), secret.ca())));
     Map<String, String> files = Fields.strings(object, "data");
     for (String key : List.of(secret.certificate(), secret.ca())) {
       if (!files.containsKey(key)) {
-        throw new Refusal(
-            "The Secret %s has no key '%s'. It has %s"
-                .formatted(secret.name(), key, new TreeSet<>(files.keySet())),
-            key.equals(secret.ca())
-                ? "Add the certificate of the CA, or name the key that has it: --ca KEY"
-                : "mongod reads the certificate and its key from one file. cert-manager writes it with additionalOutputFormats: [{type: CombinedPEM}]. Or name the key that has both: --certificate KEY");
+        TlsReason code =
+            key.equals(secret.ca()) ? TlsReason.NO_CA_KEY : TlsReason.NO_CERTIFICATE_KEY;
+        throw new BlockedException(
+            code.with(secret.name(), key, files.keySet().stream().sorted().toList()));
       }
     }
     return new SecretContent(secret, files);

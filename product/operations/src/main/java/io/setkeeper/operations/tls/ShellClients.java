@@ -1,5 +1,6 @@
 package io.setkeeper.operations.tls;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.ShellOfMongo;
 import java.util.List;
@@ -14,17 +15,13 @@ final class ShellClients {
 
   private ShellClients() {}
 
-  /** Each one with its remedy. */
-  static List<String> in(PodTemplate template) {
+  static List<StepReason> in(PodTemplate template) {
     return template.allContainers().stream()
         .flatMap(
             container ->
                 ShellOfMongo.calls(container)
                     .filter(call -> isPlain(String.join(" ", call.command())))
-                    .map(
-                        call ->
-                            "the %s of container %s calls MongoDB's shell without TLS: add --tls --tlsCAFile, or use a tcpSocket probe"
-                                .formatted(call.name(), container.name())))
+                    .map(call -> TlsReason.PLAIN_SHELL.with(call.name(), container.name())))
         .toList();
   }
 

@@ -1,53 +1,64 @@
 package io.setkeeper.operations.tls;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.OldRollOutChecks;
+import io.setkeeper.operations.RollOutChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What must hold before a step. Each obstacle is a sentence with its remedy.
+ * What must hold before a step. Pure.
  *
  * @param faults what is wrong with the files in the Secret
- * @param plainClients reads which clients are connected without TLS
+ * @param sparesClients whether a client without TLS keeps the set from requiring it
  */
-record TlsChecks(TlsGoal goal, List<String> faults, Supplier<List<String>> plainClients) {
-  /** What is in the way of the pods with this mode. */
-  List<String> obstacles(ObservedSet set, PodTemplate template, TlsMode next) {
-    List<String> found = new ArrayList<>(OldRollOutChecks.obstacles(set, template));
+record TlsChecks(TlsGoal goal, List<String> faults, boolean sparesClients) {
+  /** Whether the step to this mode depends on the clients that are connected. */
+  boolean dependsOnClients(TlsMode next) {
+    return sparesClients && next == TlsMode.REQUIRE;
+  }
+
+  /**
+   * What is in the way of the pods with this mode.
+   *
+   * @param plainClients the clients without TLS on which the step depends
+   */
+  List<StepReason> obstacles(
+      ObservedSet set, PodTemplate template, TlsMode next, List<String> plainClients) {
+    List<StepReason> found = new ArrayList<>(RollOutChecks.obstacles(set, template));
     if (next != TlsMode.DISABLED) {
-      goal.secret()
-          .ifPresent(
-              secret ->
-                  faults.forEach(
-                      fault -> found.add("Secret %s: %s".formatted(secret.name(), fault))));
-      volume(template).ifPresent(found::add);
+      faults.forEach(fault -> found.add(TlsReason.FAULTY_SECRET.with(secretName(), fault)));
+      if (isVolumeNameTaken(template)) {
+        found.add(TlsReason.VOLUME_NAME_TAKEN.with());
+      }
     }
     if (!next.connectsWithTls() && usesMemberCertificates(template)) {
-      found.add(
-          "the members log in to each other by certificates, and need TLS for that: change --clusterAuthMode to keyFile first");
+      found.add(TlsReason.MEMBER_CERTIFICATES.with());
     }
     if (next == TlsMode.REQUIRE) {
       found.addAll(ShellClients.in(template));
-      clients().ifPresent(found::add);
+    }
+    if (!plainClients.isEmpty()) {
+      found.add(TlsReason.PLAIN_CLIENTS.with(plainClients));
     }
     return List.copyOf(found);
   }
 
-  private Optional<String> clients() {
-    List<String> clients = plainClients.get();
-    return clients.isEmpty()
+  /** Why a pod that has failed would fail again; empty if nothing is known. */
+  Optional<StepReason> faultySecret() {
+    return faults.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            "clients are connected without TLS: %s. Let them connect with tls=true, or shut them out with --shut-out"
-                .formatted(String.join(", ", clients)));
+        : Optional.of(TlsReason.POD_CANT_USE_SECRET.with(secretName(), String.join("; ", faults)));
+  }
+
+  private String secretName() {
+    return goal.secret().map(TlsSecret::name).orElse("");
   }
 
   private static boolean usesMemberCertificates(PodTemplate template) {
@@ -58,8 +69,8 @@ record TlsChecks(TlsGoal goal, List<String> faults, Supplier<List<String>> plain
         .isPresent();
   }
 
-  /** Another volume with the name that this command, and the chart, give theirs. */
-  private Optional<String> volume(PodTemplate template) {
+  /** Whether another volume has the name that this operation, and the chart, give theirs. */
+  private boolean isVolumeNameTaken(PodTemplate template) {
     List<String> ours =
         Stream.of(goal.secret(), PresentTls.of(template).secret())
             .flatMap(Optional::stream)
@@ -67,8 +78,6 @@ record TlsChecks(TlsGoal goal, List<String> faults, Supplier<List<String>> plain
             .toList();
     return Fields.objects(template.spec(), "volumes").stream()
         .filter(volume -> Json.text(volume, "name").equals(TlsPatch.VOLUME))
-        .filter(volume -> !ours.contains(Json.text(volume, "secret", "secretName")))
-        .findFirst()
-        .map(_ -> "the pods have another volume with the name tls: give it another name");
+        .anyMatch(volume -> !ours.contains(Json.text(volume, "secret", "secretName")));
   }
 }

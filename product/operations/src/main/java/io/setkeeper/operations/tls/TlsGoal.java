@@ -45,6 +45,11 @@ record TlsGoal(TlsMode mode, Optional<TlsSecret> secret, boolean anyClient) {
         : steps;
   }
 
+  /** Whether mongod's options can be changed for one of these steps. */
+  boolean canEdit(PodTemplate template, TlsUse use) {
+    return TlsOptions.edited(template, use.mode(), secret, anyClient).isPresent();
+  }
+
   /** The patch for one of these steps; empty if the template is like that already. */
   Optional<ObjectNode> patch(PodTemplate template, TlsUse use) {
     return TlsPatch.of(template, use, secret, anyClient);

@@ -1,7 +1,13 @@
 package io.setkeeper.operations.tls;
 
+import static io.setkeeper.operations.tls.TlsPatch.MONGOD_FOLDER;
+import static io.setkeeper.operations.tls.TlsPatch.SIDECAR_FOLDER;
+
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.operations.ManifestAdvice;
+import io.setkeeper.operations.ObservedSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,20 +20,37 @@ import java.util.Optional;
  * @param hasBackups whether a container makes backups
  */
 record TlsLines(Optional<TlsSecret> secret, boolean anyClient, boolean hasBackups) {
-  private static final String ANY_CLIENT = "--tlsAllowConnectionsWithoutCertificates";
+  /** What a mode means for members and clients. */
+  static StepReason meaning(TlsMode mode) {
+    return switch (mode) {
+      case DISABLED -> TlsReason.NOBODY_USES_TLS.with();
+      case ALLOW -> TlsReason.MEMBERS_ACCEPT_TLS.with();
+      case PREFER -> TlsReason.MEMBERS_USE_TLS.with();
+      case REQUIRE -> TlsReason.CLIENTS_NEED_TLS.with();
+    };
+  }
+
+  /** What a set has reached, and what a person should do next. */
+  List<StepReason> summary(ObservedSet set, TlsUse use) {
+    List<StepReason> summary = new ArrayList<>();
+    summary.add(TlsReason.REACHED.with(use.mode(), meaning(use.mode())));
+    if (use.mode() == TlsMode.PREFER) {
+      summary.add(TlsReason.REQUIRE_NEXT.with());
+    }
+    if (use.mode().connectsWithTls() && !anyClient) {
+      summary.add(TlsReason.CLIENTS_NEED_CERTIFICATES.with());
+    }
+    summary.add(ManifestAdvice.of(set, manifest(use), values(use)));
+    return summary;
+  }
 
   /** The options on mongod's command line. */
   String options(TlsMode mode) {
-    List<String> words = new ArrayList<>(List.of("--tlsMode " + mode));
-    secret.ifPresent(
-        files -> {
-          words.add("--tlsCertificateKeyFile " + certificate(files));
-          words.add("--tlsCAFile " + ca(files));
-        });
-    if (anyClient) {
-      words.add(ANY_CLIENT);
-    }
-    return String.join(" ", words);
+    return String.join(
+        " ",
+        TlsOptions.of(mode, secret, MONGOD_FOLDER, anyClient).stream()
+            .flatMap(List::stream)
+            .toList());
   }
 
   /** The same in mongod's config file. */
@@ -35,8 +58,8 @@ record TlsLines(Optional<TlsSecret> secret, boolean anyClient, boolean hasBackup
     List<String> entries = new ArrayList<>(List.of("mode: " + mode));
     secret.ifPresent(
         files -> {
-          entries.add("certificateKeyFile: " + certificate(files));
-          entries.add("CAFile: " + ca(files));
+          entries.add("certificateKeyFile: " + MONGOD_FOLDER + "/" + files.certificate());
+          entries.add("CAFile: " + MONGOD_FOLDER + "/" + files.ca());
         });
     if (anyClient) {
       entries.add("allowConnectionsWithoutCertificates: true");
@@ -45,59 +68,51 @@ record TlsLines(Optional<TlsSecret> secret, boolean anyClient, boolean hasBackup
   }
 
   /** The containers that connect to the mongods. */
-  String clients() {
-    return hasBackups ? "the sidecar and the container of the backups" : "the sidecar";
+  StepReason clients() {
+    return (hasBackups ? TlsReason.SIDECAR_AND_BACKUPS : TlsReason.SIDECAR).with();
   }
 
   /** The variables of these containers. */
-  String variables(TlsUse use) {
+  StepReason variables(TlsUse use) {
     return use.sidecars()
         ? secret
             .map(
                 files ->
-                    "MONGO_SSL_ENABLED \"true\", MONGO_TLS_CA %s/%s, MONGO_TLS_CERT %s/%s"
-                        .formatted(
-                            TlsPatch.SIDECAR_FOLDER,
-                            files.ca(),
-                            TlsPatch.SIDECAR_FOLDER,
-                            files.certificate()))
-            .orElse("MONGO_SSL_ENABLED \"true\", with the present files")
-        : "no MONGO_SSL_ENABLED and no MONGO_TLS_…";
+                    TlsReason.VARIABLES.with(
+                        SIDECAR_FOLDER + "/" + files.ca(),
+                        SIDECAR_FOLDER + "/" + files.certificate()))
+            .orElse(TlsReason.PRESENT_VARIABLES.with())
+        : TlsReason.NO_VARIABLES.with();
   }
 
   /** The volume, and where the containers mount it. */
-  String volume() {
+  StepReason volume() {
     return secret
         .map(
             files ->
-                "the volume {name: %s, secret: {secretName: %s, defaultMode: 0444}}, which mongod mounts at %s and %s at %s"
-                    .formatted(
-                        TlsPatch.VOLUME,
-                        files.name(),
-                        TlsPatch.MONGOD_FOLDER,
-                        clients(),
-                        TlsPatch.SIDECAR_FOLDER))
-        .orElse("the present volumes");
+                TlsReason.VOLUME.with(
+                    TlsPatch.VOLUME, files.name(), MONGOD_FOLDER, clients(), SIDECAR_FOLDER))
+        .orElse(TlsReason.PRESENT_VOLUMES.with());
   }
 
-  /** The pod template, in one sentence. */
-  String manifest(TlsUse use) {
+  private StepReason manifest(TlsUse use) {
     return use.mode() == TlsMode.DISABLED
-        ? "mongod without --tls… options, %s without MONGO_SSL_ENABLED and MONGO_TLS_…, and no volume for them"
-            .formatted(clients())
-        : "mongod with %s; %s with %s; %s"
-            .formatted(options(use.mode()), clients(), variables(use), volume());
+        ? TlsReason.MANIFEST_WITHOUT_TLS.with(clients())
+        : TlsReason.MANIFEST.with(options(use.mode()), clients(), variables(use), volume());
   }
 
-  /**
-   * The values of Setkeeper's chart, in one line. Helm replaces lists, so it has only what changes
-   * in one.
-   */
-  String values(TlsUse use) {
-    if (use.mode() == TlsMode.DISABLED) {
-      return "tls.secret \"\""
-          + (anyClient ? ", and remove %s from mongod.args".formatted(ANY_CLIENT) : "");
-    }
+  /** The values of Setkeeper's chart. Helm replaces lists, so it has only what changes in one. */
+  private StepReason values(TlsUse use) {
+    boolean isOff = use.mode() == TlsMode.DISABLED;
+    List<String> values = isOff ? List.of("tls.secret \"\"") : values(use.mode());
+    TlsReason withArgument =
+        isOff ? TlsReason.VALUES_WITHOUT_ARGUMENT : TlsReason.VALUES_AND_ARGUMENT;
+    return anyClient
+        ? withArgument.with(values, TlsOptions.ANY_CLIENT)
+        : TlsReason.VALUES.with(values);
+  }
+
+  private List<String> values(TlsMode mode) {
     List<String> values = new ArrayList<>();
     secret.ifPresent(
         files -> {
@@ -109,18 +124,7 @@ record TlsLines(Optional<TlsSecret> secret, boolean anyClient, boolean hasBackup
             values.add("tls.ca " + files.ca());
           }
         });
-    values.add("tls.mode " + use.mode());
-    if (anyClient) {
-      values.add("and add %s to mongod.args".formatted(ANY_CLIENT));
-    }
-    return String.join(", ", values);
-  }
-
-  private static String certificate(TlsSecret files) {
-    return TlsPatch.MONGOD_FOLDER + "/" + files.certificate();
-  }
-
-  private static String ca(TlsSecret files) {
-    return TlsPatch.MONGOD_FOLDER + "/" + files.ca();
+    values.add("tls.mode " + mode);
+    return values;
   }
 }

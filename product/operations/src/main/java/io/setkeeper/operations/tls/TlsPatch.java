@@ -7,7 +7,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -81,7 +80,8 @@ final class TlsPatch {
   }
 
   /**
-   * The patch; empty if the template is like that already.
+   * The patch; empty if the template is like that already. {@link ManualTlsSteps} must have none
+   * for this template.
    *
    * @param secret the Secret with the files; empty to keep the files that the template names
    * @param anyClient whether clients need no certificate
@@ -132,23 +132,11 @@ final class TlsPatch {
   }
 
   private void words(ObjectNode changed, boolean anyClient) {
-    MongodWords now = MongodWords.of(mongod);
-    List<String> options = new ArrayList<>();
-    secret.ifPresent(
-        files -> {
-          String folder = folder(mongod.container(), files).orElse(MONGOD_FOLDER);
-          options.addAll(List.of("--tlsCertificateKeyFile", folder + "/" + files.certificate()));
-          options.addAll(List.of("--tlsCAFile", folder + "/" + files.ca()));
-        });
-    if (anyClient && !PresentTls.of(template).anyClient()) {
-      options.add("--tlsAllowConnectionsWithoutCertificates");
-    }
-    MongodWords next = now.with(mongod, use.mode(), options);
-    if (!next.command().equals(now.command())) {
-      next.command().forEach(Json.list(changed, "command")::add);
-    }
-    if (!next.args().equals(now.args())) {
-      next.args().forEach(Json.list(changed, "args")::add);
+    JsonNode next = TlsOptions.edited(template, use.mode(), secret, anyClient).orElseThrow();
+    for (String list : List.of("command", "args")) {
+      if (!next.path(list).equals(mongod.container().tree().path(list))) {
+        changed.set(list, next.path(list));
+      }
     }
   }
 
@@ -160,7 +148,7 @@ final class TlsPatch {
     }
     variables.removeIf(variable -> VARIABLES.contains(Json.text(variable, "name")));
     if (use.sidecars() && secret.isPresent()) {
-      String folder = folder(client, secret.get()).orElse(SIDECAR_FOLDER);
+      String folder = folder(template, client, secret.get()).orElse(SIDECAR_FOLDER);
       int at = 0;
       for (int i = 0; i < variables.size(); i++) {
         at = BEFORE.contains(Json.text(variables.get(i), "name")) ? i + 1 : at;
@@ -180,7 +168,7 @@ final class TlsPatch {
   }
 
   /** The folder at which a container has the files of a Secret; empty if it has none yet. */
-  private Optional<String> folder(Container container, TlsSecret files) {
+  static Optional<String> folder(PodTemplate template, Container container, TlsSecret files) {
     List<String> volumes =
         Fields.objects(template.spec(), "volumes").stream()
             .filter(PresentTls::isWhole)
@@ -196,7 +184,7 @@ final class TlsPatch {
   /** Whether the container needs the files of the Secret, and has no folder with them. */
   private boolean lacksFiles(Container container) {
     return (isMongod(container) || isClient(container))
-        && secret.filter(files -> folder(container, files).isEmpty()).isPresent();
+        && secret.filter(files -> folder(template, container, files).isEmpty()).isPresent();
   }
 
   private List<ObjectNode> mounts(Container container) {

@@ -1,161 +1,111 @@
 package io.setkeeper.operations.tls;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.MemberCertificate;
-import io.setkeeper.mongodb.MongodAccess;
-import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Procedure;
 import io.setkeeper.remote.cluster.ApiRefusal;
-import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
-import io.setkeeper.remote.cluster.Ref;
 import java.net.HttpURLConnection;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
-/**
- * The switch for TLS in a set. It finds out what the set has and what is wanted, and leaves the
- * rest to {@link TlsCommand}.
- *
- * @param patience how long to wait for a set that does not get on
- * @param out receives lines for the user
- */
-public record TlsSwitch(
-    Kube kube, Place place, MongoSet set, Duration patience, Consumer<String> out) {
-  /**
-   * What the user wants.
-   *
-   * @param secret empty to keep the present Secret
-   * @param require whether clients must use TLS
-   * @param anyClient whether clients need no certificate
-   * @param shutOut whether clients that are connected without TLS do not count
-   */
-  public record Choice(
-      Optional<TlsSecret> secret, boolean require, boolean anyClient, boolean shutOut) {}
+/** The operation that switches TLS on or off in a running set. */
+public final class TlsSwitch {
+  private TlsSwitch() {}
 
-  /** Switches TLS on. A set that requires it already goes on to do so. */
-  public void on(Choice choice, boolean dryRun) throws InterruptedException {
-    PodTemplate template = template();
+  public static Operation of(OperationTarget target, TlsRequest request) {
+    return new Operation(() -> open(target, request));
+  }
+
+  private static Procedure open(OperationTarget target, TlsRequest request) {
+    PodTemplate template = target.template();
     PresentTls now = PresentTls.of(template);
-    boolean isRequired = choice.require() || now.use().mode() == TlsMode.REQUIRE;
-    TlsGoal goal =
-        new TlsGoal(
-            isRequired ? TlsMode.REQUIRE : TlsMode.PREFER,
-            secret(now, choice.secret()),
-            choice.anyClient() || now.anyClient());
-    run(template, goal, choice.shutOut(), dryRun);
+    TlsGoal goal = goal(now, request);
+    ManualTlsSteps.requireNone(template, goal);
+    List<StepReason> notes = new ArrayList<>();
+    Optional<SecretContent> content =
+        goal.secret().flatMap(secret -> read(target, secret, goal.mode(), notes));
+    List<String> faults =
+        content
+            .filter(_ -> goal.mode() != TlsMode.DISABLED)
+            .map(
+                files ->
+                    MemberCertificate.faults(
+                        files.certificate(),
+                        files.ca(),
+                        target.set().hostNames(),
+                        target.clock().instant()))
+            .orElse(List.of());
+    TlsClients clients = TlsClients.open(target, content);
+    boolean isRequired = goal.mode() == TlsMode.REQUIRE || now.use().mode() == TlsMode.REQUIRE;
+    if (isRequired && clients.withTls().isEmpty() && faults.isEmpty()) {
+      clients.close();
+      throw new BlockedException(TlsReason.NO_FILES.with());
+    }
+    boolean sparesClients = request instanceof TlsRequest.On on && !on.shutOut();
+    return new TlsProcedure(
+        clients, target.patches(), new TlsChecks(goal, faults, sparesClients), notes);
+  }
+
+  private static TlsGoal goal(PresentTls now, TlsRequest request) {
+    boolean isRequired = now.use().mode() == TlsMode.REQUIRE;
+    return switch (request) {
+      case TlsRequest.On on ->
+          new TlsGoal(
+              on.require() || isRequired ? TlsMode.REQUIRE : TlsMode.PREFER,
+              secret(now, on.secret()),
+              on.anyClient() || now.anyClient());
+      case TlsRequest.Off(boolean forClients) ->
+          new TlsGoal(
+              !forClients ? TlsMode.DISABLED : isRequired ? TlsMode.PREFER : now.use().mode(),
+              now.secret(),
+              now.anyClient());
+    };
   }
 
   /**
    * The Secret for all pods. Members with certificates from two Secrets might refuse each other, so
    * the one that is in use stays. Empty to keep files that are from elsewhere.
    */
-  private Optional<TlsSecret> secret(PresentTls now, Optional<TlsSecret> wanted) {
-    if (now.use().mode().connectsWithTls() && !wanted.or(now::secret).equals(now.secret())) {
-      throw new Refusal(
-          "The members use TLS already, with the files of %s"
-              .formatted(now.secret().map(it -> "Secret " + it.name()).orElse("another place")),
-          "Write the new certificate there; or switch TLS off first: setkeeper tls off");
-    }
+  private static Optional<TlsSecret> secret(PresentTls now, Optional<TlsSecret> wanted) {
     Optional<TlsSecret> secret = wanted.or(now::secret);
-    if (secret.isEmpty() && !(now.use().mode().connectsWithTls() && now.use().sidecars())) {
-      throw new Refusal(
-          "The StatefulSet %s names no Secret with the files for TLS".formatted(set.name()),
-          "Name the one that has the certificate of all members: --secret NAME");
+    boolean isInUse = now.use().mode().connectsWithTls();
+    if (isInUse && !secret.equals(now.secret())) {
+      throw new BlockedException(
+          now.secret()
+              .map(it -> TlsReason.OTHER_SECRET_IN_USE.with(it.name()))
+              .orElse(TlsReason.OTHER_FILES_IN_USE.with()));
+    }
+    if (secret.isEmpty() && !(isInUse && now.use().sidecars())) {
+      throw new BlockedException(TlsReason.NO_SECRET_NAMED.with());
     }
     return secret;
   }
 
   /**
-   * Switches TLS off.
+   * Reads the Secret. It may be gone already if TLS is switched off.
    *
-   * @param forClients whether only clients may do without it again
+   * @param notes gets a note if the user may not read it
    */
-  public void off(boolean forClients, boolean dryRun) throws InterruptedException {
-    PodTemplate template = template();
-    PresentTls now = PresentTls.of(template);
-    TlsMode mode =
-        !forClients
-            ? TlsMode.DISABLED
-            : now.use().mode() == TlsMode.REQUIRE ? TlsMode.PREFER : now.use().mode();
-    run(template, new TlsGoal(mode, now.secret(), now.anyClient()), true, dryRun);
-  }
-
-  private PodTemplate template() {
-    return kube.find(Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name()))
-        .map(object -> MongoSet.template(kube, object))
-        .orElseThrow(set::gone);
-  }
-
-  private void run(PodTemplate template, TlsGoal goal, boolean shutOut, boolean dryRun)
-      throws InterruptedException {
-    Optional<Refusal> byHand =
-        ManualTlsSteps.of(
-            template,
-            goal,
-            "kubectl rollout restart -n %s statefulset/%s".formatted(set.namespace(), set.name()));
-    if (byHand.isPresent()) {
-      throw byHand.get();
-    }
-    Optional<SecretContent> content =
-        goal.secret().flatMap(secret -> read(secret, goal.mode() == TlsMode.DISABLED));
-    List<String> faults =
-        goal.mode() == TlsMode.DISABLED ? List.of() : content.map(this::faults).orElse(List.of());
-    MongodAccess access = Access.at(place, set, Environment.ofProcess());
-    try (TlsView view = view(content, access)) {
-      boolean isRequired =
-          goal.mode() == TlsMode.REQUIRE || PresentTls.of(template).use().mode() == TlsMode.REQUIRE;
-      if (isRequired && view.withTls().isEmpty() && faults.isEmpty()) {
-        throw new Refusal(
-            "This command needs the files for TLS to read the members",
-            "Get the right to read the Secret (get on secrets), or set MONGO_SSL_ENABLED=true, MONGO_TLS_CA and MONGO_TLS_CERT in its environment");
-      }
-      new TlsCommand(view, goal, faults, shutOut, patience, out).run(dryRun);
-    }
-  }
-
-  /**
-   * Reads the Secret. Empty if the user may not read it.
-   *
-   * @param isLeft whether it is of no use soon, and may be gone already
-   */
-  private Optional<SecretContent> read(TlsSecret secret, boolean isLeft) {
+  private static Optional<SecretContent> read(
+      OperationTarget target, TlsSecret secret, TlsMode mode, List<StepReason> notes) {
     try {
-      return Optional.of(SecretContent.read(kube, set.namespace(), secret));
-    } catch (Refusal missing) {
-      if (isLeft) {
-        return Optional.empty();
+      return Optional.of(SecretContent.read(target.kube(), target.set().namespace(), secret));
+    } catch (BlockedException missing) {
+      if (mode != TlsMode.DISABLED) {
+        throw missing;
       }
-      throw missing;
     } catch (ApiRefusal e) {
       if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
         throw e;
       }
-      out.accept("Note: Secret %s is not checked: %s".formatted(secret.name(), e.getMessage()));
-      return Optional.empty();
+      notes.add(TlsReason.SECRET_NOT_CHECKED.with(secret.name(), String.valueOf(e.getMessage())));
     }
-  }
-
-  private List<String> faults(SecretContent files) {
-    return MemberCertificate.faults(
-        files.certificate(), files.ca(), set.hostNames(), Instant.now());
-  }
-
-  /** The files of the Secret are those of the members, so they are the first choice. */
-  private TlsView view(Optional<SecretContent> content, MongodAccess access) {
-    try {
-      return content.isPresent()
-          ? content.get().with(files -> TlsView.open(kube, place, set, access, Optional.of(files)))
-          : TlsView.open(kube, place, set, access, access.tls());
-    } catch (IllegalArgumentException invalid) {
-      return TlsView.open(kube, place, set, access, Optional.empty());
-    }
+    return Optional.empty();
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The verb {@code tls}. It carries out the plan of {@link io.setkeeper.core.plan.TlsTransition} on
- * a set's objects.
+ * The operation that switches TLS. It carries out {@link io.setkeeper.core.plan.TlsTransition} on a
+ * set's objects.
  */
 @NullMarked
 package io.setkeeper.operations.tls;

@@ -21,16 +21,6 @@ public record Commands(Place place, String namespace) {
         .formatted(statefulSet, option, place.options(namespace));
   }
 
-  /**
-   * Switches TLS on or off.
-   *
-   * @param how the verb's next words, such as {@code on --require}
-   */
-  public String tls(String how, String statefulSet) {
-    return "setkeeper tls %s statefulset/%s%s"
-        .formatted(how, statefulSet, place.options(namespace));
-  }
-
   /** Prints an entry of a Secret. */
   public String secret(String name, String key) {
     return "kubectl get secret %s -o jsonpath='{.data.%s}' -n %s%s | base64 -d"

@@ -1,13 +1,16 @@
 package io.setkeeper.simulator.plan;
 
+import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.plan.TlsRollOut;
 import io.setkeeper.core.plan.TlsTransition;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.simulator.mark.ExpectedMarks;
 import io.setkeeper.simulator.run.SimulatedCluster;
 import io.setkeeper.simulator.time.SeededRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +21,9 @@ final class TlsChange implements Task<TlsUse> {
   private final SimulatedCluster cluster;
   private final MemberAccess access;
   private TlsMode target = TlsMode.REQUIRE;
+
+  /** The user calls the command again after it has halted. */
+  private boolean isNewCall = true;
 
   TlsChange(SimulatedCluster cluster, MemberAccess access, SeededRandom random) {
     this.cluster = cluster;
@@ -40,18 +46,19 @@ final class TlsChange implements Task<TlsUse> {
     }
   }
 
-  /** Takes back a step that is under way, if it leads away from the target. */
   @Override
-  public void attend() {
+  public Next<TlsUse> next(SetState set, List<TlsUse> left) {
     List<TlsUse> present =
         Stream.concat(
                 Stream.of(access.template()),
                 cluster.nodes().pods().stream().map(access::templateOf))
             .map(MemberAccess.Template::tls)
             .toList();
-    TlsUse due = TlsTransition.during(present, target);
-    if (!due.equals(access.template().tls())) {
-      begin(due);
-    }
+    TlsRollOut rollOut = new TlsRollOut(target, present, access.template().tls()::equals, false);
+    Optional<Next<TlsUse>> restart =
+        isNewCall ? TlsRollOut.restart(set, Optional.empty()) : Optional.empty();
+    Next<TlsUse> next = restart.orElseGet(() -> rollOut.next(set, left));
+    isNewCall = next instanceof Next.Halt<TlsUse>;
+    return next;
   }
 }

@@ -162,6 +162,28 @@ class TlsPatchTest {
         .containsExactly("key", "tls");
   }
 
+  /** Kubernetes must know each former revision again, as it does for a list of arguments. */
+  @Test
+  void aMongodInAScriptGoesThroughEachModeAndBack() {
+    ObjectNode plain = Template.plain();
+    ((ObjectNode) plain.at("/spec/containers/0"))
+        .putArray("command")
+        .add("sh")
+        .add("-c")
+        .add("exec mongod --replSet rs0");
+    ObjectNode allowed = with(plain, TlsMode.ALLOW);
+    ObjectNode required = with(with(allowed, TlsMode.PREFER), TlsMode.REQUIRE);
+
+    assertThat(Template.command(required))
+        .containsExactly(
+            "sh",
+            "-c",
+            "exec mongod --tlsMode requireTLS --tlsCertificateKeyFile /etc/mongod/tls/tls-combined.pem --tlsCAFile /etc/mongod/tls/ca.crt --replSet rs0");
+    assertThat(PresentTls.of(Template.read(required)).secret()).contains(Template.SECRET);
+    assertThat(with(with(required, TlsMode.PREFER), TlsMode.ALLOW)).isEqualTo(allowed);
+    assertThat(with(allowed, TlsMode.DISABLED)).isEqualTo(plain);
+  }
+
   @Test
   void filesInAPlaceOfTheUsersOwnStayThere() {
     ObjectNode own =

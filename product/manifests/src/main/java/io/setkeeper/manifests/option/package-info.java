@@ -1,0 +1,5 @@
+/** The editor of mongod's options, for manifests and for the StatefulSet of a running set. */
+@NullMarked
+package io.setkeeper.manifests.option;
+
+import org.jspecify.annotations.NullMarked;
