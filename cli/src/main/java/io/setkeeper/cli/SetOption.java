@@ -2,6 +2,7 @@ package io.setkeeper.cli;
 
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
@@ -9,6 +10,7 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.status.StatusReader;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import picocli.CommandLine.Mixin;
@@ -50,6 +52,12 @@ final class SetOption {
       } catch (IllegalArgumentException e) {
         throw Access.unusable(e);
       }
+    }
+
+    /** The set for an operation, with the login and the clock of this process. */
+    OperationTarget target() {
+      return new OperationTarget(
+          kube, place, set, () -> Access.of(Environment.ofProcess()), InstantSource.system());
     }
   }
 

@@ -1,15 +1,12 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.remote.Environment;
 import io.setkeeper.cli.operation.OperationRunner;
 import io.setkeeper.cli.operation.Wording;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
-import io.setkeeper.remote.cluster.Access;
 import java.io.PrintWriter;
-import java.time.InstantSource;
-import java.util.function.Function;
 import java.time.Duration;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** The options of a verb that changes a running set in steps. */
@@ -29,11 +26,16 @@ final class StepOptions {
    *
    * @return the exit code
    */
-  int run(SetOption.Opened opened, Function<OperationTarget, Operation> of, PrintWriter out) throws InterruptedException {
-    OperationTarget target =
-        new OperationTarget(opened.kube(), opened.place(), opened.set(), () -> Access.of(Environment.ofProcess()), InstantSource.system());
-    OperationRunner runner = new OperationRunner(new Wording(opened.place(), opened.set()), Duration.ofSeconds(1), timeout, out::println);
-    try (Operation operation = of.apply(target)) {
+  int run(SetOption.Opened opened, Function<OperationTarget, Operation> of, PrintWriter out)
+      throws InterruptedException {
+
+    OperationRunner runner =
+        new OperationRunner(
+            new Wording(opened.place(), opened.set()),
+            Duration.ofSeconds(1),
+            timeout,
+            out::println);
+    try (Operation operation = of.apply(opened.target())) {
       if (dryRun) {
         runner.printPlan(operation);
       } else {

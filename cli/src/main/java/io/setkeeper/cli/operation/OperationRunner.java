@@ -21,7 +21,8 @@ import java.util.function.Consumer;
  * @param timeout how long to wait for a set that makes no progress
  * @param out receives a line for each event
  */
-public record OperationRunner(Wording wording, Duration pollInterval, Duration timeout, Consumer<String> out) {
+public record OperationRunner(
+    Wording wording, Duration pollInterval, Duration timeout, Consumer<String> out) {
 
   /** Prints the plan, and changes nothing. */
   public void printPlan(Operation operation) {
@@ -32,7 +33,10 @@ public record OperationRunner(Wording wording, Duration pollInterval, Duration t
       print("   First: ", step.obstacles());
       print("   Note: ", step.notes());
     }
-    print("First: ", plan.obstacles());
+    for (StepReason obstacle : plan.obstacles()) {
+      print("First: ", List.of(obstacle));
+      wording.remedy(obstacle).ifPresent(remedy -> out.accept("  " + remedy));
+    }
     print("Note: ", plan.notes());
     print("", plan.closing());
   }
@@ -84,19 +88,24 @@ public record OperationRunner(Wording wording, Duration pollInterval, Duration t
         throw standstill(operation, result, line);
       }
       problems.report(operation.problems(), Instant.now()).forEach(it -> out.accept("  " + it));
-      Thread.sleep(pollInterval);
+      Thread.sleep(operation.isUrgent() ? pollInterval.dividedBy(10) : pollInterval);
     }
   }
 
   /** A wait may have a remedy of its own. Otherwise the operation's advice is the remedy. */
   private Refusal standstill(Operation operation, StepResult result, String line) {
     List<String> lines = new ArrayList<>();
-    lines.add("The set makes no progress. For %d s: %s".formatted(timeout.toSeconds(), line.strip()));
+    lines.add(
+        "The set makes no progress. For %d s: %s".formatted(timeout.toSeconds(), line.strip()));
     ProblemText.of(operation.problems()).forEach(problem -> lines.addAll(problem.lines()));
-    Optional<String> own = result instanceof StepResult.Waiting waiting ? wording.remedy(waiting.what()) : Optional.empty();
+    Optional<String> own =
+        result instanceof StepResult.Waiting waiting
+            ? wording.remedy(waiting.what())
+            : Optional.empty();
     return Refusal.notHealthy(
         String.join("\n  ", lines),
-        own.orElseGet(() -> String.join("\n  ", operation.advice().stream().map(wording::of).toList())));
+        own.orElseGet(
+            () -> String.join("\n  ", operation.advice().stream().map(wording::of).toList())));
   }
 
   private void print(String prefix, List<StepReason> reasons) {

@@ -1,6 +1,7 @@
 package io.setkeeper.cli.operation;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.Plural;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -24,7 +25,8 @@ import java.util.stream.Stream;
  */
 public record Wording(Place place, MongoSet set) {
   /** The facts that every sentence has. The options name the place in a command. */
-  static final List<String> CONTEXT = List.of("set", "statefulSet", "namespace", "options", "kubectlOptions");
+  static final List<String> CONTEXT =
+      List.of("set", "statefulSet", "namespace", "options", "kubectlOptions");
 
   static final Pattern FACT = Pattern.compile("\\{([a-zA-Z]+)}");
 
@@ -36,7 +38,11 @@ public record Wording(Place place, MongoSet set) {
   /** The error for the user: the reason, its remedy, and the advice. */
   public Refusal refusal(StepResult.Blocked blocked) {
     String what = of(blocked.why());
-    String remedy = String.join("\n  ", Stream.concat(remedy(blocked.why()).stream(), blocked.advice().stream().map(this::of)).toList());
+    String remedy =
+        String.join(
+            "\n  ",
+            Stream.concat(remedy(blocked.why()).stream(), blocked.advice().stream().map(this::of))
+                .toList());
     return blocked.isAboutHealth() ? Refusal.notHealthy(what, remedy) : new Refusal(what, remedy);
   }
 
@@ -47,12 +53,14 @@ public record Wording(Place place, MongoSet set) {
   }
 
   static ResourceBundle sentences(StepReason.Code code) {
-    return ResourceBundle.getBundle(Wording.class.getPackageName() + "." + code.getClass().getSimpleName(), Locale.ROOT);
+    return ResourceBundle.getBundle(
+        Wording.class.getPackageName() + "." + code.getClass().getSimpleName(), Locale.ROOT);
   }
 
   /** A fact is inserted as it is: braces in it stay text. */
   private String fill(String sentence, StepReason reason) {
-    return FACT.matcher(sentence).replaceAll(name -> Matcher.quoteReplacement(fact(name.group(1), reason)));
+    return FACT.matcher(sentence)
+        .replaceAll(name -> Matcher.quoteReplacement(fact(name.group(1), reason)));
   }
 
   private String fact(String name, StepReason reason) {
@@ -76,7 +84,10 @@ public record Wording(Place place, MongoSet set) {
   }
 
   private static String text(Duration time) {
-    long minutes = Math.max(1, Math.round(time.toSeconds() / 60.0));
+    if (time.toMinutes() == 0) {
+      return Plural.of(Math.max(1, time.toSeconds()), "second");
+    }
+    long minutes = Math.round(time.toSeconds() / 60.0);
     if (minutes >= 120) {
       return Math.round(minutes / 60.0) + " hours";
     }

@@ -1,52 +1,73 @@
 package io.setkeeper.cli.operation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.setkeeper.remote.Environment;
-import io.setkeeper.server.SandboxPlace;
-import io.setkeeper.server.StateFolder;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.StateFolder;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class WordingTest {
-  private static final Wording WORDING = new Wording(
-      new SandboxPlace(new StateFolder(Path.of("/srv/box")), new Environment(Map.of())),
-      new MongoSet("shop", "db", "rs0", 3, 0, "db", "cluster.local", "mongo", 27017, false, false, List.of()));
+  static final Wording WORDING =
+      new Wording(
+          new SandboxPlace(new StateFolder(Path.of("/srv/box")), new Environment(Map.of())),
+          new MongoSet(
+              "shop",
+              "db",
+              "rs0",
+              3,
+              0,
+              "db",
+              "cluster.local",
+              "mongo",
+              27017,
+              false,
+              false,
+              List.of()));
 
   static Stream<Class<?>> enumsOfCodes() {
     return new ClassFileImporter()
-        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-        .importPackages("io.setkeeper.core.plan", "io.setkeeper.operations").stream()
-        .filter(type -> type.isEnum() && type.isAssignableTo(StepReason.Code.class))
-        .map(JavaClass::reflect);
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackages("io.setkeeper.core.plan", "io.setkeeper.operations")
+            .stream()
+            .filter(type -> type.isEnum() && type.isAssignableTo(StepReason.Code.class))
+            .map(JavaClass::reflect);
   }
 
   @ParameterizedTest
   @MethodSource("enumsOfCodes")
   void everyCodeHasASentenceThatNamesOnlyItsFacts(Class<?> type) {
-    List<StepReason.Code> codes = Stream.of(type.getEnumConstants()).map(StepReason.Code.class::cast).toList();
+    List<StepReason.Code> codes =
+        Stream.of(type.getEnumConstants()).map(StepReason.Code.class::cast).toList();
     ResourceBundle sentences = Wording.sentences(codes.getFirst());
     assertThat(sentences.keySet().stream().filter(key -> !key.endsWith(".remedy")))
         .containsExactlyInAnyOrderElementsOf(codes.stream().map(StepReason.Code::name).toList());
     for (String key : sentences.keySet()) {
-      StepReason.Code code = codes.stream().filter(it -> it.name().equals(key.replace(".remedy", ""))).findFirst().orElseThrow();
+      StepReason.Code code =
+          codes.stream()
+              .filter(it -> it.name().equals(key.replace(".remedy", "")))
+              .findFirst()
+              .orElseThrow();
       List<String> facts = List.of(code.facts().split(" ", -1));
       assertThat(facts).as(key).doesNotContainAnyElementsOf(Wording.CONTEXT);
-      assertThat(Wording.FACT.matcher(sentences.getString(key)).results().map(name -> name.group(1)))
+      assertThat(
+              Wording.FACT.matcher(sentences.getString(key)).results().map(name -> name.group(1)))
           .as(key)
           .isSubsetOf(Stream.concat(facts.stream(), Wording.CONTEXT.stream()).toList());
     }
@@ -54,15 +75,23 @@ class WordingTest {
 
   @Test
   void aFactStaysText() {
-    assertThat(WORDING.of(RollOutReason.POD_FAILS.with("$1 {set} \\"))).isEqualTo("The change has stopped: $1 {set} \\");
+    assertThat(WORDING.of(RollOutReason.POD_FAILS.with("$1 {set} \\")))
+        .isEqualTo("The change has stopped: $1 {set} \\");
   }
 
   @Test
   void aRefusalHasTheRemedyOfItsReasonAndThenTheAdvice() {
-    Refusal refusal = WORDING.refusal(new StepResult.Blocked(RollOutReason.POD_ENDING.with("db-2"), true, List.of(OperationReason.RUN_AGAIN.with())));
+    Refusal refusal =
+        WORDING.refusal(
+            new StepResult.Blocked(
+                RollOutReason.POD_ENDING.with("db-2"),
+                true,
+                List.of(OperationReason.RUN_AGAIN.with())));
 
     assertThat(refusal.isAboutHealth()).isTrue();
     assertThat(refusal.what()).isEqualTo("Waiting until the deleted pod db-2 is gone");
-    assertThat(refusal.remedy()).containsSubsequence("kubectl delete pod db-2 -n shop --force", "\n  The other members go on");
+    assertThat(refusal.remedy())
+        .containsSubsequence(
+            "kubectl delete pod db-2 -n shop --force", "\n  The other members go on");
   }
 }

@@ -23,6 +23,7 @@ public final class Operation implements AutoCloseable {
   private Optional<Procedure> procedure = Optional.empty();
   private Optional<ObservedSet> last = Optional.empty();
   private boolean hasBegun;
+  private boolean isUrgent;
   private int furthest = Integer.MIN_VALUE;
 
   /**
@@ -34,13 +35,13 @@ public final class Operation implements AutoCloseable {
 
   /** Reads the set, and returns the steps that are left. It changes nothing. */
   public Plan plan() {
-    return withSet(set -> procedure().plan(set), Plan::of);
+    return orBlocked(() -> procedure().plan(read()), Plan::of);
   }
 
   /** Reads the set, and makes at most one change. It does not wait for the set. */
   public StepResult step() {
     try {
-      return withSet(this::step, blocked -> blocked);
+      return orBlocked(this::nextStep, blocked -> blocked);
     } catch (ApiRefusal e) {
       // Another client has changed an object since it was read. Then the change is not made.
       if (e.code() == HttpURLConnection.HTTP_CONFLICT) {
@@ -48,6 +49,17 @@ public final class Operation implements AutoCloseable {
       }
       throw e;
     }
+  }
+
+  /** Whether the next step should follow without the usual pause. */
+  public boolean isUrgent() {
+    return isUrgent;
+  }
+
+  private StepResult nextStep() {
+    Optional<StepResult> urgent = procedure().urgentStep();
+    isUrgent = urgent.isPresent();
+    return urgent.orElseGet(() -> step(read()));
   }
 
   private StepResult step(ObservedSet set) {
@@ -74,17 +86,19 @@ public final class Operation implements AutoCloseable {
     return last.map(set -> procedure().advice(set)).orElse(List.of());
   }
 
-  private <T> T withSet(Function<ObservedSet, T> work, Function<StepResult.Blocked, T> blocked) {
+  private ObservedSet read() {
+    ObservedSet set = procedure().read();
+    last = Optional.of(set);
+    return set;
+  }
+
+  private static <T> T orBlocked(Supplier<T> work, Function<StepResult.Blocked, T> blocked) {
     try {
-      ObservedSet set = procedure().read();
-      last = Optional.of(set);
-      return work.apply(set);
+      return work.get();
     } catch (BlockedException e) {
       return blocked.apply(e.blocked());
     } catch (Refusal e) {
-      // The client of the set has its own errors, such as a StatefulSet that is gone.
-      StepReason why = OperationReason.NO_ACCESS.with(e.what(), e.remedy());
-      return blocked.apply(new StepResult.Blocked(why, e.isAboutHealth(), List.of()));
+      return blocked.apply(StepResult.Blocked.by(e));
     }
   }
 

@@ -3,6 +3,7 @@ package io.setkeeper.operations;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -25,6 +26,16 @@ public interface Procedure extends AutoCloseable {
 
   /** Makes at most one change. */
   StepResult step(ObservedSet set);
+
+  /**
+   * Goes on with a change during which the set can't be read, such as the replacement of its
+   * StatefulSet. It is called before each read for a step.
+   *
+   * @return empty if no such change is under way
+   */
+  default Optional<StepResult> urgentStep() {
+    return Optional.empty();
+  }
 
   /**
    * How far the StatefulSet has come. No step lowers the number, so a lower one means that somebody

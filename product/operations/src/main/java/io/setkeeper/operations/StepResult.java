@@ -1,6 +1,7 @@
 package io.setkeeper.operations;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.remote.Refusal;
 import java.util.List;
 
 /** The result of one {@link Operation#step}. */
@@ -45,6 +46,12 @@ public sealed interface StepResult {
     /** What was asked for can't be done with this set. */
     public static Blocked refused(StepReason why) {
       return new Blocked(why, false, List.of());
+    }
+
+    /** The client of the set has its own errors, such as a StatefulSet that is gone. */
+    public static Blocked by(Refusal e) {
+      return new Blocked(
+          OperationReason.NO_ACCESS.with(e.what(), e.remedy()), e.isAboutHealth(), List.of());
     }
   }
 
