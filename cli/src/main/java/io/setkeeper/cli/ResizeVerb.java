@@ -1,16 +1,11 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.operations.SetClient;
-import io.setkeeper.operations.resize.ResizeCommand;
-import io.setkeeper.operations.resize.ResizeOrder;
-import io.setkeeper.remote.Environment;
+import io.setkeeper.operations.resize.ResizeProcedure;
+import io.setkeeper.operations.resize.ResizeRequest;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
-import io.setkeeper.status.StatusReader;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -60,15 +55,7 @@ final class ResizeVerb implements Callable<Integer> {
       description = "Says that Argo CD or Flux leaves the StatefulSet alone for now.")
   private boolean suspended;
 
-  @Option(names = "--dry-run", description = "Prints the steps, and changes nothing.")
-  private boolean dryRun;
-
-  @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      converter = Timeout.class,
-      description = "How long to wait for a set that does not get on. The default is 10m.")
-  private Duration timeout = Duration.ofMinutes(10);
+  @Mixin private StepOptions steps = new StepOptions();
 
   ResizeVerb(PrintWriter out) {
     this.out = out;
@@ -79,16 +66,17 @@ final class ResizeVerb implements Callable<Integer> {
     if (storage.isEmpty() && storageClass.isEmpty()) {
       throw new Refusal("There is nothing to do", "Name the size of the volumes: --storage 200Gi");
     }
-    ResizeOrder order =
-        new ResizeOrder(storage.map(ResizeVerb::size), storageClass, claim, anew, suspended);
+    ResizeRequest request =
+        new ResizeRequest(storage.map(ResizeVerb::size), storageClass, claim, anew, suspended);
     return set.with(
         ClusterRights.TO_RESIZE,
         (opened, named) -> {
-          if (!dryRun) {
+          // Without its StatefulSet, the set could not be chosen.
+          if (!steps.dryRun()) {
             SavedStatefulSet.createMissing(opened.kube(), opened.namespace(), named, out::println);
           }
         },
-        opened -> resize(opened, order));
+        opened -> steps.run(opened, target -> ResizeProcedure.of(target, request), out));
   }
 
   private static Quantity size(String text) {
@@ -99,28 +87,5 @@ final class ResizeVerb implements Callable<Integer> {
                 new Refusal(
                     "--storage %s is not a size".formatted(text),
                     "Write it as in a manifest, such as 200Gi or 1Ti"));
-  }
-
-  private int resize(SetOption.Opened opened, ResizeOrder order) throws InterruptedException {
-    try (StatusReader observer = observer(opened)) {
-      new ResizeCommand(
-              new SetClient(opened.kube(), opened.place(), opened.set(), observer),
-              timeout,
-              out::println)
-          .resize(order, dryRun);
-      return ExitCode.OK;
-    }
-  }
-
-  private static StatusReader observer(SetOption.Opened opened) {
-    try {
-      return StatusReader.of(
-          opened.kube(),
-          opened.place(),
-          opened.set(),
-          Access.at(opened.place(), opened.set(), Environment.ofProcess()));
-    } catch (IllegalArgumentException e) {
-      throw Access.unusable(e);
-    }
   }
 }

@@ -74,4 +74,16 @@ public final class Recreation {
     }
     return now.ownsClaims() ? Step.RELEASE_CLAIMS : Step.DELETE;
   }
+
+  /**
+   * The next step that finishes what an interrupted call has left behind. It begins no replacement,
+   * so it needs none of the checks that come before one.
+   */
+  public static Step finishing(State now) {
+    Step next = next(now);
+    return switch (next) {
+      case SAVE, RELEASE_CLAIMS, DELETE -> Step.DONE;
+      case AWAIT_END, CREATE, FORGET, DONE, LOST -> next;
+    };
+  }
 }

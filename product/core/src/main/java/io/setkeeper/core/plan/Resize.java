@@ -1,8 +1,10 @@
 package io.setkeeper.core.plan;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The plan that gives the members of a running set other volumes.
@@ -28,6 +30,12 @@ import java.util.List;
 public final class Resize {
   /** The fewest members with data with which one can be done without. */
   public static final int FEWEST = 3;
+
+  /** How long the kubelet may take to grow a file system that is in use. */
+  private static final Duration ONLINE_GROWTH = Duration.ofMinutes(1);
+
+  /** How long the StatefulSet may take to make a claim. */
+  private static final Duration NEW_CLAIM = Duration.ofSeconds(30);
 
   /** The primary comes last. Taking its vote makes it hand over. */
   private static final Comparator<Volume> ORDER =
@@ -91,5 +99,62 @@ public final class Resize {
       }
     }
     return List.copyOf(steps);
+  }
+
+  /**
+   * Decides what to do next. A volume also grows while the set is not healthy: that takes nothing
+   * from the set, and a full volume may be the cause. Every other step waits for a healthy set.
+   *
+   * @param left the steps that are left
+   */
+  public static Next<ResizeStep> next(SetState set, List<ResizeStep> left, ResizeState state) {
+    if (!left.isEmpty() && left.getFirst() instanceof ResizeStep.GrowVolume(int ordinal)) {
+      return grow(set, state.replica(ordinal));
+    }
+    Next<ResizeStep> next = Next.of(set, left);
+    return switch (next) {
+      case Next.Do<ResizeStep>(ResizeStep.TakeVote(int ordinal)) ->
+          refusal(state, ordinal).or(() -> awaitVote(state.replica(ordinal))).orElse(next);
+      case Next.Do<ResizeStep>(ResizeStep.RenewVolume(int ordinal)) ->
+          refusal(state, ordinal).orElse(next);
+      case Next.Wait<ResizeStep> _ -> revive(state).orElse(next);
+      default -> next;
+    };
+  }
+
+  /**
+   * Some drivers grow a file system only when a pod starts. The deletion of the pod takes a member
+   * away, so it needs a healthy set.
+   */
+  private static Next<ResizeStep> grow(SetState set, ResizeState.Replica replica) {
+    return set.obstacle().isEmpty() && replica.fileSystemPending().compareTo(ONLINE_GROWTH) > 0
+        ? new Next.DeletePod<>(replica.pod())
+        : new Next.Do<>(new ResizeStep.GrowVolume(replica.ordinal()));
+  }
+
+  /**
+   * The voters are counted before each step that takes a vote or a volume, because somebody may
+   * have changed the votes since the plan began.
+   */
+  private static Optional<Next<ResizeStep>> refusal(ResizeState state, int ordinal) {
+    return state.tooFewVoters(replica -> replica.ordinal() == ordinal).map(Next.Refuse::new);
+  }
+
+  private static Optional<Next<ResizeStep>> awaitVote(ResizeState.Replica replica) {
+    return replica.held()
+        ? Optional.of(new Next.Wait<>(ResizeReason.VOTE_PENDING.with(replica.pod())))
+        : Optional.empty();
+  }
+
+  /**
+   * Deletes a pod that waits for a claim that nobody makes. Kubernetes may have created the pod
+   * while the old claim was still there, and some versions make no other claim for a pod that
+   * exists. Such a pod runs no member, so the set loses nothing.
+   */
+  private static Optional<Next<ResizeStep>> revive(ResizeState state) {
+    return state.replicas().stream()
+        .filter(replica -> replica.withoutClaim().compareTo(NEW_CLAIM) > 0)
+        .findFirst()
+        .map(replica -> new Next.DeletePod<>(replica.pod()));
   }
 }

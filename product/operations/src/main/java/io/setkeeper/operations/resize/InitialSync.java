@@ -1,10 +1,18 @@
 package io.setkeeper.operations.resize;
 
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.mongodb.StoredData;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.StepResult;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The estimate of an initial sync, by which a member gets its data onto a new volume. Pure.
@@ -18,32 +26,48 @@ record InitialSync(StoredData data) {
   /** The data grows while it is copied, and mongod needs some space to work. */
   private static final double NEEDED = 1.2;
 
+  /** The time of a sync that is under way is reported in such steps. */
+  private static final int REPORTED_MINUTES = 5;
+
   /** The time for one member. */
   Duration time() {
     return Duration.ofSeconds(data.bytes() / BYTES_A_SECOND).plusSeconds(30);
   }
 
   /** What keeps a member from getting its data onto a volume of this size. */
-  List<String> obstacles(Quantity size) {
-    List<String> found = new ArrayList<>();
+  List<StepReason> obstacles(Quantity size) {
+    List<StepReason> found = new ArrayList<>();
     if (data.bytes() * NEEDED > size.bytes()) {
-      found.add(
-          "a member has %s of data, and a new volume of %s leaves too little space beside it: name a larger one"
-              .formatted(Quantity.of(data.bytes()), size));
+      found.add(VolumeReason.VOLUME_TOO_SMALL.with(Quantity.of(data.bytes()), size));
     }
     if (data.oplogWindow().isPositive() && data.oplogWindow().compareTo(time()) < 0) {
       found.add(
-          "the oplog covers %s, and a member needs about %s to copy %s: give it a longer oplog first, on every member: db.adminCommand({replSetResizeOplog: 1, size: MEGABYTES})"
-              .formatted(
-                  Times.words(data.oplogWindow()), Times.words(time()), Quantity.of(data.bytes())));
+          VolumeReason.OPLOG_TOO_SHORT.with(data.oplogWindow(), time(), Quantity.of(data.bytes())));
     }
     return List.copyOf(found);
   }
 
-  /** The estimate for a person. */
-  @Override
-  public String toString() {
-    return "each member copies %s, which takes about %s"
-        .formatted(Quantity.of(data.bytes()), Times.words(time()));
+  StepReason estimate() {
+    return VolumeReason.SYNC_ESTIMATE.with(Quantity.of(data.bytes()), time());
+  }
+
+  /** The wait for a member that is in its initial sync; empty if none is. */
+  static Optional<StepResult> underWay(ObservedSet set, Instant now) {
+    return set.status().members().stream()
+        .filter(member -> member.state().equals(MemberState.STARTUP2.name()))
+        .flatMap(member -> member.pod().stream())
+        .flatMap(name -> set.podObjects().stream().filter(pod -> Json.name(pod).equals(name)))
+        .findFirst()
+        .map(pod -> waitFor(Json.name(pod), Duration.between(Meta.created(pod), now)));
+  }
+
+  /** A sync may take hours, and nothing shows how far it is. So the wait has no bound. */
+  static StepResult waitFor(String pod, Duration soFar) {
+    long minutes = soFar.toMinutes() / REPORTED_MINUTES * REPORTED_MINUTES;
+    return new StepResult.Waiting(
+        minutes > 0
+            ? VolumeReason.SYNCING_FOR.with(pod, Duration.ofMinutes(minutes))
+            : VolumeReason.SYNCING.with(pod),
+        true);
   }
 }

@@ -1,11 +1,17 @@
 package io.setkeeper.operations.resize;
 
 import io.setkeeper.core.plan.Resize;
+import io.setkeeper.core.plan.ResizeState;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.ObservedSet;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +47,7 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
   }
 
   private IntStream ordinals() {
-    int start = Fields.number(set.statefulSet(), 0, "spec", "ordinals", "start");
+    int start = new StatefulSetObject(set.statefulSet()).firstOrdinal();
     return IntStream.range(start, start + set.pods());
   }
 
@@ -61,6 +67,47 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
             .isPresent());
   }
 
+  /** The members and pods, as the plan needs them. */
+  ResizeState forPlan(Instant now) {
+    return new ResizeState(
+        members(), ordinals().mapToObj(ordinal -> replica(ordinal, now)).toList());
+  }
+
+  private ResizeState.Replica replica(int ordinal, Instant now) {
+    Optional<JsonNode> pod =
+        set.podObjects().stream().filter(it -> Json.name(it).equals(pod(ordinal))).findFirst();
+    Optional<Instant> fileSystemPending =
+        claim(ordinal)
+            .filter(claim -> WantedVolume.requested(claim).compareTo(wanted.size()) >= 0)
+            .flatMap(MemberVolumes::fileSystemPendingSince)
+            .filter(since -> pod.filter(it -> Meta.created(it).isBefore(since)).isPresent());
+    Optional<Instant> withoutClaim =
+        pod.filter(it -> new PodObject(it).phase().equals("Pending") && !Json.terminating(it))
+            .filter(_ -> claim(ordinal).isEmpty())
+            .map(Meta::created);
+    return new ResizeState.Replica(
+        ordinal,
+        pod(ordinal),
+        member(ordinal),
+        VoteHold.isOn(set, ordinal),
+        Duration.between(fileSystemPending.orElse(now), now),
+        Duration.between(withoutClaim.orElse(now), now));
+  }
+
+  private static Optional<Instant> fileSystemPendingSince(JsonNode claim) {
+    return Fields.objects(claim, "status", "conditions").stream()
+        .filter(it -> Json.text(it, "type").equals("FileSystemResizePending"))
+        .map(it -> Json.text(it, "lastTransitionTime"))
+        .filter(time -> !time.isEmpty())
+        .map(Instant::parse)
+        .findFirst();
+  }
+
+  /** The members in the primary's config; empty if there is no primary. */
+  List<Member> members() {
+    return set.primary().map(in -> in.config().members()).orElse(List.of());
+  }
+
   /** The member of a pod; empty if the primary's config does not name the pod. */
   Optional<Member> member(int ordinal) {
     return set.snapshot()
@@ -75,7 +122,11 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
   }
 
   Optional<JsonNode> claim(int ordinal) {
-    return Optional.ofNullable(claims.get(wanted.claimOf(pod(ordinal))));
+    return claim(pod(ordinal));
+  }
+
+  Optional<JsonNode> claim(String pod) {
+    return Optional.ofNullable(claims.get(wanted.claimOf(pod)));
   }
 
   /** The name of a pod. */

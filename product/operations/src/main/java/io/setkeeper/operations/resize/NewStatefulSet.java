@@ -32,7 +32,7 @@ final class NewStatefulSet {
           "deletionGracePeriodSeconds");
 
   /** The finalizers by which a deletion says what happens to the pods. */
-  private static final List<String> OF_DELETION = List.of("orphan", "foregroundDeletion");
+  static final List<String> OF_DELETION = List.of("orphan", "foregroundDeletion");
 
   private NewStatefulSet() {}
 

@@ -1,8 +1,9 @@
 package io.setkeeper.operations.resize;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.manifests.json.Meta;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,46 +28,35 @@ final class Ownership {
    * What keeps a StatefulSet from being replaced.
    *
    * @param isSuspended whether the user says that Argo CD or Flux leaves it alone now
-   * @param again the same command, with the option that says so
+   * @param request the request, which the user repeats afterwards
    */
-  static List<Refusal> obstacles(JsonNode statefulSet, boolean isSuspended, String again) {
-    Optional<Refusal> gitOps =
+  static List<StepReason> obstacles(JsonNode statefulSet, boolean isSuspended, StepReason request) {
+    Optional<StepReason> gitOps =
         isSuspended
             ? Optional.empty()
-            : argo(statefulSet, again).or(() -> flux(statefulSet, again));
+            : argo(statefulSet, request).or(() -> flux(statefulSet, request));
     return Stream.of(operator(statefulSet), gitOps, finalizer(statefulSet))
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private static Optional<Refusal> operator(JsonNode statefulSet) {
-    return Fields.objects(statefulSet, "metadata", "ownerReferences").stream()
-        .filter(owner -> Fields.flag(owner, "controller"))
-        .map(owner -> "%s/%s".formatted(Json.text(owner, "kind"), Json.text(owner, "name")))
-        .findFirst()
+  private static Optional<StepReason> operator(JsonNode statefulSet) {
+    return Meta.controller(statefulSet)
         .map(
             owner ->
-                new Refusal(
-                    "StatefulSet %s belongs to %s, whose operator would change it back"
-                        .formatted(Json.name(statefulSet), owner),
-                    "Change the size there"));
+                VolumeReason.OWNED_BY_OPERATOR.with(
+                    Json.text(owner, "kind"), Json.text(owner, "name")));
   }
 
-  private static Optional<Refusal> argo(JsonNode statefulSet, String again) {
+  private static Optional<StepReason> argo(JsonNode statefulSet, StepReason request) {
     return Fields.optional(statefulSet, "metadata", "annotations", ARGO_ID)
         .map(id -> id.replaceFirst(":.*$", ""))
         .or(() -> Fields.optional(statefulSet, "metadata", "labels", ARGO_LABEL))
-        .map(
-            app ->
-                refusal(
-                    statefulSet,
-                    "Argo CD (application %s)".formatted(app),
-                    "argocd app set %s --sync-policy none".formatted(app),
-                    again));
+        .map(application -> VolumeReason.KEPT_BY_ARGO.with(application, request));
   }
 
-  private static Optional<Refusal> flux(JsonNode statefulSet, String again) {
-    Map<String, String> labels = Fields.strings(statefulSet, "metadata", "labels");
+  private static Optional<StepReason> flux(JsonNode statefulSet, StepReason request) {
+    Map<String, String> labels = Meta.labels(statefulSet);
     boolean isOff = Json.text(statefulSet, "metadata", "annotations", FLUX_OFF).equals("disabled");
     return Stream.of("kustomize", "helm")
         .filter(_ -> !isOff)
@@ -74,34 +64,17 @@ final class Ownership {
         .findFirst()
         .map(
             by ->
-                refusal(
-                    statefulSet,
-                    "Flux",
-                    "flux suspend %s %s -n %s"
-                        .formatted(
-                            by.equals("helm") ? "helmrelease" : "kustomization",
-                            labels.get(by + FLUX + "name"),
-                            labels.getOrDefault(by + FLUX + "namespace", "flux-system")),
-                    again));
+                VolumeReason.KEPT_BY_FLUX.with(
+                    by.equals("helm") ? "helmrelease" : "kustomization",
+                    labels.getOrDefault(by + FLUX + "name", ""),
+                    labels.getOrDefault(by + FLUX + "namespace", "flux-system"),
+                    request));
   }
 
-  private static Refusal refusal(JsonNode statefulSet, String who, String suspend, String again) {
-    return new Refusal(
-        "StatefulSet %s is kept as it is in Git by %s, which would create the old one again"
-            .formatted(Json.name(statefulSet), who),
-        "Write the new size into Git, and suspend it meanwhile: %s; then: %s"
-            .formatted(suspend, again));
-  }
-
-  private static Optional<Refusal> finalizer(JsonNode statefulSet) {
-    return Fields.texts(statefulSet, "metadata", "finalizers").stream()
-        .filter(finalizer -> !List.of("orphan", "foregroundDeletion").contains(finalizer))
+  private static Optional<StepReason> finalizer(JsonNode statefulSet) {
+    return Meta.finalizers(statefulSet).stream()
+        .filter(finalizer -> !NewStatefulSet.OF_DELETION.contains(finalizer))
         .findFirst()
-        .map(
-            finalizer ->
-                new Refusal(
-                    "StatefulSet %s has the finalizer %s: another program acts when it is deleted, and it has to be replaced"
-                        .formatted(Json.name(statefulSet), finalizer),
-                    "Remove the finalizer, if that program need not act, and add it again afterwards"));
+        .map(VolumeReason.HAS_FINALIZER::with);
   }
 }

@@ -1,15 +1,16 @@
 package io.setkeeper.operations.resize;
 
-import io.setkeeper.core.plan.Resize;
+import io.setkeeper.core.plan.ResizeState;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Member;
-import io.setkeeper.core.state.Mongod;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.rule.ClaimClasses;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.mongodb.StoredData;
-import io.setkeeper.operations.OldRollOutChecks;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.RollOutChecks;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,44 +21,46 @@ import tools.jackson.databind.JsonNode;
  * What must hold before the volumes of a set are changed. Pure.
  *
  * @param storageClass finds a StorageClass by its name
- * @param anew the command that moves the members onto new volumes
  */
 record Requirements(
-    MemberVolumes volumes,
-    Function<String, Optional<? extends JsonNode>> storageClass,
-    String anew) {
+    MemberVolumes volumes, Function<String, Optional<? extends JsonNode>> storageClass) {
 
-  /** What keeps the volumes from growing. */
-  List<Refusal> obstaclesToGrowth() {
+  /**
+   * What keeps the volumes from growing.
+   *
+   * @param request the request, which the user can repeat for new volumes
+   */
+  List<StepReason> obstaclesToGrowth(StepReason request) {
     WantedVolume wanted = volumes.wanted();
     if (wanted.storageClass().isPresent()) {
-      return List.of(
-          new Refusal(
-              "A claim can't change its StorageClass",
-              "The members can move onto new volumes, one after the other: " + anew));
+      return List.of(VolumeReason.CLASS_IS_FIXED.with(request));
     }
-    List<Refusal> found = new ArrayList<>();
+    List<StepReason> found = new ArrayList<>();
     for (JsonNode claim : volumes.ofPods()) {
-      if (WantedVolume.requested(claim).compareTo(wanted.size()) > 0) {
-        return List.of(
-            new Refusal(
-                "The claim %s has %s, and a claim can't shrink"
-                    .formatted(Json.name(claim), WantedVolume.requested(claim)),
-                "The members can move onto smaller volumes, one after the other: " + anew));
+      Quantity size = WantedVolume.requested(claim);
+      if (size.compareTo(wanted.size()) > 0) {
+        return List.of(VolumeReason.CANT_SHRINK.with(Json.name(claim), size, request));
       }
-      boolean grows = WantedVolume.requested(claim).compareTo(wanted.size()) < 0;
-      if (grows && found.isEmpty() && !mayGrow(claim)) {
-        found.add(
-            VolumeGrowth.impossible(
-                ClaimClasses.of(claim).filter(name -> !name.isEmpty()).orElse("(none)"), anew));
+      if (size.compareTo(wanted.size()) < 0 && found.isEmpty() && !mayGrow(claim)) {
+        found.add(cantGrow(claim, request));
       }
     }
     return List.copyOf(found);
   }
 
+  /** The refusal of a claim whose StorageClass does not let it grow. */
+  static StepReason cantGrow(JsonNode claim, StepReason request) {
+    Optional<String> name = classOf(claim);
+    return VolumeReason.CANT_GROW.with(
+        name.isPresent() ? name.get() : VolumeReason.NO_CLASS.with(), request);
+  }
+
+  private static Optional<String> classOf(JsonNode claim) {
+    return ClaimClasses.of(claim).filter(name -> !name.isEmpty());
+  }
+
   private boolean mayGrow(JsonNode claim) {
-    return ClaimClasses.of(claim)
-        .filter(name -> !name.isEmpty())
+    return classOf(claim)
         .flatMap(storageClass)
         .filter(found -> Fields.flag(found, "allowVolumeExpansion"))
         .isPresent();
@@ -66,62 +69,42 @@ record Requirements(
   /**
    * What keeps the members from moving onto new volumes.
    *
-   * @param data what the primary has; empty if it does not tell
+   * @param sync empty if the primary does not report the size of its data
    */
-  List<Refusal> obstaclesToRenewal(PodTemplate template, Optional<StoredData> data) {
-    List<Refusal> found = new ArrayList<>();
+  List<StepReason> obstaclesToRenewal(PodTemplate template, Optional<InitialSync> sync) {
+    List<StepReason> found = new ArrayList<>();
     volumes
         .wanted()
         .storageClass()
         .filter(name -> storageClass.apply(name).isEmpty())
-        .map(
-            name ->
-                new Refusal(
-                    "There is no StorageClass " + name, "List them: kubectl get storageclass"))
-        .ifPresent(found::add);
-    if (Fields.objects(volumes.set().statefulSet(), "spec", "volumeClaimTemplates").size() > 1) {
-      found.add(
-          new Refusal(
-              "Each member has several volumes, and would come back with a part of its data",
-              "Only growing is possible here, where the StorageClass allows it"));
+        .ifPresent(name -> found.add(VolumeReason.UNKNOWN_CLASS.with(name)));
+    if (new StatefulSetObject(volumes.set().statefulSet()).claimTemplates().size() > 1) {
+      found.add(VolumeReason.SEVERAL_VOLUMES.with());
     }
     members().ifPresent(found::add);
-    OldRollOutChecks.obstacles(volumes.set(), template).stream()
-        .map(why -> new Refusal("The members can't be replaced safely", why))
-        .forEach(found::add);
-    data.map(InitialSync::new).stream()
-        .flatMap(sync -> sync.obstacles(volumes.wanted().size()).stream())
-        .map(why -> new Refusal("A member can't copy its data onto a new volume", why))
-        .forEach(found::add);
+    RollOutChecks.obstacles(volumes.set(), template)
+        .forEach(why -> found.add(VolumeReason.UNSAFE_REPLACEMENT.with(why)));
+    sync.ifPresent(it -> found.addAll(it.obstacles(volumes.wanted().size())));
     return List.copyOf(found);
   }
 
-  private Optional<Refusal> members() {
-    List<Member> members =
-        volumes.set().primary().map(Mongod.InSet::config).map(it -> it.members()).orElse(List.of());
-    if (members.isEmpty()) {
+  /** A vote that this change has taken comes back, so it counts. No time matters here. */
+  private Optional<StepReason> members() {
+    ResizeState state = volumes.forPlan(Instant.EPOCH);
+    if (state.members().isEmpty()) {
       return Optional.empty(); // the plan waits for a primary
     }
-    Optional<Member> arbiter = members.stream().filter(Member::arbiterOnly).findFirst();
-    if (arbiter.isPresent()) {
-      return Optional.of(
-          new Refusal(
-              "%s is an arbiter, and the set needs its vote all the time"
-                  .formatted(arbiter.get().host()),
-              "Replace it by a member with data first"));
-    }
-    Optional<String> unknown =
-        volumes.renewing().stream()
-            .map(Resize.Volume::ordinal)
-            .filter(ordinal -> volumes.member(ordinal).isEmpty())
-            .map(volumes::pod)
-            .findFirst();
-    if (unknown.isPresent()) {
-      return Optional.of(
-          new Refusal(
-              "The replica set's config does not name " + unknown.get(),
-              "Wait until the sidecars have given all members the names of their pods: setkeeper explain"));
-    }
-    return new Votes(volumes).obstacle();
+    return state.members().stream()
+        .filter(Member::arbiterOnly)
+        .findFirst()
+        .map(arbiter -> VolumeReason.HAS_ARBITER.with(arbiter.host()))
+        .or(
+            () ->
+                state.replicas().stream()
+                    .filter(replica -> replica.member().isEmpty())
+                    .findFirst()
+                    .map(replica -> VolumeReason.NOT_IN_CONFIG.with(replica.pod())))
+        .or(() -> state.tooFewVoters(ResizeState.Replica::held))
+        .or(new ConfigOnlySettings(volumes)::obstacle);
   }
 }

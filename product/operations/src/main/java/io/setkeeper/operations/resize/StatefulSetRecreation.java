@@ -1,17 +1,16 @@
 package io.setkeeper.operations.resize;
 
 import io.setkeeper.core.plan.Recreation;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
 import java.net.HttpURLConnection;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,52 +18,92 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The replacement of a StatefulSet by one with other claim templates, as {@link Recreation} plans
  * it. The pods stay.
+ *
+ * <p>Its steps need no StatefulSet, and each one returns the same wait until the last. So a front
+ * end's timeout holds for the whole replacement, also if another program creates the old
+ * StatefulSet again and again.
  */
-record StatefulSetRecreation(Kube kube, Ref statefulSet, WantedVolume wanted, Duration patience) {
-  private static final Duration PAUSE = Duration.ofMillis(100);
-
+final class StatefulSetRecreation {
   /** The code of a request without an answer. It may have been carried out. */
   private static final int NO_ANSWER = 0;
 
   private static final int TOO_MANY_REQUESTS = 429;
 
+  private final Kube kube;
+  private final Ref statefulSet;
+  private final ResizeRequest request;
+  private Phase phase = Phase.FINISHING;
+
+  private enum Phase {
+    /**
+     * An interrupted call may have left a replacement behind. What it has saved could bring the set
+     * back after somebody has deleted it.
+     */
+    FINISHING,
+    REPLACING,
+    IDLE
+  }
+
   /** What there is, as the API server has it. */
   private record Seen(
       Optional<ObjectNode> there, Optional<ObjectNode> saved, Recreation.State state) {}
 
-  /**
-   * Replaces the StatefulSet completely.
-   *
-   * @throws Refusal if that does not get on; then the next call continues
-   */
-  void run() throws InterruptedException {
-    Instant end = Instant.now().plus(patience);
-    Optional<RuntimeException> failure = Optional.empty();
-    while (Instant.now().isBefore(end)) {
-      Recreation.Step step = Recreation.Step.AWAIT_END;
-      try {
-        step = step();
-        failure = Optional.empty();
-      } catch (ApiRefusal | Refusal e) {
-        if (!mayWorkLater(e) && isThere()) {
-          throw e;
-        }
-        failure = Optional.of(e);
-      }
-      if (step == Recreation.Step.DONE) {
-        return;
-      }
-      if (step == Recreation.Step.LOST) {
-        throw new Refusal(
-            statefulSet + " no longer exists", "Somebody else has deleted it a moment ago");
-      }
-      Thread.sleep(PAUSE);
+  StatefulSetRecreation(Kube kube, Ref statefulSet, ResizeRequest request) {
+    this.kube = kube;
+    this.statefulSet = statefulSet;
+    this.request = request;
+  }
+
+  /** Lets the next steps replace the StatefulSet. */
+  StepResult begin() {
+    phase = Phase.REPLACING;
+    return waiting();
+  }
+
+  /** Makes one step; empty if no replacement is under way. */
+  Optional<StepResult> step() {
+    if (phase == Phase.IDLE) {
+      return Optional.empty();
     }
-    throw Refusal.notHealthy(
-        "%s is not replaced yet%s"
-            .formatted(statefulSet, failure.map(e -> ": " + e.getMessage()).orElse("")),
-        "Run the same command again. If there is no %s, you can create it, too: %s"
-            .formatted(statefulSet, saved().howToCreate()));
+    try {
+      Seen seen = read();
+      Recreation.Step step =
+          phase == Phase.FINISHING
+              ? Recreation.finishing(seen.state())
+              : Recreation.next(seen.state());
+      apply(step, seen);
+      return result(step, seen);
+    } catch (ApiRefusal | Refusal e) {
+      if (!mayWorkLater(e) && isThere()) {
+        throw e;
+      }
+      return Optional.of(
+          e instanceof ApiRefusal refusal && refusal.code() == HttpURLConnection.HTTP_CONFLICT
+              ? waiting()
+              : new StepResult.Waiting(
+                  VolumeReason.REPLACEMENT_FAILS.with(
+                      String.valueOf(e.getMessage()), saved().howToCreate())));
+    }
+  }
+
+  private Optional<StepResult> result(Recreation.Step step, Seen seen) {
+    return switch (step) {
+      case SAVE, RELEASE_CLAIMS, DELETE, AWAIT_END, CREATE -> Optional.of(waiting());
+      case LOST -> Optional.of(StepResult.Blocked.refused(VolumeReason.STATEFUL_SET_LOST.with()));
+      case FORGET, DONE -> {
+        boolean isNews = step == Recreation.Step.FORGET || phase == Phase.REPLACING;
+        phase = Phase.IDLE;
+        yield seen.there()
+            .filter(_ -> isNews)
+            .map(
+                live ->
+                    new StepResult.Applied(VolumeReason.REPLACED.with(request.of(live).asFact())));
+      }
+    };
+  }
+
+  private StepResult waiting() {
+    return new StepResult.Waiting(VolumeReason.NOT_REPLACED.with(saved().howToCreate()));
   }
 
   private static boolean mayWorkLater(RuntimeException e) {
@@ -76,8 +115,7 @@ record StatefulSetRecreation(Kube kube, Ref statefulSet, WantedVolume wanted, Du
   }
 
   /**
-   * Whether the StatefulSet certainly exists, and stays. Otherwise no error may end the command
-   * before its time is over.
+   * Whether the StatefulSet certainly exists, and stays. Otherwise no error may end the operation.
    */
   private boolean isThere() {
     try {
@@ -87,23 +125,10 @@ record StatefulSetRecreation(Kube kube, Ref statefulSet, WantedVolume wanted, Du
     }
   }
 
-  /**
-   * Ends what an interrupted call has left behind, if the StatefulSet is as wanted. Otherwise the
-   * saved one could come back after somebody has deleted the set.
-   */
-  void finish() {
-    if (Recreation.next(look().state()) == Recreation.Step.FORGET) {
-      step();
-    }
-  }
-
-  /** Makes one step, and returns it. */
-  Recreation.Step step() {
-    Seen seen = look();
-    Recreation.Step step = Recreation.next(seen.state());
+  private void apply(Recreation.Step step, Seen seen) {
     switch (step) {
       case SAVE -> {
-        ObjectNode next = NewStatefulSet.of(seen.there().orElseThrow(), wanted);
+        ObjectNode next = successor(seen.there().orElseThrow());
         askToCreate(next);
         saved().save(next);
       }
@@ -116,10 +141,9 @@ record StatefulSetRecreation(Kube kube, Ref statefulSet, WantedVolume wanted, Du
       }
       case AWAIT_END, DONE, LOST -> {}
     }
-    return step;
   }
 
-  private Seen look() {
+  private Seen read() {
     Optional<ObjectNode> there = kube.find(statefulSet);
     Optional<ObjectNode> saved = saved().read();
     return new Seen(
@@ -128,7 +152,7 @@ record StatefulSetRecreation(Kube kube, Ref statefulSet, WantedVolume wanted, Du
         new Recreation.State(
             there.isPresent(),
             there.filter(Json::terminating).isPresent(),
-            there.filter(wanted::isIn).isPresent(),
+            there.filter(live -> request.of(live).isIn(live)).isPresent(),
             there.filter(this::ownsClaims).isPresent(),
             saved
                 .map(manifest -> there.filter(live -> !isNext(manifest, live)).isEmpty())
@@ -137,7 +161,11 @@ record StatefulSetRecreation(Kube kube, Ref statefulSet, WantedVolume wanted, Du
   }
 
   private boolean isNext(JsonNode manifest, JsonNode live) {
-    return NewStatefulSet.same(manifest, NewStatefulSet.of(live, wanted));
+    return NewStatefulSet.same(manifest, successor(live));
+  }
+
+  private ObjectNode successor(JsonNode live) {
+    return NewStatefulSet.of(live, request.of(live));
   }
 
   private SavedStatefulSet saved() {
@@ -147,8 +175,7 @@ record StatefulSetRecreation(Kube kube, Ref statefulSet, WantedVolume wanted, Du
   private boolean ownsClaims(JsonNode live) {
     return NewStatefulSet.deletesClaims(live)
         || kube.list(Kind.PERSISTENT_VOLUME_CLAIM, statefulSet.namespace()).stream()
-            .flatMap(claim -> Fields.objects(claim, "metadata", "ownerReferences").stream())
-            .anyMatch(owner -> Json.text(owner, "uid").equals(Json.uid(live)));
+            .anyMatch(new StatefulSetObject(live)::owns);
   }
 
   /** The controller then takes the StatefulSet from the claims' owners. */
@@ -180,7 +207,7 @@ record StatefulSetRecreation(Kube kube, Ref statefulSet, WantedVolume wanted, Du
 
   /**
    * Gives the fields back to the managers that they had, such as Helm or {@code kubectl apply
-   * --server-side}. Otherwise their next change would be in conflict with this command. If the API
+   * --server-side}. Otherwise their next change would be in conflict with this client. If the API
    * server does not take that, they have to take the fields over, and nothing else is wrong.
    */
   private void returnFields(JsonNode live, JsonNode saved) {

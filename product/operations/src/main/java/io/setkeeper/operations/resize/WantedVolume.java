@@ -1,8 +1,9 @@
 package io.setkeeper.operations.resize;
 
-import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.rule.ClaimClasses;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -63,14 +64,14 @@ record WantedVolume(String template, Quantity size, Optional<String> storageClas
   }
 
   private Optional<ObjectNode> in(JsonNode statefulSet) {
-    return Fields.objects(statefulSet, "spec", "volumeClaimTemplates").stream()
-        .filter(claim -> Json.name(claim).equals(template))
-        .findFirst();
+    return new StatefulSetObject(statefulSet)
+        .claimTemplates().stream().filter(claim -> Json.name(claim).equals(template)).findFirst();
   }
 
-  /** The size and the class, for a person. */
-  @Override
-  public String toString() {
-    return size + storageClass.map(name -> " of StorageClass " + name).orElse("");
+  /** The size and the class as a fact. */
+  StepReason asFact() {
+    return storageClass
+        .map(name -> VolumeReason.VOLUME_OF_CLASS.with(size, name))
+        .orElseGet(() -> VolumeReason.VOLUME.with(size));
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.resize;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
@@ -12,6 +13,7 @@ import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.status.SetStatus;
 import java.util.List;
@@ -24,6 +26,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A set {@code db} whose pods have claims of 100Gi from the template {@code data}. */
 final class AnySet {
+  static final StepReason REQUEST =
+      new ResizeRequest(Quantity.parse("200Gi"), Optional.empty(), Optional.empty(), false, false)
+          .asFact();
+
   private AnySet() {}
 
   /** The set with these annotations on its StatefulSet, in JSON. */

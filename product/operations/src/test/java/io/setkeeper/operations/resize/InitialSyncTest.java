@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.mongodb.StoredData;
+import io.setkeeper.operations.StepResult;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -17,17 +18,27 @@ class InitialSyncTest {
   @Test
   void dataThatHardlyFitsNeedsALargerVolume() {
     assertThat(of("190Gi", Duration.ofDays(2)).obstacles(SIZE))
-        .singleElement()
-        .asString()
-        .contains("190Gi of data", "name a larger one");
+        .containsExactly(VolumeReason.VOLUME_TOO_SMALL.with(Quantity.of(190L << 30), SIZE));
   }
 
   @Test
   void theOplogMustCoverTheCopy() {
     assertThat(of("100Gi", Duration.ofMinutes(20)).obstacles(SIZE))
-        .singleElement()
-        .asString()
-        .contains("the oplog covers 20 minutes", "about 57 minutes", "replSetResizeOplog");
+        .containsExactly(
+            VolumeReason.OPLOG_TOO_SHORT.with(
+                Duration.ofMinutes(20),
+                Duration.ofMinutes(57).plusSeconds(23),
+                Quantity.of(100L << 30)));
+  }
+
+  @Test
+  void aSyncMayTakeAnyTimeWhichIsReportedEveryFiveMinutes() {
+    assertThat(InitialSync.waitFor("db-2", Duration.ofMinutes(4)))
+        .isEqualTo(new StepResult.Waiting(VolumeReason.SYNCING.with("db-2"), true));
+    assertThat(InitialSync.waitFor("db-2", Duration.ofMinutes(102)))
+        .isEqualTo(
+            new StepResult.Waiting(
+                VolumeReason.SYNCING_FOR.with("db-2", Duration.ofMinutes(100)), true));
   }
 
   @Test

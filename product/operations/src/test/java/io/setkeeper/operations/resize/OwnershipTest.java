@@ -2,19 +2,20 @@ package io.setkeeper.operations.resize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.remote.Refusal;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnershipTest {
-  private static List<Refusal> obstacles(String metadata, boolean isSuspended) {
+  private static List<StepReason> obstacles(String metadata, boolean isSuspended) {
     return Ownership.obstacles(
         Json.parse("{\"metadata\": {\"name\": \"db\", %s}}".formatted(metadata)),
         isSuspended,
-        "setkeeper resize --suspended");
+        AnySet.REQUEST);
   }
 
   @ParameterizedTest
@@ -22,17 +23,17 @@ class OwnershipTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "\"annotations\": {\"argocd.argoproj.io/tracking-id\": \"shop:apps/StatefulSet:a/db\"} | argocd app set shop --sync-policy none",
-        "\"labels\": {\"argocd.argoproj.io/instance\": \"shop\"} | argocd app set shop --sync-policy none",
-        "\"labels\": {\"kustomize.toolkit.fluxcd.io/name\": \"apps\", \"kustomize.toolkit.fluxcd.io/namespace\": \"flux\"} | flux suspend kustomization apps -n flux",
-        "\"labels\": {\"helm.toolkit.fluxcd.io/name\": \"db\"} | flux suspend helmrelease db -n flux-system"
+        "\"annotations\": {\"argocd.argoproj.io/tracking-id\": \"shop:apps/StatefulSet:a/db\"} | KEPT_BY_ARGO | shop",
+        "\"labels\": {\"argocd.argoproj.io/instance\": \"shop\"} | KEPT_BY_ARGO | shop",
+        "\"labels\": {\"kustomize.toolkit.fluxcd.io/name\": \"apps\", \"kustomize.toolkit.fluxcd.io/namespace\": \"flux\"} | KEPT_BY_FLUX | kustomization apps flux",
+        "\"labels\": {\"helm.toolkit.fluxcd.io/name\": \"db\"} | KEPT_BY_FLUX | helmrelease db flux-system"
       })
-  void aToolThatFollowsGitHasToBeSuspendedFirst(String metadata, String command) {
+  void aToolThatFollowsGitHasToBeSuspendedFirst(String metadata, VolumeReason code, String facts) {
     assertThat(obstacles(metadata, false))
-        .singleElement()
-        .extracting(Refusal::getMessage)
-        .asString()
-        .contains(command, "setkeeper resize --suspended");
+        .containsExactly(
+            code.with(
+                Stream.concat(Stream.of(facts.split(" ", -1)), Stream.of(AnySet.REQUEST))
+                    .toArray()));
     assertThat(obstacles(metadata, true)).isEmpty();
   }
 
@@ -51,18 +52,12 @@ class OwnershipTest {
             obstacles(
                 "\"ownerReferences\": [{\"kind\": \"Mongo\", \"name\": \"m\", \"controller\": true}]",
                 true))
-        .singleElement()
-        .extracting(Refusal::getMessage)
-        .asString()
-        .contains("belongs to Mongo/m", "Change the size there");
+        .containsExactly(VolumeReason.OWNED_BY_OPERATOR.with("Mongo", "m"));
   }
 
   @Test
   void aFinalizerWouldKeepTheOldStatefulSet() {
     assertThat(obstacles("\"finalizers\": [\"example/backup\"]", true))
-        .singleElement()
-        .extracting(Refusal::getMessage)
-        .asString()
-        .contains("example/backup");
+        .containsExactly(VolumeReason.HAS_FINALIZER.with("example/backup"));
   }
 }

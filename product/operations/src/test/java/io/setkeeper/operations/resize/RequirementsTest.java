@@ -2,13 +2,16 @@ package io.setkeeper.operations.resize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.plan.ResizeReason;
+import io.setkeeper.core.plan.ResizeState;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.remote.Refusal;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,44 +34,42 @@ class RequirementsTest {
         AnySet.volumes(set, wanted),
         name ->
             Optional.of(Json.parse("{\"allowVolumeExpansion\": %s}".formatted(mayGrow)))
-                .filter(_ -> name.equals("disks")),
-        "setkeeper resize --new-volumes");
+                .filter(_ -> name.equals("disks")));
   }
 
-  private static String growth(String size, Optional<String> storageClass, boolean mayGrow) {
-    return said(requirements(AnySet.ofVoters(3), size, storageClass, mayGrow).obstaclesToGrowth());
+  private static List<StepReason> growth(
+      String size, Optional<String> storageClass, boolean mayGrow) {
+    return requirements(AnySet.ofVoters(3), size, storageClass, mayGrow)
+        .obstaclesToGrowth(AnySet.REQUEST);
   }
 
-  private static String renewal(ObservedSet set, Optional<String> storageClass) {
-    return said(
-        requirements(set, "200Gi", storageClass, false)
-            .obstaclesToRenewal(WITH_SIDECAR, Optional.empty()));
-  }
-
-  private static String said(List<Refusal> refusals) {
-    return String.join("\n", refusals.stream().map(Refusal::getMessage).toList());
+  private static List<StepReason> renewal(ObservedSet set, Optional<String> storageClass) {
+    return requirements(set, "200Gi", storageClass, false)
+        .obstaclesToRenewal(WITH_SIDECAR, Optional.empty());
   }
 
   @Test
   void volumesGrowWhereTheirClassAllowsIt() {
     assertThat(growth("200Gi", Optional.empty(), true)).isEmpty();
     assertThat(growth("200Gi", Optional.empty(), false))
-        .contains("StorageClass disks can't grow", "setkeeper resize --new-volumes");
+        .containsExactly(VolumeReason.CANT_GROW.with("disks", AnySet.REQUEST));
   }
 
   @Test
   void aSmallerSizeAndAnotherClassNeedNewVolumes() {
     assertThat(growth("50Gi", Optional.empty(), true))
-        .contains("data-db-0 has 100Gi", "can't shrink", "setkeeper resize --new-volumes");
+        .containsExactly(
+            VolumeReason.CANT_SHRINK.with(
+                "data-db-0", Quantity.parse("100Gi").orElseThrow(), AnySet.REQUEST));
     assertThat(growth("200Gi", Optional.of("fast"), true))
-        .contains("can't change its StorageClass", "setkeeper resize --new-volumes");
+        .containsExactly(VolumeReason.CLASS_IS_FIXED.with(AnySet.REQUEST));
   }
 
   @Test
   void threeMembersCanDoWithoutOneButTwoCant() {
     assertThat(renewal(AnySet.ofVoters(3), Optional.empty())).isEmpty();
     assertThat(renewal(AnySet.ofVoters(2), Optional.empty()))
-        .contains("has 2 voters with data", "setkeeper scale statefulset/db --replicas=3");
+        .containsExactly(ResizeReason.TOO_FEW_MEMBERS.with(2L, 3));
   }
 
   private static ObservedSet withThird(Member third, String annotations) {
@@ -84,17 +85,20 @@ class RequirementsTest {
   @Test
   void aMemberWithoutAVoteOrWithADelayDoesNotStandInForAnother() {
     assertThat(renewal(withThird(third(0, 0, false, 0), "{}"), Optional.empty()))
-        .contains("has 2 voters with data", "setkeeper.io/member-N");
+        .containsExactly(ResizeReason.TOO_FEW_VOTERS.with(2L, 3));
     assertThat(renewal(withThird(third(1, 0, true, 60), "{}"), Optional.empty()))
-        .contains("has 2 voters with data");
+        .containsExactly(ResizeReason.TOO_FEW_VOTERS.with(2L, 3));
   }
 
   @Test
   void settingsThatAreOnlyInTheConfigAreWrittenIntoTheAnnotationFirst() {
     assertThat(renewal(withThird(third(1, 0, true, 0), "{}"), Optional.empty()))
-        .contains("db-2", "-n shop statefulset/db 'setkeeper.io/member-2={\"hidden\":true}'");
+        .containsExactly(
+            VolumeReason.ONLY_IN_CONFIG.with("db-2", "setkeeper.io/member-2", "{\"hidden\":true}"));
     assertThat(renewal(withThird(third(1, 5, false, 0), "{}"), Optional.empty()))
-        .contains("'setkeeper.io/member-2={\"priority\":5.0}'");
+        .containsExactly(
+            VolumeReason.ONLY_IN_CONFIG.with(
+                "db-2", "setkeeper.io/member-2", "{\"priority\":5.0}"));
     assertThat(
             renewal(
                 withThird(
@@ -108,15 +112,12 @@ class RequirementsTest {
   void aVoteThatThisChangeHasTakenCountsBeforeItAndNotForTheNextMember() {
     ObservedSet set =
         withThird(third(0, 0, false, 0), "{\"%s2\": \"none\"}".formatted(VoteHold.FORMER));
-    Votes votes =
-        new Votes(
-            AnySet.volumes(
-                set,
-                new WantedVolume("data", Quantity.parse("200Gi").orElseThrow(), Optional.empty())));
+    ResizeState state =
+        requirements(set, "200Gi", Optional.empty(), false).volumes().forPlan(Instant.EPOCH);
 
-    assertThat(votes.obstacle()).isEmpty();
-    assertThat(votes.obstacleTo(2)).isEmpty();
-    assertThat(votes.obstacleTo(1)).isPresent();
+    assertThat(renewal(set, Optional.empty())).isEmpty();
+    assertThat(state.tooFewVoters(replica -> replica.ordinal() == 2)).isEmpty();
+    assertThat(state.tooFewVoters(replica -> replica.ordinal() == 1)).isPresent();
   }
 
   @Test
@@ -129,12 +130,13 @@ class RequirementsTest {
                 Member.arbiter(2, AnySet.host(2))),
             "{}");
 
-    assertThat(renewal(set, Optional.empty())).contains("db-2:27017 is an arbiter");
+    assertThat(renewal(set, Optional.empty()))
+        .containsExactly(VolumeReason.HAS_ARBITER.with(AnySet.host(2)));
   }
 
   @Test
   void aClassThatDoesNotExistIsNamed() {
     assertThat(renewal(AnySet.ofVoters(3), Optional.of("fats")))
-        .contains("There is no StorageClass fats", "kubectl get storageclass");
+        .containsExactly(VolumeReason.UNKNOWN_CLASS.with("fats"));
   }
 }

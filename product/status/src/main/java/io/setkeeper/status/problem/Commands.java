@@ -27,12 +27,6 @@ public record Commands(Place place, String namespace) {
         .formatted(name, key.replace(".", "\\."), namespace, place.kubectlOptions());
   }
 
-  /** Gives the members other volumes. */
-  public String resize(String statefulSet, String options) {
-    return "setkeeper resize statefulset/%s %s%s"
-        .formatted(statefulSet, options, place.options(namespace));
-  }
-
   /** Gives a StatefulSet three pods. */
   String scale(String statefulSet) {
     return "setkeeper scale statefulset/%s --replicas=3%s"

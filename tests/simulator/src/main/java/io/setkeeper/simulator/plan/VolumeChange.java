@@ -1,6 +1,8 @@
 package io.setkeeper.simulator.plan;
 
+import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.Resize;
+import io.setkeeper.core.plan.ResizeState;
 import io.setkeeper.core.plan.ResizeStep;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.state.Member;
@@ -13,6 +15,7 @@ import io.setkeeper.simulator.kubernetes.PodRun;
 import io.setkeeper.simulator.mark.ExpectedMarks;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.run.SimulatedCluster;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,19 +55,34 @@ final class VolumeChange implements Task<ResizeStep>, PodEvents {
   }
 
   @Override
+  public Next<ResizeStep> next(SetState set, List<ResizeStep> left) {
+    List<Member> members = config().map(ReplicaSetConfig::members).orElse(List.of());
+    return Resize.next(
+        set,
+        left,
+        new ResizeState(members, cluster.nodes().pods().stream().map(this::replica).toList()));
+  }
+
+  /** A simulated pod always has its claim, and a file system of the claim's size. */
+  private ResizeState.Replica replica(PodRun pod) {
+    int ordinal = pod.ordinal();
+    return new ResizeState.Replica(
+        ordinal,
+        pod.name(),
+        member(ordinal),
+        formerSettings.containsKey(ordinal),
+        Duration.ZERO,
+        Duration.ZERO);
+  }
+
+  @Override
   public void begin(ResizeStep step) {
     switch (step) {
-      case ResizeStep.TakeVote(int ordinal) -> {
-        if (!formerSettings.containsKey(ordinal) && canDoWithout(ordinal)) {
-          takeVote(ordinal);
-        }
-      }
+      case ResizeStep.TakeVote(int ordinal) -> takeVote(ordinal);
       case ResizeStep.RenewVolume(int ordinal) -> {
-        if (canDoWithout(ordinal)) {
-          cluster.deletesVolumeOf(Names.pod(ordinal));
-          deleted.add(ordinal);
-          cluster.nodes().delete(Names.pod(ordinal));
-        }
+        cluster.deletesVolumeOf(Names.pod(ordinal));
+        deleted.add(ordinal);
+        cluster.nodes().delete(Names.pod(ordinal));
       }
       case ResizeStep.ReturnVote(int ordinal) ->
           Optional.ofNullable(formerSettings.remove(ordinal))
@@ -89,17 +107,6 @@ final class VolumeChange implements Task<ResizeStep>, PodEvents {
       renewed.add(pod.ordinal());
       cluster.marks().reached(ExpectedMarks.VOLUME_RENEWED);
     }
-  }
-
-  /** The command refuses a set with too few voters, and its user calls it again. */
-  private boolean canDoWithout(int ordinal) {
-    Optional<Member> moving = member(ordinal);
-    return config().stream()
-            .flatMap(config -> config.members().stream())
-            .filter(member -> !member.arbiterOnly())
-            .filter(member -> member.voting() || moving.equals(Optional.of(member)))
-            .count()
-        >= Resize.FEWEST;
   }
 
   private void takeVote(int ordinal) {

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.setkeeper.core.plan.Recreation;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
@@ -17,7 +16,6 @@ import io.setkeeper.sandbox.Sandbox;
 import io.setkeeper.sandbox.SandboxSettings;
 import io.setkeeper.testkit.FakeApi;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
 class StatefulSetRecreationTest {
   private static final Ref SET = Ref.to(Kind.STATEFUL_SET, "default", "db");
   private static final WantedVolume WANTED = wanted("2Gi");
+  private static final StepResult REPLACED =
+      new StepResult.Applied(VolumeReason.REPLACED.with(WANTED.asFact()));
 
   @TempDir private Path folder = Path.of("");
   private Optional<Sandbox> sandbox = Optional.empty();
@@ -80,8 +80,33 @@ class StatefulSetRecreationTest {
     return kube().find(SET).orElseThrow();
   }
 
-  private StatefulSetRecreation recreation(WantedVolume wanted) {
-    return new StatefulSetRecreation(kube(), SET, wanted, Duration.ofMinutes(1));
+  private static StatefulSetRecreation recreation(Kube kube, String size) {
+    return new StatefulSetRecreation(
+        kube,
+        SET,
+        new ResizeRequest(Quantity.parse(size), Optional.empty(), Optional.empty(), false, false));
+  }
+
+  private static StatefulSetRecreation begun(Kube kube) {
+    StatefulSetRecreation recreation = recreation(kube, "2Gi");
+    var _ = recreation.begin();
+    return recreation;
+  }
+
+  /** Makes steps until one does not wait, and returns that one. */
+  private static Optional<StepResult> toItsEnd(StatefulSetRecreation recreation) {
+    return await()
+        .until(recreation::step, result -> !(result.orElse(null) instanceof StepResult.Waiting));
+  }
+
+  /** Leaves what a command leaves that is killed right after it has deleted the StatefulSet. */
+  private SavedStatefulSet killedAfterTheDeletion() {
+    await()
+        .until(
+            () ->
+                begun(kube()).step().isPresent()
+                    && kube().find(SET).filter(it -> !Json.terminating(it)).isEmpty());
+    return new SavedStatefulSet(kube(), SET);
   }
 
   /** The uids of the objects that the present StatefulSet owns. */
@@ -99,12 +124,12 @@ class StatefulSetRecreationTest {
   }
 
   @Test
-  void theNewStatefulSetTakesOverThePodsAndClaimsAndKeepsEverythingElse() throws Exception {
+  void theNewStatefulSetTakesOverThePodsAndClaimsAndKeepsEverythingElse() {
     ObjectNode before = statefulSet();
     List<String> pods = owned(Kind.POD);
     List<String> claims = owned(Kind.PERSISTENT_VOLUME_CLAIM);
 
-    recreation(WANTED).run();
+    assertThat(toItsEnd(begun(kube()))).contains(REPLACED);
 
     await().until(() -> owned(Kind.POD).equals(pods));
     await().until(() -> owned(Kind.PERSISTENT_VOLUME_CLAIM).equals(claims));
@@ -121,27 +146,55 @@ class StatefulSetRecreationTest {
   @Test
   void aCommandThatWasKilledAfterAnyStepIsContinued() {
     List<String> pods = owned(Kind.POD);
-    List<Recreation.Step> steps = new ArrayList<>();
+    List<String> claims = owned(Kind.PERSISTENT_VOLUME_CLAIM);
 
+    await().until(() -> begun(kube()).step().equals(Optional.of(REPLACED)));
+
+    assertThat(WANTED.isIn(statefulSet())).isTrue();
+    assertThat(new SavedStatefulSet(kube(), SET).read()).isEmpty();
+    await().until(() -> owned(Kind.POD).equals(pods));
+    await().until(() -> owned(Kind.PERSISTENT_VOLUME_CLAIM).equals(claims));
+  }
+
+  @Test
+  void theSuccessorIsSavedAndTheClaimsAreReleasedBeforeTheDeletion() {
+    String uid = Json.uid(statefulSet());
+
+    assertThat(begun(kube()).step()).isPresent();
+    assertThat(new SavedStatefulSet(kube(), SET).read()).isPresent();
     await()
         .until(
-            () -> {
-              try {
-                steps.add(recreation(WANTED).step());
-              } catch (ApiRefusal changedMeanwhile) {
-                assertThat(changedMeanwhile.code()).isEqualTo(409);
-              }
-              return steps.contains(Recreation.Step.DONE);
-            });
+            () -> begun(kube()).step().isPresent() && !NewStatefulSet.deletesClaims(statefulSet()));
 
-    assertThat(steps)
-        .containsSubsequence(
-            Recreation.Step.SAVE,
-            Recreation.Step.RELEASE_CLAIMS,
-            Recreation.Step.DELETE,
-            Recreation.Step.CREATE,
-            Recreation.Step.FORGET);
-    await().until(() -> owned(Kind.POD).equals(pods));
+    assertThat(Json.uid(statefulSet())).isEqualTo(uid);
+    assertThat(Json.terminating(statefulSet())).isFalse();
+  }
+
+  @Test
+  void aNewOperationFinishesAnInterruptedReplacementBeforeItsChecks() {
+    SavedStatefulSet saved = killedAfterTheDeletion();
+
+    assertThat(toItsEnd(recreation(kube(), "2Gi"))).contains(REPLACED);
+
+    assertThat(WANTED.isIn(statefulSet())).isTrue();
+    assertThat(saved.read()).isEmpty();
+  }
+
+  @Test
+  void aRequestForAnotherSizeCreatesTheSavedStatefulSetAndDeletesNothingBeforeItsChecks() {
+    var _ = killedAfterTheDeletion();
+
+    assertThat(toItsEnd(recreation(kube(), "3Gi"))).isEmpty();
+
+    assertThat(WANTED.isIn(statefulSet())).isTrue();
+  }
+
+  @Test
+  void aStatefulSetThatSomebodyElseHasDeletedIsLost() {
+    kube().delete(SET);
+
+    assertThat(toItsEnd(begun(kube())))
+        .contains(StepResult.Blocked.refused(VolumeReason.STATEFUL_SET_LOST.with()));
   }
 
   @Test
@@ -157,13 +210,14 @@ class StatefulSetRecreationTest {
     assertThat(WANTED.isIn(statefulSet())).isTrue();
     assertThat(said).singleElement().asString().contains("statefulset.apps/db");
 
-    recreation(WANTED).finish();
+    assertThat(toItsEnd(recreation(kube(), "2Gi"))).contains(REPLACED);
 
     assertThat(saved.read()).isEmpty();
   }
 
   @Test
-  void aMissingStatefulSetThatCantBeCreatedIsToldWithTheWayToCreateIt() throws Exception {
+  void aMissingStatefulSetThatCantBeCreatedIsTriedAgainAndReportedWithTheWayToCreateIt()
+      throws Exception {
     String sets = "/apis/apps/v1/namespaces/default/statefulsets";
     ObjectNode saved = Json.object();
     Json.with(saved, "metadata", "labels").put("app.kubernetes.io/managed-by", "setkeeper");
@@ -174,10 +228,15 @@ class StatefulSetRecreationTest {
                 .with("GET /api/v1/namespaces/default/configmaps/db-resize", saved.toString())
                 .forbidding("POST " + sets, "the token has expired");
         Kube denied = Kube.open(api.kubeconfig(folder))) {
-      assertThatThrownBy(
-              () -> new StatefulSetRecreation(denied, SET, WANTED, Duration.ofSeconds(1)).run())
-          .hasMessageContaining("the token has expired")
-          .hasMessageContaining("kubectl get configmap db-resize");
+      StatefulSetRecreation recreation = begun(denied);
+      String command = new SavedStatefulSet(denied, SET).howToCreate();
+
+      assertThat(List.of(recreation.step(), recreation.step()))
+          .containsOnly(
+              Optional.of(
+                  new StepResult.Waiting(
+                      VolumeReason.REPLACEMENT_FAILS.with("the token has expired", command))));
+      assertThat(command).contains("kubectl get configmap db-resize");
       assertThat(api.requests()).filteredOn(it -> it.startsWith("POST")).hasSizeGreaterThan(1);
     }
   }
@@ -191,8 +250,7 @@ class StatefulSetRecreationTest {
                 .with("GET " + sets + "/db", statefulSet().toString())
                 .forbidding("POST " + sets, "ann may not create statefulsets");
         Kube denied = Kube.open(api.kubeconfig(folder))) {
-      assertThatThrownBy(
-              () -> new StatefulSetRecreation(denied, SET, WANTED, Duration.ofMinutes(1)).run())
+      assertThatThrownBy(() -> begun(denied).step())
           .hasMessageContaining("ann may not create statefulsets");
       assertThat(api.requests()).noneMatch(it -> it.startsWith("POST /api/v1"));
     }
@@ -213,8 +271,7 @@ class StatefulSetRecreationTest {
                 .with("GET /api/v1/namespaces/default/configmaps/db-resize", saved.toString())
                 .forbidding("POST " + sets, "ann may not create statefulsets");
         Kube denied = Kube.open(api.kubeconfig(folder))) {
-      assertThatThrownBy(
-              () -> new StatefulSetRecreation(denied, SET, WANTED, Duration.ofMinutes(1)).run())
+      assertThatThrownBy(() -> begun(denied).step())
           .hasMessageContaining("ann may not create statefulsets");
       assertThat(api.requests()).noneMatch(request -> request.startsWith("DELETE"));
     }

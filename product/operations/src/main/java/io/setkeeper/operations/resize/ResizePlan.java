@@ -1,0 +1,59 @@
+package io.setkeeper.operations.resize;
+
+import io.setkeeper.core.plan.ResizeStep;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.operations.ManifestAdvice;
+import io.setkeeper.operations.ReplacementTime;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The description of a change of volumes: its steps, and its result. Pure.
+ *
+ * @param sync the initial sync of a member; empty if its size is not known
+ */
+record ResizePlan(MemberVolumes volumes, Optional<InitialSync> sync) {
+  /** What a step does. */
+  StepReason of(ResizeStep step) {
+    return switch (step) {
+      case ResizeStep.GrowVolume(int ordinal) ->
+          VolumeReason.GROW.with(
+              volumes.pod(ordinal),
+              volumes.claim(ordinal).map(WantedVolume::requested).orElseThrow(),
+              volumes.wanted().size());
+      case ResizeStep.ReplaceStatefulSet() -> VolumeReason.REPLACE.with(volumes.wanted().asFact());
+      case ResizeStep.TakeVote(int ordinal) ->
+          (isPrimary(ordinal) ? VolumeReason.TAKE_PRIMARY_VOTE : VolumeReason.TAKE_VOTE)
+              .with(volumes.pod(ordinal));
+      case ResizeStep.RenewVolume(int ordinal) ->
+          sync.map(it -> it.time().plus(ReplacementTime.time(volumes.set().podObjects())))
+              .map(time -> VolumeReason.RENEW_WITHIN.with(volumes.pod(ordinal), time))
+              .orElseGet(() -> VolumeReason.RENEW.with(volumes.pod(ordinal)));
+      case ResizeStep.ReturnVote(int ordinal) ->
+          VolumeReason.RETURN_VOTE.with(volumes.pod(ordinal));
+    };
+  }
+
+  private boolean isPrimary(int ordinal) {
+    return volumes.renewing().stream()
+        .anyMatch(volume -> volume.ordinal() == ordinal && volume.primary());
+  }
+
+  /** The new volumes, and what to write into the manifest. */
+  static List<StepReason> summary(MemberVolumes volumes) {
+    WantedVolume wanted = volumes.wanted();
+    StepReason fields =
+        wanted
+            .storageClass()
+            .map(name -> VolumeReason.CLASS_FIELDS.with(wanted.template(), wanted.size(), name))
+            .orElseGet(() -> VolumeReason.SIZE_FIELD.with(wanted.template(), wanted.size()));
+    StepReason values =
+        wanted
+            .storageClass()
+            .map(name -> VolumeReason.CLASS_VALUES.with(wanted.size(), name))
+            .orElseGet(() -> VolumeReason.SIZE_VALUE.with(wanted.size()));
+    return List.of(
+        VolumeReason.RESIZED.with(wanted.asFact()),
+        ManifestAdvice.ofFixed(volumes.set(), fields, values));
+  }
+}

@@ -1,0 +1,192 @@
+package io.setkeeper.operations.resize;
+
+import static java.util.stream.Collectors.toUnmodifiableMap;
+
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.Resize;
+import io.setkeeper.core.plan.ResizeStep;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.SetClient;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Ref;
+import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The change of the volumes of a set's members. {@link Resize} decides each step. */
+public final class ResizeProcedure implements Procedure {
+  private final OperationTarget target;
+  private final ResizeRequest request;
+  private final SetClient client;
+  private final StatefulSetRecreation recreation;
+  private boolean hasWork;
+
+  private ResizeProcedure(OperationTarget target, ResizeRequest request) {
+    this.target = target;
+    this.request = request;
+    this.client = target.openAsUser(target.access());
+    this.recreation = new StatefulSetRecreation(target.kube(), target.statefulSet(), request);
+  }
+
+  /** The operation that gives the members the requested volumes. */
+  public static Operation of(OperationTarget target, ResizeRequest request) {
+    return new Operation(() -> new ResizeProcedure(target, request));
+  }
+
+  @Override
+  public ObservedSet read() {
+    return client.look();
+  }
+
+  private MemberVolumes volumes(ObservedSet set) {
+    return new MemberVolumes(
+        set,
+        request.of(set.statefulSet()),
+        target.kube().list(Kind.PERSISTENT_VOLUME_CLAIM, target.set().namespace()).stream()
+            .collect(toUnmodifiableMap(Json::name, Function.identity())));
+  }
+
+  private List<ResizeStep> left(MemberVolumes volumes) {
+    boolean fits = volumes.wanted().isIn(volumes.set().statefulSet());
+    return request.anew()
+        ? Resize.renewing(fits, volumes.renewing())
+        : Resize.growing(fits, volumes.growing());
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    MemberVolumes volumes = volumes(set);
+    List<ResizeStep> left = left(volumes);
+    if (left.isEmpty()) {
+      return new Plan(List.of(), List.of(), List.of(), List.of(), nothingToDo(volumes));
+    }
+    Optional<InitialSync> sync = sync(set);
+    ResizePlan plan = new ResizePlan(volumes, sync);
+    return new Plan(
+        List.of(),
+        left.stream().map(plan::of).map(Plan.Step::new).toList(),
+        obstacles(volumes, sync),
+        List.of(),
+        List.of(VolumeReason.WHEN_STEPS_BEGIN.with()));
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet set) {
+    MemberVolumes volumes = volumes(set);
+    hasWork = !left(volumes).isEmpty();
+    if (!hasWork) {
+      return List.of();
+    }
+    Optional<InitialSync> sync = sync(set);
+    List<StepReason> obstacles = obstacles(volumes, sync);
+    if (!obstacles.isEmpty()) {
+      throw new BlockedException(obstacles.getFirst());
+    }
+    return sync.map(InitialSync::estimate).stream().toList();
+  }
+
+  private Optional<InitialSync> sync(ObservedSet set) {
+    return request.anew() ? client.storedData(set).map(InitialSync::new) : Optional.empty();
+  }
+
+  private List<StepReason> obstacles(MemberVolumes volumes, Optional<InitialSync> sync) {
+    ObservedSet set = volumes.set();
+    List<StepReason> found = new ArrayList<>();
+    if (!volumes.wanted().isIn(set.statefulSet())) {
+      found.addAll(Ownership.obstacles(set.statefulSet(), request.suspended(), request.asFact()));
+    }
+    Requirements requirements = new Requirements(volumes, this::storageClass);
+    found.addAll(
+        request.anew()
+            ? requirements.obstaclesToRenewal(client.template(set), sync)
+            : requirements.obstaclesToGrowth(request.asFact()));
+    return List.copyOf(found);
+  }
+
+  /**
+   * A StorageClass. Many accounts may not read these, because they belong to no namespace. Then the
+   * API server says whether a volume can grow.
+   */
+  private Optional<ObjectNode> storageClass(String name) {
+    try {
+      return target.kube().find(Ref.to(Kind.STORAGE_CLASS, "", name));
+    } catch (ApiRefusal e) {
+      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
+        return Optional.of(Json.object().put("allowVolumeExpansion", true));
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public Optional<StepResult> urgentStep() {
+    return recreation.step();
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    MemberVolumes volumes = volumes(set);
+    if (!hasWork) {
+      return new StepResult.Done(nothingToDo(volumes));
+    }
+    Instant now = target.clock().instant();
+    Next<ResizeStep> next = Resize.next(set.forPlan(), left(volumes), volumes.forPlan(now));
+    StepResult result =
+        carryOut(
+            next,
+            set,
+            target.patches(),
+            step -> apply(step, volumes),
+            () -> ResizePlan.summary(volumes));
+    return switch (next) {
+      case Next.Wait<ResizeStep> _ -> InitialSync.underWay(set, now).orElse(result);
+      case Next.DeletePod<ResizeStep>(String pod) ->
+          new StepResult.Applied(
+              volumes.claim(pod).isPresent()
+                  ? VolumeReason.RESTARTING_TO_GROW.with(pod)
+                  : VolumeReason.POD_WITHOUT_CLAIM.with(pod));
+      default -> result;
+    };
+  }
+
+  private StepResult apply(ResizeStep step, MemberVolumes volumes) {
+    VolumeRenewal renewal = new VolumeRenewal(target.patches(), volumes);
+    return switch (step) {
+      case ResizeStep.GrowVolume(int ordinal) ->
+          new VolumeGrowth(target, volumes, request).grow(ordinal);
+      case ResizeStep.ReplaceStatefulSet() -> recreation.begin();
+      case ResizeStep.TakeVote(int ordinal) -> renewal.takeVote(ordinal);
+      case ResizeStep.RenewVolume(int ordinal) -> renewal.renew(ordinal);
+      case ResizeStep.ReturnVote(int ordinal) -> renewal.returnVote(ordinal);
+    };
+  }
+
+  private static List<StepReason> nothingToDo(MemberVolumes volumes) {
+    return List.of(VolumeReason.ALREADY_RESIZED.with(volumes.wanted().asFact()));
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet set) {
+    StepReason again = OperationReason.RUN_AGAIN.with();
+    return List.of(set.status().healthy() ? again : VolumeReason.READ_STATUS.with(again));
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}
