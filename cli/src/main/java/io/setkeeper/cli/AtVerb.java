@@ -1,9 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.backup.mongod.ReadOnlyMember;
-import io.setkeeper.operations.restore.Restore;
 import io.setkeeper.operations.restore.RestoreRequest;
-import io.setkeeper.operations.restore.RestoreTime;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
@@ -16,7 +14,6 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -81,21 +78,14 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
     if (!command.isEmpty()) {
       ChildProcess.check(command, Environment.ofProcess());
     }
-    Instant second = RestoreTime.parse(time, Instant.now(), ZoneId.systemDefault());
+    Instant second = RestoreRun.second(time);
     return set.with(ClusterRights.TO_OPEN_THE_PAST, opened -> open(opened, second));
   }
 
   private int open(SetOption.Opened opened, Instant second) throws InterruptedException {
     // With a command, the standard output belongs to that command.
     PrintWriter words = command.isEmpty() ? out : spec.commandLine().getErr();
-    RestoreRun run =
-        new RestoreRun(
-            opened.kube(),
-            new Restore(
-                opened.kube(),
-                opened.set(),
-                new RestoreRequest(second, true, image.value()),
-                words));
+    RestoreRun run = new RestoreRun(opened, new RestoreRequest(second, true, image.value()), words);
     MongoSet copy = run.run();
     try {
       return use(opened, copy, run, words);

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -8,8 +9,8 @@ import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.server.mongod.MongodProgram;
-import io.setkeeper.status.backup.BackupContainer;
 import io.setkeeper.status.backup.BackupFolder;
+import io.setkeeper.status.backup.SetBackups;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -68,12 +69,11 @@ final class BackupOption {
       if (manifest.ref().type().equals(Kind.STATEFUL_SET)) {
         String namespace = manifest.ref().namespace();
         added |=
-            BackupContainer.add(
+            BackupContainer.addForSandbox(
                 manifest.object(),
                 namespace,
                 configMaps(manifests, namespace),
-                folder().get(),
-                every.orElse(DAILY));
+                folder().get().variables(every.orElse(DAILY)));
       }
     }
     if (!added) {
@@ -127,18 +127,16 @@ final class BackupOption {
    */
   void checkExisting(List<Manifest> manifests, Function<Ref, Optional<? extends JsonNode>> find) {
     for (Manifest manifest : manifests) {
-      Optional<BackupFolder> wanted = BackupContainer.folder(manifest.object());
+      Optional<BackupFolder> wanted = SetBackups.folder(manifest.object());
       Optional<? extends JsonNode> there =
           wanted.isPresent() ? find.apply(manifest.ref()) : Optional.empty();
-      if (there.isPresent() && !BackupContainer.folder(there.get()).equals(wanted)) {
+      if (there.isPresent() && !SetBackups.folder(there.get()).equals(wanted)) {
         throw new Refusal(
             "%s was created without backups into this folder, and stays as it is"
                 .formatted(Json.name(manifest.object())),
             "Start a new sandbox with --backup: --state DIR");
       }
-      if (every.isPresent()
-          && there.isPresent()
-          && !BackupContainer.every(there.get()).equals(every)) {
+      if (every.isPresent() && there.isPresent() && !SetBackups.every(there.get()).equals(every)) {
         throw new Refusal(
             "%s was created with another --backup-every, and stays as it is"
                 .formatted(Json.name(manifest.object())),

@@ -1,29 +1,58 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.cli.operation.Wording;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.restore.Restore;
+import io.setkeeper.operations.restore.RestoreReason;
+import io.setkeeper.operations.restore.RestoreRequest;
+import io.setkeeper.operations.restore.RestoreTime;
 import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.Access;
-import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.server.ShutdownSignal;
-import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
 
-/** A restore of which nothing stays if it fails or is broken off. */
+/**
+ * The terminal's front end of a {@link Restore}. Nothing stays of a restore that fails or is
+ * interrupted.
+ */
 final class RestoreRun {
-  private final Kube kube;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /** A new node or a large image takes minutes. The restore itself may take any time. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
+  /** The waits that are printed. The others are the usual stages of a pod. */
+  private static final Set<StepReason.Code> PRINTED =
+      Set.of(
+          RestoreReason.NAMESPACE_ENDING, RestoreReason.ARCHIVE_PENDING, RestoreReason.UNSCHEDULED);
+
   private final Restore restore;
+  private final Wording wording;
+  private final PrintWriter out;
 
-  /** The namespace that this restore has created. Another one may have the same name. */
-  private volatile Optional<ObjectNode> namespace = Optional.empty();
+  RestoreRun(SetOption.Opened opened, RestoreRequest request, PrintWriter out) {
+    this.restore =
+        new Restore(opened.target(), request, Environment.ofProcess(), ZoneId.systemDefault());
+    this.wording = new Wording(opened.place(), opened.set());
+    this.out = out;
+  }
 
-  RestoreRun(Kube kube, Restore restore) {
-    this.kube = kube;
-    this.restore = restore;
+  /** Reads the second that the user has typed. */
+  static Instant second(String text) {
+    return RestoreTime.parse(text, Instant.now(), ZoneId.systemDefault())
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    "'%s' is not a time".formatted(text),
+                    "Write it as '2026-12-17 14:03:07', or as 14:03:07 for today"));
   }
 
   /**
@@ -31,16 +60,16 @@ final class RestoreRun {
    * host names differ.
    */
   static MongodAccess access(SetOption.Opened original) {
-    return Access.at(original.place(), original.set(), Environment.ofProcess()).onLoopback();
+    return original.target().access().onLoopback();
   }
 
   /** Restores the data, and returns the restored set. */
   MongoSet run() throws InterruptedException {
     boolean restored = false;
     try (ShutdownSignal.Action _ = ShutdownSignal.then("undo", this::delete)) {
-      MongoSet created = restore.run(it -> namespace = Optional.of(it));
+      untilDone();
       restored = true;
-      return created;
+      return restore.copy().orElseThrow();
     } finally {
       if (!restored && !ShutdownSignal.received()) {
         delete();
@@ -48,14 +77,48 @@ final class RestoreRun {
     }
   }
 
+  private void untilDone() throws InterruptedException {
+    StepResult last = new StepResult.Begun(List.of());
+    Instant since = Instant.now();
+    int printed = 0;
+    for (StepResult result = restore.start(); ; result = restore.step()) {
+      restore.log().stream().skip(printed).forEach(this::print);
+      printed = restore.log().size();
+      switch (result) {
+        case StepResult.Done _ -> {
+          return;
+        }
+        case StepResult.Blocked blocked -> throw wording.refusal(blocked);
+        case StepResult.Begun _ -> {}
+        case StepResult.Applied applied -> print(wording.of(applied.what()));
+        case StepResult.Waiting(StepReason what, boolean isUnbounded) -> {
+          if (!result.equals(last)) {
+            since = Instant.now();
+            if (PRINTED.contains(what.code())) {
+              print(wording.of(what));
+            }
+          } else if (!isUnbounded && since.plus(TIMEOUT).isBefore(Instant.now())) {
+            String cause =
+                "nothing has happened for %d minutes: %s"
+                    .formatted(TIMEOUT.toMinutes(), wording.of(what));
+            throw wording.refusal(StepResult.Blocked.refused(RestoreReason.FAILED.with(cause)));
+          }
+          // A read of the archive may start restic.
+          Thread.sleep(
+              POLL_INTERVAL.multipliedBy(what.code() == RestoreReason.ARCHIVE_PENDING ? 10 : 1));
+        }
+      }
+      last = result;
+    }
+  }
+
+  private void print(String line) {
+    out.println(line);
+    out.flush();
+  }
+
   /** Deletes the restored set with its data. */
   void delete() {
-    namespace.ifPresent(
-        own -> {
-          Ref ref = Ref.to(Kind.NAMESPACE, "", Json.name(own));
-          if (kube.find(ref).filter(it -> Json.uid(it).equals(Json.uid(own))).isPresent()) {
-            kube.delete(ref, own);
-          }
-        });
+    restore.delete();
   }
 }

@@ -1,9 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.mongodb.MongodAccess;
-import io.setkeeper.operations.restore.Restore;
 import io.setkeeper.operations.restore.RestoreRequest;
-import io.setkeeper.operations.restore.RestoreTime;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.server.ShutdownSignal;
@@ -11,7 +9,6 @@ import io.setkeeper.status.StatusSnapshot;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,15 +57,12 @@ final class RestoreVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Instant second = RestoreTime.parse(to, Instant.now(), ZoneId.systemDefault());
+    Instant second = RestoreRun.second(to);
     return set.with(ClusterRights.TO_RESTORE, opened -> restore(opened, second));
   }
 
   private Integer restore(SetOption.Opened opened, Instant second) throws InterruptedException {
-    Restore restore =
-        new Restore(
-            opened.kube(), opened.set(), new RestoreRequest(second, false, image.value()), out);
-    RestoreRun run = new RestoreRun(opened.kube(), restore);
+    RestoreRun run = new RestoreRun(opened, new RestoreRequest(second, false, image.value()), out);
     MongodAccess access = RestoreRun.access(opened);
     MongoSet created = run.run();
     try (ShutdownSignal.Action _ = ShutdownSignal.then("undo", run::delete);

@@ -7,6 +7,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -18,7 +19,7 @@ import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SetReader;
-import io.setkeeper.status.backup.BackupContainer;
+import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.ProblemReader;
 import java.time.InstantSource;
@@ -87,7 +88,7 @@ public final class StatusReader implements AutoCloseable {
             .with(MongodVersion.of(set, own))
             .with(
                 statefulSet
-                    .filter(it -> BackupContainer.isIn(it))
+                    .filter(it -> BackupContainer.in(it).isPresent())
                     .map(it -> backup(it, own, snapshot)));
     return new StatusSnapshot(
         wanted,
@@ -114,7 +115,7 @@ public final class StatusReader implements AutoCloseable {
   private BackupStatus backup(JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
     return BackupStatus.of(
         set.setName(),
-        BackupContainer.report(own.stream()),
+        SetBackups.report(own.stream()),
         MongoSet.template(kube, statefulSet),
         snapshot.ownMongod() instanceof Mongod.InSet in ? in.compatibility() : Optional.empty(),
         new ReportText(clock.instant(), ZoneId.systemDefault()));

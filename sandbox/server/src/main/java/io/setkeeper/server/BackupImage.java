@@ -1,11 +1,11 @@
 package io.setkeeper.server;
 
 import io.setkeeper.backup.agent.Settings;
+import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.sandbox.node.ContainerRequest;
 import io.setkeeper.sandbox.node.ImageLauncher;
 import io.setkeeper.sandbox.node.Launch;
-import io.setkeeper.status.backup.BackupContainer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,7 @@
 package io.setkeeper.manifests.rule;
 
-import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.UnusableManifest;
-import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.BackupWish;
 import io.setkeeper.manifests.model.Bundle;
@@ -12,28 +11,16 @@ import io.setkeeper.manifests.model.Pods;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.template.BackupSupport;
 import io.setkeeper.manifests.template.Container;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The rule that adds backups, if the user asks for them.
- *
- * <p>Only the same mongod can open a copy of its files. So the backup process runs in mongod's own
- * image, and an init container copies its program into a volume. It can only read the member's
- * data.
- */
+/** The rule that adds the {@link BackupContainer} and its Secrets, if the user asks for backups. */
 final class BackupProcess implements Rule.OfSet {
-  private static final String PROGRAM = "backup-program";
-  private static final String WORK = "backup-work";
-  private static final String HOME = "/opt/setkeeper";
-
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set.template().containers().stream().anyMatch(Container::isBackup)
@@ -50,14 +37,15 @@ final class BackupProcess implements Rule.OfSet {
                   "Omit --backup");
             });
     List<Edit> edits = new ArrayList<>();
-    edits.addAll(append(set, "initContainers", installation(wish)));
+    edits.addAll(
+        append(set, "initContainers", List.of(BackupContainer.installation(wish.image()))));
     boolean hasSecret = bundle.find("Secret", Names.of("Secret", set), set.item()).isPresent();
     List<String> secrets =
         hasSecret
             ? List.of(Names.of("Secret", set))
             : List.of(Names.of("Secret", set), password(set));
-    edits.addAll(append(set, "containers", container(set, secrets)));
-    edits.addAll(append(set, "volumes", emptyDir(PROGRAM), emptyDir(WORK)));
+    edits.addAll(append(set, "containers", List.of(BackupContainer.forCluster(set, secrets))));
+    edits.addAll(append(set, "volumes", BackupContainer.volumes()));
     if (!hasSecret) {
       edits.add(new Edit.AddObjects(List.of(storage(set, wish), password(set, wish))));
     }
@@ -69,103 +57,15 @@ final class BackupProcess implements Rule.OfSet {
   }
 
   /** Appends items to a list of the pod, which may not be there yet. */
-  private static List<Edit> append(DeclaredSet set, String list, ObjectNode... items) {
+  private static List<Edit> append(DeclaredSet set, String list, List<ObjectNode> items) {
     if (set.pod().path(list).isEmpty()) {
       ObjectNode entry = Json.object();
-      entry.putArray(list).addAll(List.of(items));
+      entry.putArray(list).addAll(items);
       return List.of(new Edit.Put(Pods.POD, Yaml.block(entry) + "\n", Optional.empty()));
     }
-    return Stream.of(items)
+    return items.stream()
         .<Edit>map(item -> new Edit.Append(Pods.POD.appendProperty(list), Yaml.block(item)))
         .toList();
-  }
-
-  private static ObjectNode emptyDir(String name) {
-    ObjectNode volume = Json.object().put("name", name);
-    volume.putObject("emptyDir");
-    return volume;
-  }
-
-  private static ObjectNode installation(BackupWish wish) {
-    ObjectNode container = Json.object().put("name", PROGRAM).put("image", wish.image());
-    container.putArray("args").add("install").add("/program");
-    container.putObject("resources").putObject("requests").put("cpu", "10m").put("memory", "64Mi");
-    ObjectNode security = container.putObject("securityContext");
-    security
-        .put("runAsNonRoot", true)
-        .put("readOnlyRootFilesystem", true)
-        .put("allowPrivilegeEscalation", false);
-    security.putObject("capabilities").putArray("drop").add("ALL");
-    security.putObject("seccompProfile").put("type", "RuntimeDefault");
-    container
-        .putArray("volumeMounts")
-        .addObject()
-        .put("name", PROGRAM)
-        .put("mountPath", "/program");
-    return container;
-  }
-
-  private static ObjectNode container(DeclaredSet set, List<String> secrets) {
-    ObjectNode container = Json.object().put("name", "backup").put("image", set.mongod().image());
-    if (set.mongod().tree().has("imagePullPolicy")) {
-      container.set("imagePullPolicy", set.mongod().tree().path("imagePullPolicy"));
-    }
-    container.putArray("command").add(HOME + "/java/bin/java").add("@" + HOME + "/backup");
-    container.put("workingDir", "/work");
-    environment(set, container, secrets);
-    if (set.mongod().tree().path("securityContext") instanceof ObjectNode security) {
-      container.set("securityContext", security.deepCopy().put("readOnlyRootFilesystem", true));
-    }
-    ArrayNode mounts = container.putArray("volumeMounts");
-    set.member()
-        .mount(set.pod(), set.member().dataFolder())
-        .ifPresent(
-            data -> mounts.add(((ObjectNode) data.mount().deepCopy()).put("readOnly", true)));
-    set.keeper()
-        .ifPresent(
-            keeper ->
-                Fields.objects(keeper.tree(), "volumeMounts").stream()
-                    .map(ObjectNode::deepCopy)
-                    .forEach(mounts::add));
-    mounts.addObject().put("name", PROGRAM).put("mountPath", HOME).put("readOnly", true);
-    mounts.addObject().put("name", WORK).put("mountPath", "/work");
-    return container;
-  }
-
-  private static void environment(DeclaredSet set, ObjectNode container, List<String> secrets) {
-    ArrayNode variables = container.putArray("env");
-    variables
-        .addObject()
-        .put("name", "SETKEEPER_NAMESPACE")
-        .putObject("valueFrom")
-        .putObject("fieldRef")
-        .put("fieldPath", "metadata.namespace");
-    add(variables, SidecarContract.BACKUP_OF, "$(SETKEEPER_NAMESPACE)/" + set.name());
-    if (set.port() != HostPort.DEFAULT_PORT) {
-      add(variables, "SETKEEPER_BACKUP_PORT", Integer.toString(set.port()));
-    }
-    if (!set.member().dataFolder().equals("/data/db")) {
-      add(variables, "SETKEEPER_BACKUP_DATA", set.member().dataFolder());
-    }
-    if (set.keeperPort() != SidecarContract.HTTP_PORT) {
-      add(variables, "SETKEEPER_HTTP_PORT", Integer.toString(set.keeperPort()));
-    }
-    ArrayNode sources = Json.array();
-    set.keeper()
-        .ifPresent(
-            keeper -> {
-              Fields.objects(keeper.tree(), "env").stream()
-                  .filter(v -> SidecarContract.ACCESS.contains(Json.text(v, "name")))
-                  .map(ObjectNode::deepCopy)
-                  .forEach(variables::add);
-              Fields.objects(keeper.tree(), "envFrom").forEach(it -> sources.add(it.deepCopy()));
-            });
-    secrets.forEach(name -> sources.addObject().putObject("secretRef").put("name", name));
-    container.set("envFrom", sources);
-  }
-
-  private static void add(ArrayNode variables, String name, String value) {
-    variables.addObject().put("name", name).put("value", value);
   }
 
   private static String storage(DeclaredSet set, BackupWish wish) {

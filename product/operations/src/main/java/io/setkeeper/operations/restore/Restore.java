@@ -1,195 +1,178 @@
 package io.setkeeper.operations.restore;
 
-import io.setkeeper.backup.BackupFailure;
-import io.setkeeper.backup.report.ReportText;
-import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Creation;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.status.backup.BackupContainer;
-import io.setkeeper.status.backup.BackupFolder;
-import java.io.PrintWriter;
-import java.time.Duration;
-import java.time.Instant;
+import java.net.HttpURLConnection;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The restore of a replica set into a new one beside it.
+ * The restore of a replica set into a new one beside it. The original stays as it is.
  *
- * @param set the original, which stays as it is
+ * <p>A front end calls {@link #start}, and then {@link #step} until the result is done or blocked.
+ * Unlike an {@link io.setkeeper.operations.Operation}, a restore is not continued: a front end that
+ * stops early calls {@link #delete}. Only that method may be called by another thread. Errors of
+ * the API server are thrown as {@link ApiRefusal}.
  */
-public record Restore(Kube kube, MongoSet set, RestoreRequest request, PrintWriter out) {
-  private static final Duration PAUSE = Duration.ofMillis(500);
-  private static final int CONFLICT = 409;
+public final class Restore {
+  private final OperationTarget target;
+  private final Kube kube;
+  private final RestoreRequest request;
+  private final ZoneId zone;
+  private final RestoreWindows windows;
+  private final Ref namespace;
+  private Optional<ObjectNode> original = Optional.empty();
+  private Optional<RestoreManifests> manifests = Optional.empty();
+  private Optional<MongoSet> copy = Optional.empty();
+  private List<String> log = List.of();
 
-  /** The oplog is archived every minute, so a recent second may take as long to get there. */
-  private static final Duration ARCHIVED_WITHIN = Duration.ofMinutes(3);
+  /** The namespace that this restore has created. Another one may have the same name. */
+  private volatile Optional<ObjectNode> created = Optional.empty();
 
-  /** The source of the seconds that can be restored. */
-  private interface Archive {
-    List<Window> windows() throws InterruptedException;
+  /**
+   * @param environment the variables for restic, which reads a sandbox's repository
+   * @param zone the user's, for the name of the namespace and for the times in the log
+   */
+  public Restore(
+      OperationTarget target, RestoreRequest request, Environment environment, ZoneId zone) {
+    this.target = target;
+    this.kube = target.kube();
+    this.request = request;
+    this.zone = zone;
+    this.windows = new RestoreWindows(target, environment, zone);
+    this.namespace = Ref.to(Kind.NAMESPACE, "", request.namespace(target.set(), zone));
   }
 
-  /** The namespace for the restored set. */
-  public String namespace() {
-    return request.namespace(set, ZoneId.systemDefault());
-  }
-
-  private Instant to() {
-    return request.to();
+  /** Checks the original, and changes nothing. The result is begun or blocked. */
+  public StepResult start() {
+    try {
+      ObjectNode found = kube.find(target.statefulSet()).orElseThrow(target.set()::gone);
+      Optional<StepReason> obstacle = obstacle(found);
+      if (obstacle.isPresent()) {
+        return StepResult.Blocked.refused(obstacle.get());
+      }
+      original = Optional.of(found);
+      return new StepResult.Begun(List.of());
+    } catch (Refusal e) {
+      return StepResult.Blocked.by(e);
+    }
   }
 
   /**
-   * Creates the restored set and waits until its first member has the data.
-   *
-   * @param created receives the new namespace, which the caller deletes if the restore fails
-   * @return the restored set
-   * @throws Refusal if the time can't be had, or if the restore fails
+   * {@link io.setkeeper.backup.mongod.ShardedData} says why no part of a sharded cluster is
+   * restored, and finds the sets whose manifests do not show their role.
    */
-  public MongoSet run(Consumer<ObjectNode> created) throws InterruptedException {
-    ObjectNode original =
-        kube.find(Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name())).orElseThrow(set::gone);
-    ShardedSet.check(set.name(), MongoSet.template(kube, original));
-    if (!BackupContainer.isIn(original)) {
-      throw new Refusal(
-          "There are no backups of statefulset/%s".formatted(set.name()),
-          "Add them: setkeeper up --backup DIR; or on a cluster: setkeeper modernize --backup"
-              + " REPOSITORY");
-    }
-    awaitNoNamespace();
-    ReferencedObjects around = new ReferencedObjects(kube, set.namespace());
-    around.namePullSecrets(original);
-    // Without a primary no process reports, and a report may lack the oldest seconds. Then the
-    // restoring pod reads the repository itself.
-    if (BackupContainer.folder(original).isPresent() || report().decides(to().getEpochSecond())) {
-      awaitArchive(archive(original));
-    }
-    RestoreManifests restored =
-        RestoreManifests.of(set, original, around.of(original), request, ZoneId.systemDefault());
-    // Only a sidecar says what the domain of the cluster is.
-    ObjectNode withSidecar = restored.statefulSet().deepCopy();
-    request.applyTo(restored.statefulSet());
-    created.accept(create(restored.inNamespace()));
-    new Creation(kube, out::println).create(restored.manifests());
-    MongoSet copy = MongoSet.of(kube, withSidecar).orElseThrow();
-    int first = Fields.number(original, 0, "spec", "ordinals", "start");
-    Ref pod = Ref.to(Kind.POD, restored.namespace(), set.name() + "-" + first);
-    new RestoreWatch(kube, pod, out).untilDone();
-    return copy;
+  private Optional<StepReason> obstacle(ObjectNode statefulSet) {
+    return MongoSet.template(kube, statefulSet)
+        .member()
+        .flatMap(member -> member.option("--shardsvr", "--configsvr"))
+        .map(role -> RestoreReason.SHARDED_ROLE.with(role.flag()))
+        .or(
+            () ->
+                BackupContainer.in(statefulSet).isEmpty()
+                    ? Optional.of(RestoreReason.NO_BACKUPS.with())
+                    : Optional.empty());
   }
 
-  /** An earlier restore of the same second may have ended a moment ago. */
-  private void awaitNoNamespace() throws InterruptedException {
-    Ref ref = Ref.to(Kind.NAMESPACE, "", namespace());
-    if (isBeingDeleted(ref)) {
-      out.println("Waiting until %s is deleted".formatted(ref));
-      out.flush();
-      while (isBeingDeleted(ref)) {
-        Thread.sleep(PAUSE);
+  /** Makes one step. The result is done when the first member has the data. */
+  public StepResult step() throws InterruptedException {
+    try {
+      if (created.isEmpty()) {
+        return createNamespace(original.orElseThrow());
       }
+      return copy.isEmpty() ? createSet(manifests.orElseThrow()) : readPod();
+    } catch (BlockedException e) {
+      return e.blocked();
+    } catch (Refusal e) {
+      return StepResult.Blocked.by(e);
     }
-    if (kube.find(ref).isPresent()) {
-      throw restoredBefore();
-    }
-  }
-
-  private boolean isBeingDeleted(Ref ref) {
-    return kube.find(ref).filter(it -> Json.has(it, "metadata", "deletionTimestamp")).isPresent();
   }
 
   /** Creates the namespace before all else. Of two restores of a second, only one can do so. */
-  private ObjectNode create(Manifest namespace) {
+  private StepResult createNamespace(ObjectNode statefulSet) throws InterruptedException {
+    Optional<ObjectNode> there = kube.find(namespace);
+    if (there.isPresent()) {
+      // An earlier restore of the same second may have ended a moment ago.
+      return Json.terminating(there.get())
+          ? new StepResult.Waiting(RestoreReason.NAMESPACE_ENDING.with(namespace.name()), true)
+          : restoredBefore();
+    }
+    Optional<StepResult> missing = windows.missing(statefulSet, request.to());
+    if (missing.isPresent()) {
+      return missing.get();
+    }
+    ReferencedObjects around = new ReferencedObjects(kube, target.set().namespace());
+    around.namePullSecrets(statefulSet);
+    RestoreManifests restored =
+        RestoreManifests.of(target.set(), statefulSet, around.of(statefulSet), request, zone);
+    manifests = Optional.of(restored);
     try {
-      ObjectNode created = kube.createNew(namespace.ref(), namespace.object());
-      out.println(namespace.ref() + " created");
-      return created;
+      created = Optional.of(kube.createNew(namespace, restored.inNamespace().object()));
+      return new StepResult.Applied(RestoreReason.NAMESPACE_CREATED.with(namespace.name()));
     } catch (ApiRefusal e) {
-      throw e.code() == CONFLICT ? restoredBefore() : e;
+      if (e.code() == HttpURLConnection.HTTP_CONFLICT) {
+        return restoredBefore();
+      }
+      throw e;
     }
   }
 
-  private Refusal restoredBefore() {
-    return new Refusal(
-        "The namespace %s exists already: this second was restored before".formatted(namespace()),
-        "%s; or delete it: kubectl delete namespace %s"
-            .formatted(
-                request.readOnly()
-                    ? "End the other setkeeper at"
-                    : "Use it: setkeeper uri -n " + namespace(),
-                namespace()));
+  private StepResult restoredBefore() {
+    RestoreReason code =
+        request.readOnly() ? RestoreReason.ALREADY_OPEN : RestoreReason.ALREADY_RESTORED;
+    return StepResult.Blocked.refused(code.with(namespace.name()));
   }
 
-  /**
-   * What can be restored. A sandbox's folder can be read from here. Of any other repository, the
-   * process that makes the backups says it.
-   */
-  private Archive archive(ObjectNode original) {
-    return BackupContainer.folder(original)
-        .<Archive>map(folder -> () -> windows(folder))
-        .orElse(() -> report().windows());
+  private StepResult createSet(RestoreManifests restored) {
+    // Only a sidecar says what the domain of the cluster is.
+    ObjectNode withSidecar = restored.statefulSet().deepCopy();
+    request.applyTo(restored.statefulSet());
+    List<String> report = new ArrayList<>();
+    new Creation(kube, report::add).create(restored.manifests());
+    copy = Optional.of(MongoSet.of(kube, withSidecar).orElseThrow());
+    return new StepResult.Applied(RestoreReason.OBJECTS_CREATED.with(String.join("\n", report)));
   }
 
-  private BackupReport report() {
-    return BackupContainer.report(
-        kube.list(Kind.POD, set.namespace()).stream().filter(pod -> set.owns(Json.name(pod))));
-  }
-
-  private List<Window> windows(BackupFolder folder) throws InterruptedException {
-    try {
-      return folder
-          .repository(set.namespace() + "/" + set.name(), Environment.ofProcess())
-          .list()
-          .windows();
-    } catch (BackupFailure e) {
-      throw folder.refusal(e);
+  private StepResult readPod() {
+    int first = new StatefulSetObject(original.orElseThrow()).firstOrdinal();
+    Ref ref = Ref.to(Kind.POD, namespace.name(), target.set().name() + "-" + first);
+    RestoringPod pod = new RestoringPod(kube.find(ref).orElseGet(Json::object));
+    if (pod.hasLog()) {
+      log = kube.logs(ref, RestoreManifests.RESTORE).lines().toList();
     }
+    return pod.result();
   }
 
-  /** Waits until the repository has the time. */
-  private void awaitArchive(Archive archive) throws InterruptedException {
-    boolean told = false;
-    while (true) {
-      List<Window> windows = archive.windows();
-      if (windows.stream().anyMatch(window -> window.has(to().getEpochSecond()))) {
-        return;
-      }
-      if (!isOnItsWay(windows)) {
-        throw refusal(windows);
-      }
-      if (!told) {
-        told = true;
-        out.println("Waiting until the oplog of that second is archived");
-        out.flush();
-      }
-      Thread.sleep(PAUSE.multipliedBy(10));
-    }
+  /** The log of the container that restores the data, as of the last step. */
+  public List<String> log() {
+    return log;
   }
 
-  /** Whether the second is over, and only the archive of the last minutes is missing. */
-  private boolean isOnItsWay(List<Window> windows) {
-    Instant now = Instant.now();
-    return !windows.isEmpty()
-        && to().getEpochSecond() > windows.getLast().to()
-        && to().isBefore(now)
-        && to().plus(ARCHIVED_WITHIN).isAfter(now);
+  /** The restored set; empty until its objects are created. */
+  public Optional<MongoSet> copy() {
+    return copy;
   }
 
-  private Refusal refusal(List<Window> windows) {
-    ReportText text = new ReportText(Instant.now(), ZoneId.systemDefault());
-    return new Refusal(
-        "%s can't be restored to %s".formatted(set.setName(), text.words(to())),
-        text.instead(windows));
+  /** Deletes what this restore has created, with the restored data. */
+  public void delete() {
+    created
+        .filter(own -> kube.find(namespace).map(Json::uid).equals(Optional.of(Json.uid(own))))
+        .ifPresent(own -> kube.delete(namespace, own));
   }
 }

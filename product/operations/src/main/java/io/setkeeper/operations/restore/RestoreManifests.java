@@ -1,17 +1,18 @@
 package io.setkeeper.operations.restore;
 
 import io.setkeeper.backup.agent.Settings;
+import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.status.backup.BackupContainer;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
    *
    * @param original the StatefulSet, which has a container for backups
    * @param around what its pods need, from its namespace
-   * @throws Refusal if the restored pods would use the volumes of the original's
+   * @throws BlockedException if the restored pods would use the volumes of the original's
    */
   static RestoreManifests of(
       MongoSet set, JsonNode original, List<Manifest> around, RestoreRequest request, ZoneId zone) {
@@ -115,7 +116,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     if (set.demandsTls() || member.has("--tlsMode", "--sslMode")) {
       acceptOtherNames(pod, set.container());
     }
-    if (Fields.number(statefulSet, 1, "spec", "replicas") == 0) {
+    if (new StatefulSetObject(statefulSet).replicas() == 0) {
       Json.with(statefulSet, "spec").put("replicas", 1);
     }
     return new RestoreManifests(
@@ -125,7 +126,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
   /** A claim gets a new volume in each namespace. A folder of a node or of a server is the same. */
   private static void checkVolumes(JsonNode original, Mongod member) {
     List<String> claims =
-        Fields.objects(original, "spec", "volumeClaimTemplates").stream().map(Json::name).toList();
+        new StatefulSetObject(original).claimTemplates().stream().map(Json::name).toList();
     Stream<String> below =
         Fields.objects(member.container().tree(), "volumeMounts").stream()
             .map(mount -> Json.text(mount, "mountPath"))
@@ -134,10 +135,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     if (!Stream.concat(Stream.of(member.dataFolder()), below)
         .flatMap(path -> member.mount(pod, path).stream())
         .allMatch(mount -> claims.contains(Json.text(mount.mount(), "name")))) {
-      throw new Refusal(
-          "%s can't be restored beside itself: its data is in a volume that the copy would use, too"
-              .formatted(Json.name(original)),
-          "Keep the data in volumeClaimTemplates");
+      throw new BlockedException(RestoreReason.SHARED_VOLUME.with());
     }
   }
 
@@ -148,7 +146,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
       String namespace,
       RestoreRequest request,
       ZoneId zone) {
-    int first = Fields.number(original, 0, "spec", "ordinals", "start");
+    int first = new StatefulSetObject(original).firstOrdinal();
     ObjectNode restore =
         BackupContainer.restoring(
             RESTORE,

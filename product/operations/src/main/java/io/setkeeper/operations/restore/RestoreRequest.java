@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record RestoreRequest(Instant to, boolean readOnly, Optional<String> image) {
   private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss");
 
-  /** The namespace of the restored set. A second can be restored while somebody looks at it. */
+  /** The namespace of the restored set. A second can be restored while somebody reads it. */
   String namespace(MongoSet set, ZoneId zone) {
     return set.name() + (readOnly ? "-at-" : "-") + NAME.format(to.atZone(zone));
   }

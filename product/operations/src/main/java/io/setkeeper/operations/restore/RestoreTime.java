@@ -1,6 +1,5 @@
 package io.setkeeper.operations.restore;
 
-import io.setkeeper.remote.Refusal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -20,9 +19,9 @@ public final class RestoreTime {
    * Reads a time of this machine, such as {@code 2026-12-17 14:03:07} or, for today, {@code
    * 14:03:07}; or one with an offset, such as {@code 2026-12-17T14:03:07Z}.
    *
-   * @throws Refusal if it is none of these
+   * @return empty if it is none of these
    */
-  public static Instant parse(String text, Instant now, ZoneId zone) {
+  public static Optional<Instant> parse(String text, Instant now, ZoneId zone) {
     String iso = text.strip().replaceFirst("^(\\d{4}-\\d{2}-\\d{2}) +", "$1T");
     LocalDate today = now.atZone(zone).toLocalDate();
     List<Function<String, Instant>> forms =
@@ -33,12 +32,7 @@ public final class RestoreTime {
     return forms.stream()
         .flatMap(form -> attempt(form, iso).stream())
         .findFirst()
-        .map(at -> Instant.ofEpochSecond(at.getEpochSecond()))
-        .orElseThrow(
-            () ->
-                new Refusal(
-                    "'%s' is not a time".formatted(text),
-                    "Write it as '2026-12-17 14:03:07', or as 14:03:07 for today"));
+        .map(at -> Instant.ofEpochSecond(at.getEpochSecond()));
   }
 
   private static Optional<Instant> attempt(Function<String, Instant> form, String text) {

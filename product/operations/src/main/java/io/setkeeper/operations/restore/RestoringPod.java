@@ -1,7 +1,12 @@
 package io.setkeeper.operations.restore;
 
+import io.setkeeper.backup.agent.RestoreJob;
+import io.setkeeper.backup.mongod.ShardedData;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.operations.StepResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +28,7 @@ record RestoringPod(JsonNode pod) {
       Set.of("", "PodInitializing", "ContainerCreating", "CrashLoopBackOff");
 
   private List<ObjectNode> containers() {
-    return Fields.objects(pod, "status", "initContainerStatuses");
+    return new PodObject(pod).initContainerStatuses();
   }
 
   private Optional<ObjectNode> restore() {
@@ -32,13 +37,23 @@ record RestoringPod(JsonNode pod) {
         .findFirst();
   }
 
+  /** What the pod means for the restore. That may take any time while its container runs. */
+  StepResult result() {
+    if (isDone()) {
+      return new StepResult.Done(List.of());
+    }
+    return failure()
+        .<StepResult>map(StepResult.Blocked::refused)
+        .orElseGet(() -> new StepResult.Waiting(unscheduled().orElseGet(this::stage), isRunning()));
+  }
+
   /** Whether the restore has a log. While its container waits, Kubernetes refuses to read it. */
   boolean hasLog() {
     return isRunning() || restore().filter(it -> Json.has(it, "state", "terminated")).isPresent();
   }
 
   /** Whether the data is being restored. */
-  boolean isRunning() {
+  private boolean isRunning() {
     return restore().filter(it -> Json.has(it, "state", "running")).isPresent();
   }
 
@@ -50,63 +65,69 @@ record RestoringPod(JsonNode pod) {
   }
 
   /** Why the restore has failed, or can't begin; empty if it may still succeed. */
-  Optional<String> failure() {
+  Optional<StepReason> failure() {
     return containers().stream()
         .flatMap(status -> Stream.concat(ends(status), refusal(status)))
         .findFirst();
   }
 
-  private static Stream<String> ends(ObjectNode status) {
+  private static Stream<StepReason> ends(ObjectNode status) {
     return Stream.of("state", "lastState")
         .map(state -> Json.at(status, state, "terminated"))
         .filter(end -> Fields.number(end, 0, "exitCode") != 0)
-        .map(end -> words(Json.text(status, "name"), end));
+        .map(end -> failure(Json.text(status, "name"), end));
   }
 
-  private static String words(String container, JsonNode end) {
+  private static StepReason failure(String container, JsonNode end) {
     int code = Fields.number(end, 0, "exitCode");
     String last = Json.text(end, "message").strip().lines().reduce("", (_, later) -> later);
-    return code == FAILED && !last.isEmpty()
-        ? last
-        : "the container %s ended with exit code %d (%s)"
-            .formatted(container, code, Json.text(end, "reason"));
+    if (code != FAILED || last.isEmpty()) {
+      return RestoreReason.FAILED.with(
+          RestoreReason.CONTAINER_ENDED.with(container, code, Json.text(end, "reason")));
+    }
+    if (last.equals(ShardedData.REFUSED)) {
+      return RestoreReason.SHARDED_DATA.with();
+    }
+    return last.startsWith(RestoreJob.OTHER_RELEASE)
+        ? RestoreReason.OTHER_RELEASE.with(last, last.substring(RestoreJob.OTHER_RELEASE.length()))
+        : RestoreReason.FAILED.with(last);
   }
 
-  private static Stream<String> refusal(ObjectNode status) {
+  private static Stream<StepReason> refusal(ObjectNode status) {
     JsonNode waiting = Json.at(status, "state", "waiting");
     return STARTING.contains(Json.text(waiting, "reason"))
         ? Stream.empty()
         : Stream.of(
-            "the container %s can't start: %s: %s"
-                .formatted(
+            RestoreReason.FAILED.with(
+                RestoreReason.CONTAINER_CANT_START.with(
                     Json.text(status, "name"),
                     Json.text(waiting, "reason"),
-                    Json.text(waiting, "message")));
+                    Json.text(waiting, "message"))));
   }
 
   /** Why no node has the pod, such as a claim that is pending; empty if one has it. */
-  Optional<String> unscheduled() {
+  Optional<StepReason> unscheduled() {
     return Fields.objects(pod, "status", "conditions").stream()
         .filter(condition -> Json.text(condition, "type").equals("PodScheduled"))
         .filter(condition -> Json.text(condition, "status").equals("False"))
-        .map(condition -> Json.text(condition, "message"))
+        .map(condition -> RestoreReason.UNSCHEDULED.with(Json.text(condition, "message")))
         .findFirst();
   }
 
-  /** What the pod does now, in words that change only with its progress. */
-  String stage() {
+  /** What the pod does now. It changes only with the pod's progress. */
+  StepReason stage() {
     if (pod.isEmpty()) {
-      return "there is no pod: a quota or an admission rule may forbid it";
+      return RestoreReason.NO_POD.with();
     }
     return containers().stream()
         .filter(status -> !Json.has(status, "state", "terminated"))
         .findFirst()
         .map(
             status ->
-                Json.has(status, "state", "running")
-                    ? "the container %s runs".formatted(Json.text(status, "name"))
-                    : "the container %s waits for its image or a volume"
-                        .formatted(Json.text(status, "name")))
-        .orElse("the pod waits for a node");
+                (Json.has(status, "state", "running")
+                        ? RestoreReason.CONTAINER_RUNS
+                        : RestoreReason.CONTAINER_WAITS)
+                    .with(Json.text(status, "name")))
+        .orElseGet(RestoreReason.NO_NODE::with);
   }
 }

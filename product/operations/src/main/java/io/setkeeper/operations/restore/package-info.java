@@ -1,6 +1,4 @@
-/**
- * The backups of a sandbox's replica sets: the folder, the container that fills it, and restores.
- */
+/** The restore of a replica set from its backups into a new one beside it. */
 @NullMarked
 package io.setkeeper.operations.restore;
 

@@ -3,16 +3,18 @@ package io.setkeeper.operations.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.status.backup.BackupContainer;
 import io.setkeeper.status.backup.BackupFolder;
+import io.setkeeper.status.backup.SetBackups;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +49,8 @@ class BackupContainerTest {
   }
 
   private static boolean add(ObjectNode statefulSet) {
-    return BackupContainer.add(statefulSet, "shop", ConfigMaps.NONE, FOLDER, Duration.ofHours(24));
+    return BackupContainer.addForSandbox(
+        statefulSet, "shop", ConfigMaps.NONE, FOLDER.variables(Duration.ofHours(24)));
   }
 
   private static JsonNode container(JsonNode statefulSet, String list, String name) {
@@ -64,8 +67,8 @@ class BackupContainerTest {
     assertThat(add(statefulSet)).isTrue();
     assertThat(container(statefulSet, "containers", "backup").path("volumeMounts"))
         .hasToString("[{\"name\":\"data\",\"mountPath\":\"/data/db\",\"readOnly\":true}]");
-    assertThat(BackupContainer.variables(statefulSet))
-        .contains(
+    assertThat(SetBackups.variables(statefulSet))
+        .isEqualTo(
             Map.of(
                 "RESTIC_REPOSITORY", "/backups",
                 "RESTIC_PASSWORD_FILE", "/backups/password",
@@ -73,7 +76,7 @@ class BackupContainerTest {
                 "SETKEEPER_BACKUP_PORT", "27017",
                 "SETKEEPER_BACKUP_DATA", "/data/db",
                 "SETKEEPER_BACKUP_EVERY", "PT24H"));
-    assertThat(BackupContainer.folder(statefulSet)).contains(FOLDER);
+    assertThat(SetBackups.folder(statefulSet)).contains(FOLDER);
   }
 
   @Test
@@ -89,7 +92,7 @@ class BackupContainerTest {
         .add(Json.parse("{\"name\": \"key\", \"mountPath\": \"/etc/keeper\"}"));
 
     assertThat(add(statefulSet)).isTrue();
-    assertThat(BackupContainer.variables(statefulSet).orElseThrow())
+    assertThat(SetBackups.variables(statefulSet))
         .containsEntry("SETKEEPER_KEY_FILE", "/etc/keeper/key")
         .doesNotContainKey("MONGO_PORT");
     assertThat(container(statefulSet, "containers", "backup").path("volumeMounts").get(1))
@@ -104,7 +107,7 @@ class BackupContainerTest {
   })
   void aSetThatCantBeBackedUpIsRefused(String options, String why) {
     assertThatThrownBy(() -> add(statefulSet(", " + options)))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(UnusableManifest.class)
         .hasMessageContaining("statefulset/mongo")
         .hasMessageContaining(why);
   }
@@ -174,7 +177,7 @@ class BackupContainerTest {
                 + "\"spec\":{\"clusterIP\":\"None\",\"selector\":{\"role\":\"mongo\"},"
                 + "\"ports\":[{\"port\":27017}]},"
                 + "\"apiVersion\":\"v1\",\"kind\":\"Service\"}");
-    assertThat(BackupContainer.folder(restored.statefulSet())).isEmpty();
+    assertThat(SetBackups.folder(restored.statefulSet())).isEmpty();
     assertThat(restored.statefulSet().path("metadata"))
         .hasToString(
             "{\"name\":\"mongo\",\"namespace\":\"mongo-20261217-140307\","
@@ -270,8 +273,9 @@ class BackupContainerTest {
 
     assertThat(added).isTrue();
     assertThatThrownBy(() -> restored(original, List.of()))
-        .isInstanceOf(Refusal.class)
-        .hasMessageContaining("in a volume that the copy would use");
+        .isInstanceOfSatisfying(
+            BlockedException.class,
+            e -> assertThat(e.blocked().why()).isEqualTo(RestoreReason.SHARED_VOLUME.with()));
   }
 
   @Test
@@ -281,7 +285,7 @@ class BackupContainerTest {
     ((ObjectNode) container(original, "containers", "backup")).putArray("command").add("java");
 
     assertThat(added).isTrue();
-    assertThat(BackupContainer.folder(original)).isEmpty();
+    assertThat(SetBackups.folder(original)).isEmpty();
   }
 
   @Test

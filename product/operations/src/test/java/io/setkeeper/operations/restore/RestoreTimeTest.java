@@ -1,9 +1,7 @@
 package io.setkeeper.operations.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,15 +22,12 @@ class RestoreTimeTest {
     "00:10:05, 2026-12-17T23:10:05Z"
   })
   void aTimeIsReadAsPeopleWriteIt(String text, String expected) {
-    assertThat(RestoreTime.parse(text, NOW, BERLIN)).isEqualTo(expected);
+    assertThat(RestoreTime.parse(text, NOW, BERLIN)).contains(Instant.parse(expected));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "yesterday", "2026-12-17", "17.12.2026 14:03", "2026-02-30 10:00"})
-  void anythingElseIsRefused(String text) {
-    assertThatThrownBy(() -> RestoreTime.parse(text, NOW, BERLIN))
-        .isInstanceOf(Refusal.class)
-        .hasMessageContaining("'%s' is not a time", text)
-        .hasMessageContaining("2026-12-17 14:03:07");
+  void anythingElseIsNoTime(String text) {
+    assertThat(RestoreTime.parse(text, NOW, BERLIN)).isEmpty();
   }
 }

@@ -2,7 +2,9 @@ package io.setkeeper.operations.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.backup.agent.RestoreJob;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.StepResult;
 import org.junit.jupiter.api.Test;
 
 class RestoringPodTest {
@@ -35,13 +37,19 @@ class RestoringPodTest {
   @Test
   void everyFailureEndsTheRestore() {
     assertThat(pod(ended(0, ""), ended(1, "Fetching\\nwrong password")).failure())
-        .contains("wrong password");
+        .contains(RestoreReason.FAILED.with("wrong password"));
+    assertThat(pod(ended(0, ""), ended(1, RestoreJob.OTHER_RELEASE + "7.0")).failure())
+        .contains(RestoreReason.OTHER_RELEASE.with(RestoreJob.OTHER_RELEASE + "7.0", "7.0"));
     assertThat(pod(ended(0, ""), ended(137, "Fetching")).failure())
-        .contains("the container restore ended with exit code 137 (Why)");
+        .contains(
+            RestoreReason.FAILED.with(RestoreReason.CONTAINER_ENDED.with("restore", 137, "Why")));
     assertThat(
             pod("{\"waiting\": {\"reason\": \"ErrImagePull\", \"message\": \"not found\"}}", WAITS)
                 .failure())
-        .contains("the container backup-program can't start: ErrImagePull: not found");
+        .contains(
+            RestoreReason.FAILED.with(
+                RestoreReason.CONTAINER_CANT_START.with(
+                    "backup-program", "ErrImagePull", "not found")));
   }
 
   @Test
@@ -53,8 +61,18 @@ class RestoringPodTest {
                 {"status": {"conditions": [
                   {"type": "PodScheduled", "status": "False", "message": "unbound claims"}]}}"""));
 
-    assertThat(pod.unscheduled()).contains("unbound claims");
-    assertThat(pod.stage()).isEqualTo("the pod waits for a node");
-    assertThat(new RestoringPod(Json.object()).stage()).contains("there is no pod");
+    assertThat(pod.result())
+        .isEqualTo(new StepResult.Waiting(RestoreReason.UNSCHEDULED.with("unbound claims")));
+    assertThat(pod.stage()).isEqualTo(RestoreReason.NO_NODE.with());
+    assertThat(new RestoringPod(Json.object()).stage()).isEqualTo(RestoreReason.NO_POD.with());
+  }
+
+  @Test
+  void onlyTheRestoreItselfMayTakeAnyTime() {
+    assertThat(pod(RUNS, WAITS).result())
+        .isEqualTo(
+            new StepResult.Waiting(RestoreReason.CONTAINER_RUNS.with("backup-program"), false));
+    assertThat(pod(ended(0, ""), RUNS).result())
+        .isEqualTo(new StepResult.Waiting(RestoreReason.CONTAINER_RUNS.with("restore"), true));
   }
 }

@@ -1,18 +1,13 @@
 package io.setkeeper.operations.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.backup.mongod.ShardedData;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.testkit.FakeApi;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code restore} and {@code at} tell the owner of a shard or of config servers. */
+/** The refusal to restore a shard or config servers. */
 class ShardedSetTest {
-  private static final PrintWriter SILENT = new PrintWriter(Writer.nullWriter());
+
   private static final String CONFIG_MAP =
       """
       {"metadata": {"name": "conf"},
@@ -57,30 +52,24 @@ class ShardedSetTest {
               .with("GET /api/v1/namespaces/shop/configmaps/conf", CONFIG_MAP);
       MongoSet set = MongoSet.of(Json.parse(statefulSet(option))).orElseThrow();
       Restore restore =
-          new Restore(
-              kube, set, new RestoreRequest(Instant.EPOCH, readOnly, Optional.empty()), SILENT);
+          RestoreTest.restore(
+              kube, folder, set, new RestoreRequest(Instant.EPOCH, readOnly, Optional.empty()));
 
-      assertThatThrownBy(() -> restore.run(_ -> {}))
-          .isInstanceOfSatisfying(Refusal.class, e -> assertThat(e.isAboutHealth()).isFalse())
-          .hasMessageContainingAll("statefulset/mongo", role, "sharded cluster", "restic");
+      assertThat(restore.start())
+          .isEqualTo(StepResult.Blocked.refused(RestoreReason.SHARDED_ROLE.with(role)));
       assertThat(api.requests()).allMatch(request -> request.startsWith("GET"));
     }
   }
 
   @Test
-  void aRoleThatOnlyTheDataShowsHasTheSameRemedy() throws Exception {
+  void aRoleThatOnlyTheDataShowsIsRefusedToo() {
     String pod =
         """
         {"status": {"initContainerStatuses": [{"name": "restore",
           "lastState": {"terminated": {"exitCode": 1, "message": "Applying the oplog\\n%s\\n"}}}]}}"""
             .formatted(ShardedData.REFUSED);
-    try (FakeApi api = new FakeApi().with("GET /api/v1/namespaces/copy/pods/mongo-0", pod);
-        Kube kube = Kube.open(api.kubeconfig(folder))) {
-      RestoreWatch watch = new RestoreWatch(kube, Ref.to(Kind.POD, "copy", "mongo-0"), SILENT);
 
-      assertThatThrownBy(watch::untilDone)
-          .isInstanceOfSatisfying(Refusal.class, e -> assertThat(e.isAboutHealth()).isFalse())
-          .hasMessageContainingAll("of a shard", "sharded cluster", "restic");
-    }
+    assertThat(new RestoringPod(Json.parse(pod)).result())
+        .isEqualTo(StepResult.Blocked.refused(RestoreReason.SHARDED_DATA.with()));
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.status.backup;
 
 import io.setkeeper.backup.BackupFailure;
+import io.setkeeper.backup.agent.Settings;
 import io.setkeeper.backup.repository.Repository;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +23,20 @@ import java.util.stream.Stream;
  * @param path an absolute path
  */
 public record BackupFolder(Path path) {
-  private static final String ADDRESS = "RESTIC_REPOSITORY";
+  static final String ADDRESS = "RESTIC_REPOSITORY";
   private static final String PASSWORD_FILE = "RESTIC_PASSWORD_FILE";
   private static final String RESTIC = "restic";
 
   /** The variables by which restic finds the repository. */
   Map<String, String> variables() {
     return Map.of(ADDRESS, path.toString(), PASSWORD_FILE, password().toString());
+  }
+
+  /** The variables of a backup container that copies the data into this folder so often. */
+  public Map<String, String> variables(Duration every) {
+    Map<String, String> all = new HashMap<>(variables());
+    all.put(Settings.EVERY, every.toString());
+    return all;
   }
 
   private Path password() {
@@ -65,7 +74,7 @@ public record BackupFolder(Path path) {
     }
   }
 
-  /** A start that was broken off may have left the password. */
+  /** A start that was interrupted may have left the password. */
   private void checkEmpty() throws IOException {
     try (Stream<Path> files = Files.list(path)) {
       List<Path> others = files.filter(file -> !file.equals(password())).toList();

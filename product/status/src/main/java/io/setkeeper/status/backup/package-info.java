@@ -1,4 +1,4 @@
-/** The backup container of a StatefulSet, and the folder with its repository. */
+/** The settings and the state of a set's backups, and the folder with a sandbox's repository. */
 @NullMarked
 package io.setkeeper.status.backup;
 

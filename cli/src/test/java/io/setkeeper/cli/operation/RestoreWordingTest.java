@@ -1,0 +1,27 @@
+package io.setkeeper.cli.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.restore.RestoreReason;
+import io.setkeeper.remote.Refusal;
+import org.junit.jupiter.api.Test;
+
+class RestoreWordingTest {
+  private static Refusal refusal(StepReason why) {
+    return WordingTest.WORDING.refusal(StepResult.Blocked.refused(why));
+  }
+
+  @Test
+  void theOwnerOfAShardLearnsHowToReadACopy() {
+    assertThat(refusal(RestoreReason.SHARDED_ROLE.with("--shardsvr")))
+        .hasMessageContainingAll("statefulset/db", "--shardsvr", "sharded cluster", "restic");
+  }
+
+  @Test
+  void theOwnerOfAFormerShardLearnsAboutItsIdentity() {
+    assertThat(refusal(RestoreReason.SHARDED_DATA.with()))
+        .hasMessageContainingAll("of a shard", "restic", "docs/backup.md", "shardIdentity");
+  }
+}

@@ -1,0 +1,224 @@
+package io.setkeeper.manifests.backup;
+
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.template.BackupSupport;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.ImageName;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The builder of the container that makes backups. Pure.
+ *
+ * <p>Only the same mongod can open a copy of its files, so the container has mongod's own image. It
+ * can only read the member's data, and it logs in as the sidecar does. On a cluster, an init
+ * container copies its program into a volume. A sandbox has the program itself.
+ */
+public final class BackupContainer {
+  private static final String IMAGE = "setkeeper/backup";
+  private static final String PROGRAM = "backup-program";
+  private static final String WORK = "backup-work";
+  private static final String HOME = "/opt/setkeeper";
+  private static final String PORT = "SETKEEPER_BACKUP_PORT";
+  private static final String DATA = "SETKEEPER_BACKUP_DATA";
+  private static final String MOUNTS = "volumeMounts";
+
+  private BackupContainer() {}
+
+  /** Whether an image has the program of the backup process. */
+  public static boolean isImage(String image) {
+    return ("/" + ImageName.repository(image)).endsWith("/" + IMAGE);
+  }
+
+  /** Whether a container makes backups, or restores one. */
+  public static boolean makesBackups(JsonNode container) {
+    return new Container("containers", 0, container).isBackup();
+  }
+
+  /** The container of a StatefulSet's pods that makes backups; empty if they have none. */
+  public static Optional<ObjectNode> in(JsonNode statefulSet) {
+    return Fields.objects(statefulSet, "spec", "template", "spec", "containers").stream()
+        .filter(BackupContainer::makesBackups)
+        .findFirst();
+  }
+
+  /**
+   * The container for a cluster. It needs {@link #installation} and {@link #volumes} beside it.
+   *
+   * @param secrets the Secrets with the variables of the repository
+   */
+  public static ObjectNode forCluster(DeclaredSet set, List<String> secrets) {
+    JsonNode mongod = set.mongod().tree();
+    ObjectNode container = beside(set.member());
+    if (mongod.has("imagePullPolicy")) {
+      container.set("imagePullPolicy", mongod.path("imagePullPolicy"));
+    }
+    container.putArray("command").add(HOME + "/java/bin/java").add("@" + HOME + "/backup");
+    container.put("workingDir", "/work");
+    addVariables(container, set);
+    ArrayNode sources = container.putArray("envFrom").addAll(copies(set.keeper(), "envFrom"));
+    secrets.forEach(name -> sources.addObject().putObject("secretRef").put("name", name));
+    if (mongod.path("securityContext") instanceof ObjectNode security) {
+      container.set("securityContext", security.deepCopy().put("readOnlyRootFilesystem", true));
+    }
+    ArrayNode mounts = container.putArray(MOUNTS);
+    set.member()
+        .mount(set.pod(), set.member().dataFolder())
+        .ifPresent(
+            data -> mounts.add(((ObjectNode) data.mount().deepCopy()).put("readOnly", true)));
+    mounts.addAll(copies(set.keeper(), MOUNTS));
+    mounts.addObject().put("name", PROGRAM).put("mountPath", HOME).put("readOnly", true);
+    mounts.addObject().put("name", WORK).put("mountPath", "/work");
+    return container;
+  }
+
+  /** A manifest for people has only the variables that differ from their defaults. */
+  private static void addVariables(ObjectNode container, DeclaredSet set) {
+    container
+        .putArray("env")
+        .addObject()
+        .put("name", "SETKEEPER_NAMESPACE")
+        .putObject("valueFrom")
+        .putObject("fieldRef")
+        .put("fieldPath", "metadata.namespace");
+    put(container, SidecarContract.BACKUP_OF, "$(SETKEEPER_NAMESPACE)/" + set.name());
+    if (set.port() != HostPort.DEFAULT_PORT) {
+      put(container, PORT, Integer.toString(set.port()));
+    }
+    if (!set.member().dataFolder().equals("/data/db")) {
+      put(container, DATA, set.member().dataFolder());
+    }
+    if (set.keeperPort() != SidecarContract.HTTP_PORT) {
+      put(container, "SETKEEPER_HTTP_PORT", Integer.toString(set.keeperPort()));
+    }
+    addLogin(container, set.keeper());
+  }
+
+  /** The init container that copies the program from an image into a volume. */
+  public static ObjectNode installation(String image) {
+    ObjectNode container = Json.object().put("name", PROGRAM).put("image", image);
+    container.putArray("args").add("install").add("/program");
+    container.putObject("resources").putObject("requests").put("cpu", "10m").put("memory", "64Mi");
+    ObjectNode security = container.putObject("securityContext");
+    security
+        .put("runAsNonRoot", true)
+        .put("readOnlyRootFilesystem", true)
+        .put("allowPrivilegeEscalation", false);
+    security.putObject("capabilities").putArray("drop").add("ALL");
+    security.putObject("seccompProfile").put("type", "RuntimeDefault");
+    container.putArray(MOUNTS).addObject().put("name", PROGRAM).put("mountPath", "/program");
+    return container;
+  }
+
+  /** The volumes for the program and for its work. */
+  public static List<ObjectNode> volumes() {
+    return Stream.of(PROGRAM, WORK)
+        .map(name -> Json.object().put("name", name).set("emptyDir", Json.object()))
+        .toList();
+  }
+
+  /**
+   * Adds the container for a sandbox to a StatefulSet whose pods form a replica set. Any other
+   * stays as it is.
+   *
+   * @param variables those of the repository and of the schedule
+   * @return whether it was added
+   * @throws UnusableManifest if there can be no backups of the replica set
+   */
+  public static boolean addForSandbox(
+      ObjectNode statefulSet,
+      String namespace,
+      ConfigMaps configMaps,
+      Map<String, String> variables) {
+    JsonNode pod = Json.at(statefulSet, "spec", "template", "spec");
+    PodTemplate template = new PodTemplate(pod, configMaps);
+    Optional<Mongod> found = template.member().filter(Mongod::mayBeMember);
+    if (found.isEmpty()) {
+      return false;
+    }
+    Mongod member = found.get();
+    Optional<String> obstacle =
+        in(statefulSet)
+            .map(_ -> "its pods have a container that makes backups already")
+            .or(() -> BackupSupport.obstacle(pod, member));
+    if (obstacle.isPresent()) {
+      throw new UnusableManifest(
+          "--backup can't back up statefulset/%s: %s"
+              .formatted(Json.name(statefulSet), obstacle.get()),
+          "Omit --backup");
+    }
+    Optional<Container> sidecar = template.sidecars().stream().findFirst();
+    ObjectNode container = beside(member);
+    variables.forEach((name, value) -> put(container, name, value));
+    put(container, SidecarContract.BACKUP_OF, namespace + "/" + Json.name(statefulSet));
+    put(container, PORT, Integer.toString(member.port()));
+    put(container, DATA, member.dataFolder());
+    addLogin(container, sidecar);
+    Map<String, ObjectNode> mounts = mountsByPath(member.container().tree());
+    copies(sidecar, MOUNTS).forEach(it -> mounts.putIfAbsent(Json.text(it, "mountPath"), it));
+    mounts.values().forEach(mount -> Json.list(container, MOUNTS).add(mount.put("readOnly", true)));
+    Json.list(Json.with(statefulSet, "spec", "template", "spec"), "containers").add(container);
+    return true;
+  }
+
+  /**
+   * A copy of a StatefulSet's container that can write to the member's volumes.
+   *
+   * @param member the mongod, which mounts them
+   * @param variables replace those of the same names
+   */
+  public static ObjectNode restoring(
+      String name, JsonNode statefulSet, Mongod member, Map<String, String> variables) {
+    ObjectNode container = in(statefulSet).orElseThrow().deepCopy().put("name", name);
+    variables.forEach((variable, value) -> put(container, variable, value));
+    Map<String, ObjectNode> mounts = mountsByPath(container);
+    mountsByPath(member.container().tree()).forEach(mounts::replace);
+    container.putArray(MOUNTS).addAll(mounts.values());
+    return container;
+  }
+
+  private static ObjectNode beside(Mongod member) {
+    return Json.object().put("name", "backup").put("image", member.container().image());
+  }
+
+  /** Adds the variables by which the sidecar logs in and uses TLS. */
+  private static void addLogin(ObjectNode container, Optional<Container> sidecar) {
+    copies(sidecar, "env").stream()
+        .filter(variable -> SidecarContract.ACCESS.contains(Json.text(variable, "name")))
+        .forEach(Json.list(container, "env")::add);
+  }
+
+  private static List<ObjectNode> copies(Optional<Container> sidecar, String list) {
+    return sidecar.stream()
+        .flatMap(it -> Fields.objects(it.tree(), list).stream())
+        .map(ObjectNode::deepCopy)
+        .toList();
+  }
+
+  private static Map<String, ObjectNode> mountsByPath(JsonNode container) {
+    Map<String, ObjectNode> mounts = new LinkedHashMap<>();
+    Fields.objects(container, MOUNTS)
+        .forEach(mount -> mounts.put(Json.text(mount, "mountPath"), mount.deepCopy()));
+    return mounts;
+  }
+
+  private static void put(ObjectNode container, String name, String value) {
+    ArrayNode variables = Json.list(container, "env");
+    variables.removeIf(variable -> Json.text(variable, "name").equals(name));
+    variables.addObject().put("name", name).put("value", value);
+  }
+}

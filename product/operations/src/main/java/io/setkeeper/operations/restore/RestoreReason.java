@@ -1,0 +1,38 @@
+package io.setkeeper.operations.restore;
+
+import io.setkeeper.core.plan.StepReason;
+
+/** The reason codes of {@link Restore}. */
+public enum RestoreReason implements StepReason.Code {
+  NO_BACKUPS(""),
+  ALREADY_RESTORED("copy"),
+  ALREADY_OPEN("copy"),
+  OUTSIDE_WINDOWS("time windows"),
+  SHARED_VOLUME(""),
+  SHARDED_ROLE("role"),
+  SHARDED_DATA(""),
+  NAMESPACE_ENDING("copy"),
+  ARCHIVE_PENDING(""),
+  NAMESPACE_CREATED("copy"),
+  OBJECTS_CREATED("report"),
+  UNSCHEDULED("cause"),
+  NO_POD(""),
+  NO_NODE(""),
+  CONTAINER_WAITS("container"),
+  CONTAINER_RUNS("container"),
+  FAILED("cause"),
+  OTHER_RELEASE("cause release"),
+  CONTAINER_ENDED("container exitCode reason"),
+  CONTAINER_CANT_START("container reason message");
+
+  private final String facts;
+
+  RestoreReason(String facts) {
+    this.facts = facts;
+  }
+
+  @Override
+  public String facts() {
+    return facts;
+  }
+}

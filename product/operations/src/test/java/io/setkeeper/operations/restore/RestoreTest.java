@@ -1,0 +1,164 @@
+package io.setkeeper.operations.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.cluster.ClusterPlace;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.testkit.FakeApi;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restore from its start to its end, with a fake API server. */
+class RestoreTest {
+  private static final Instant NOW = Instant.parse("2026-12-17T14:04:00Z");
+  private static final Instant SECOND = Instant.parse("2026-12-17T14:03:07Z");
+  private static final String COPY = "mongo-20261217-140307";
+  private static final String NAMESPACE = "/api/v1/namespaces/" + COPY;
+  private static final String SET =
+      """
+      {"metadata": {"name": "mongo", "namespace": "shop"},
+       "spec": {"serviceName": "mongo", "volumeClaimTemplates": [{"metadata": {"name": "data"}}],
+         "template": {"spec": {"containers": [
+           {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"],
+            "volumeMounts": [{"name": "data", "mountPath": "/data/db"}]},
+           {"name": "backup", "image": "mongo", "command": ["java"],
+            "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}]}]}}}}""";
+
+  private final Path folder;
+  private final FakeApi api;
+  private final Kube kube;
+  private final MongoSet set = MongoSet.of(Json.parse(SET)).orElseThrow();
+  private final Restore restore;
+
+  RestoreTest(@TempDir Path folder) throws IOException {
+    this.folder = folder;
+    api =
+        new FakeApi()
+            .with("GET /apis/apps/v1/namespaces/shop/statefulsets/mongo", SET)
+            .with(
+                "GET /api/v1/namespaces/shop/services",
+                "{\"items\": [{\"metadata\": {\"name\": \"mongo\"}}]}")
+            .with("POST /api/v1/namespaces", namespace("ours", ""))
+            .with("POST " + NAMESPACE + "/services", "{}")
+            .with("POST /apis/apps/v1/namespaces/" + COPY + "/statefulsets", "{}")
+            .with("DELETE " + NAMESPACE, "{}");
+    kube = Kube.open(api.kubeconfig(folder));
+    restore = restore(kube, folder, set, new RestoreRequest(SECOND, false, Optional.empty()));
+  }
+
+  @AfterEach
+  void close() {
+    kube.close();
+    api.close();
+  }
+
+  private static OperationTarget target(Kube kube, Path folder, MongoSet set) {
+    KubeContext context =
+        KubeContext.read(Optional.of(folder.resolve("kubeconfig")), Optional.empty());
+    return new OperationTarget(
+        kube,
+        new ClusterPlace(context),
+        set,
+        () -> Access.of(new Environment(Map.of())),
+        InstantSource.fixed(NOW));
+  }
+
+  static Restore restore(Kube kube, Path folder, MongoSet set, RestoreRequest request) {
+    return new Restore(
+        target(kube, folder, set), request, new Environment(Map.of()), ZoneOffset.UTC);
+  }
+
+  private static String namespace(String uid, String more) {
+    return "{\"metadata\": {\"name\": \"%s\", \"uid\": \"%s\"%s}}".formatted(COPY, uid, more);
+  }
+
+  @Test
+  void itCreatesTheCopyAndIsDoneWhenTheFirstPodHasTheData() throws Exception {
+    assertThat(restore.start()).isInstanceOf(StepResult.Begun.class);
+    assertThat(restore.step())
+        .isEqualTo(new StepResult.Applied(RestoreReason.NAMESPACE_CREATED.with(COPY)));
+    var _ = api.with("GET " + NAMESPACE, namespace("ours", ""));
+    assertThat(restore.step())
+        .isEqualTo(
+            new StepResult.Applied(
+                RestoreReason.OBJECTS_CREATED.with(
+                    "service/mongo created\nstatefulset.apps/mongo created")));
+    assertThat(restore.step()).isEqualTo(new StepResult.Waiting(RestoreReason.NO_POD.with()));
+
+    var _ =
+        api.with("GET " + NAMESPACE + "/pods/mongo-0/log", "Fetching\nRestored\n")
+            .with(
+                "GET " + NAMESPACE + "/pods/mongo-0",
+                """
+            {"status": {"initContainerStatuses": [{"name": "restore", "state": {"terminated": {"exitCode": 0}}}]}}""");
+
+    assertThat(restore.step()).isInstanceOf(StepResult.Done.class);
+    assertThat(restore.log()).containsExactly("Fetching", "Restored");
+    assertThat(restore.copy().map(MongoSet::namespace)).contains(COPY);
+  }
+
+  @Test
+  void itWaitsForANamespaceThatEndsAndLeavesAnyOtherAlone() throws Exception {
+    var _ = restore.start();
+    var _ =
+        api.with(
+            "GET " + NAMESPACE,
+            namespace("theirs", ", \"deletionTimestamp\": \"%s\"".formatted(NOW)));
+    assertThat(restore.step())
+        .isEqualTo(new StepResult.Waiting(RestoreReason.NAMESPACE_ENDING.with(COPY), true));
+
+    var _ = api.with("GET " + NAMESPACE, namespace("theirs", ""));
+    assertThat(restore.step())
+        .isEqualTo(StepResult.Blocked.refused(RestoreReason.ALREADY_RESTORED.with(COPY)));
+    restore.delete();
+
+    assertThat(api.requests()).allMatch(request -> request.startsWith("GET"));
+  }
+
+  @Test
+  void itDeletesOnlyTheNamespaceThatItHasCreated() throws Exception {
+    var _ = restore.start();
+    var _ = restore.step();
+
+    var _ = api.with("GET " + NAMESPACE, namespace("theirs", ""));
+    restore.delete();
+    assertThat(api.requests()).noneMatch(request -> request.startsWith("DELETE"));
+
+    var _ = api.with("GET " + NAMESPACE, namespace("ours", ""));
+    restore.delete();
+    assertThat(api.requests().getLast()).startsWith("DELETE " + NAMESPACE).contains("ours");
+  }
+
+  @Test
+  void onlyARecentSecondIsAwaited() {
+    RestoreWindows check =
+        new RestoreWindows(target(kube, folder, set), new Environment(Map.of()), ZoneOffset.UTC);
+    List<Window> windows =
+        List.of(new Window(NOW.getEpochSecond() - 3600, NOW.getEpochSecond() - 600));
+
+    assertThat(check.missingIn(windows, NOW.minusSeconds(700))).isEmpty();
+    assertThat(check.missingIn(windows, NOW.minusSeconds(60)))
+        .contains(new StepResult.Waiting(RestoreReason.ARCHIVE_PENDING.with()));
+    assertThat(check.missingIn(windows, NOW.minusSeconds(300)))
+        .containsInstanceOf(StepResult.Blocked.class);
+    assertThat(check.missingIn(windows, NOW.plusSeconds(60)))
+        .containsInstanceOf(StepResult.Blocked.class);
+  }
+}

@@ -1,0 +1,57 @@
+package io.setkeeper.status.backup;
+
+import io.setkeeper.backup.agent.Settings;
+import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.manifests.backup.BackupContainer;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.backup.BackupReport;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The reader of a set's backups: their settings in the StatefulSet, and their state on the pods.
+ */
+public final class SetBackups {
+  private SetBackups() {}
+
+  /** The variables that the backup container has by itself; none if there is no such container. */
+  public static Map<String, String> variables(JsonNode statefulSet) {
+    Map<String, String> variables = new HashMap<>();
+    BackupContainer.in(statefulSet).stream()
+        .flatMap(container -> Fields.objects(container, "env").stream())
+        .filter(variable -> !variable.has("valueFrom"))
+        .forEach(it -> variables.put(Json.text(it, "name"), Json.text(it, "value")));
+    return variables;
+  }
+
+  /**
+   * The folder with the backups of a sandbox's StatefulSet; empty if it has none. On a cluster, the
+   * same variable can name a bucket, or a folder in the container. There the container has a
+   * command, because mongod's image does not have the program.
+   */
+  public static Optional<BackupFolder> folder(JsonNode statefulSet) {
+    Map<String, String> variables = variables(statefulSet);
+    return BackupContainer.in(statefulSet)
+        .filter(container -> container.path("command").isEmpty())
+        .flatMap(_ -> Optional.ofNullable(variables.get(BackupFolder.ADDRESS)))
+        .map(path -> new BackupFolder(Path.of(path)))
+        .filter(it -> variables.entrySet().containsAll(it.variables().entrySet()));
+  }
+
+  /** The time between two copies of a StatefulSet's data; empty if there are none. */
+  public static Optional<Duration> every(JsonNode statefulSet) {
+    return Optional.ofNullable(variables(statefulSet).get(Settings.EVERY)).map(Settings::period);
+  }
+
+  /** The state of the backups, which the sidecar beside their process has written on its pod. */
+  public static BackupReport report(Stream<? extends JsonNode> pods) {
+    return BackupReport.newest(
+        pods.map(pod -> Json.text(pod, "metadata", "annotations", OwnPod.BACKUP)));
+  }
+}
