@@ -3,6 +3,8 @@ package io.setkeeper.mongodb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.testkit.Authority;
+import io.setkeeper.testkit.TestCertificate;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -13,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests of reading the certificate that a fake mongod shows. */
 class CertificateProbeTest {
   private static final String HOST = "mongo-0.mongo.default.svc.cluster.local";
-  private static final Certificates OURS = new Certificates("our-ca");
+  private static final Authority OURS = Authority.named("our-ca");
 
   @TempDir Path folder;
 
-  private Optional<Instant> read(Certificates.Signed server) {
+  private Optional<Instant> read(TestCertificate server) {
     try (FakeMongod mongod =
             FakeMongod.start(OURS.server(server, false), "127.0.0.1", new KeyfileMongod(false));
         Mongods mongods = mongods()) {

@@ -3,6 +3,10 @@ package io.setkeeper.mongodb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.testkit.Authority;
+import io.setkeeper.testkit.TestCertificate;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -13,19 +17,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests of reading a certificate from a file, for the comparison with the one that is served. */
 class CertificateReaderTest {
   private static final String HOST = "mongo-0.mongo.default.svc.cluster.local";
-  private static final Certificates OURS = new Certificates("our-ca");
-  private static final Certificates THEIRS = new Certificates("their-ca");
+  private static final Authority OURS = Authority.named("our-ca");
+  private static final Authority THEIRS = Authority.named("their-ca");
 
   @TempDir Path folder;
 
-  private Optional<CertificateView> inFile(Certificates.Signed certificate) {
+  private Optional<CertificateView> inFile(TestCertificate certificate) {
     return CertificateReader.inFile(settings(certificate));
   }
 
-  private TlsSettings settings(Certificates.Signed certificate) {
+  private TlsSettings settings(TestCertificate certificate) {
     return new TlsSettings(
         Optional.of(OURS.ca(folder)),
-        Optional.of(Certificates.write(folder.resolve("tls.pem"), certificate)),
+        Optional.of(certificate.write(folder.resolve("tls.pem"))),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -35,7 +39,7 @@ class CertificateReaderTest {
 
   @Test
   void aCertificateIsTheSameInTheFileAndInTheHandshake() {
-    Certificates.Signed certificate = OURS.issue("mongo", HOST);
+    TestCertificate certificate = OURS.issue("mongo", HOST);
     try (FakeMongod mongod =
             FakeMongod.start(
                 OURS.server(certificate, false), "127.0.0.1", new KeyfileMongod(false));
@@ -74,9 +78,9 @@ class CertificateReaderTest {
   }
 
   @Test
-  void aFileWithoutCertificateHasNone() {
+  void aFileWithoutCertificateHasNone() throws IOException {
     TlsSettings settings = settings(OURS.issue("mongo", HOST));
-    Path ignored = Certificates.write(folder.resolve("tls.pem"));
+    Files.writeString(folder.resolve("tls.pem"), "");
     assertThat(CertificateReader.inFile(settings)).isEmpty();
   }
 }

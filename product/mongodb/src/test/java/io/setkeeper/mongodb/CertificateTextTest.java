@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.testkit.Authority;
+import io.setkeeper.testkit.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CertificateTextTest {
   private static final String HOST = "mongo-0.mongo.default.svc.cluster.local";
-  private static final Certificates OURS = new Certificates("our-ca");
-  private static final Certificates THEIRS = new Certificates("their-ca");
+  private static final Authority OURS = Authority.named("our-ca");
+  private static final Authority THEIRS = Authority.named("their-ca");
 
   @TempDir private Path folder = Path.of("");
 
@@ -21,24 +23,23 @@ class CertificateTextTest {
     return new CertificateText("tls.pem", Files.readString(file));
   }
 
-  private CertificateText signed(Certificates.Signed certificate) throws IOException {
-    return text(Certificates.write(folder.resolve("tls.pem"), certificate));
+  private CertificateText signed(TestCertificate certificate) throws IOException {
+    return text(certificate.write(folder.resolve("tls.pem")));
   }
 
   @Test
   void theKeyMustBelongToTheCertificate() throws IOException {
-    Certificates.Signed one = OURS.issue("mongo", HOST);
-    Certificates.Signed other = OURS.issue("mongo", HOST);
+    TestCertificate one = OURS.issue("mongo", HOST);
+    TestCertificate other = OURS.issue("mongo", HOST);
 
     assertThatCode(signed(one)::checkKey).doesNotThrowAnyException();
-    assertThatThrownBy(signed(new Certificates.Signed(one.certificate(), other.key()))::checkKey)
+    assertThatThrownBy(signed(new TestCertificate(one.certificate(), other.key()))::checkKey)
         .hasMessageContaining("tls.pem: the key belongs to another certificate");
   }
 
   @Test
   void aCertificateWithoutKeyIsNamed() throws IOException {
-    Path file =
-        Certificates.write(folder.resolve("tls.pem"), OURS.issue("mongo", HOST).certificate());
+    Path file = Files.writeString(folder.resolve("tls.pem"), OURS.issue("mongo", HOST).pem());
 
     assertThatThrownBy(text(file)::checkKey).hasMessageContaining("has no private key");
   }

@@ -2,6 +2,8 @@ package io.setkeeper.mongodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Authority;
+import io.setkeeper.testkit.TestCertificate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,13 +20,13 @@ class MemberCertificateTest {
   private static final String ALL = "*.mongo.shop.svc.cluster.local";
   private static final List<String> MEMBERS =
       List.of("mongo-0.mongo.shop.svc.cluster.local", "mongo-1.mongo.shop.svc.cluster.local");
-  private static final Certificates OURS = new Certificates("our-ca");
-  private static final Certificates THEIRS = new Certificates("their-ca");
+  private static final Authority OURS = Authority.named("our-ca");
+  private static final Authority THEIRS = Authority.named("their-ca");
 
   @TempDir Path folder;
 
-  private List<String> faults(Certificates.Signed certificate) {
-    return faults(Certificates.write(folder.resolve("tls.pem"), certificate));
+  private List<String> faults(TestCertificate certificate) {
+    return faults(certificate.write(folder.resolve("tls.pem")));
   }
 
   private List<String> faults(Path certificate) {
@@ -66,10 +68,10 @@ class MemberCertificateTest {
 
   @Test
   void theKeyOfAnotherCertificateIsAFault() {
-    Certificates.Signed one = OURS.issue("mongo", ALL);
-    Certificates.Signed other = OURS.issue("mongo", ALL);
+    TestCertificate one = OURS.issue("mongo", ALL);
+    TestCertificate other = OURS.issue("mongo", ALL);
 
-    assertThat(faults(new Certificates.Signed(one.certificate(), other.key())))
+    assertThat(faults(new TestCertificate(one.certificate(), other.key())))
         .singleElement()
         .asString()
         .contains("the key belongs to another certificate");

@@ -3,6 +3,7 @@ package io.setkeeper.mongodb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.testkit.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class PrivateKeysTest {
   }
 
   @Test
-  void theOlderFormatOfAnRsaKeyIsRead() throws GeneralSecurityException {
+  void theOlderFormatOfAnRsaKeyIsRead() throws Exception {
     PrivateKey key = key("RSA");
     Path file = write(key);
     assertThat(file).content().startsWith("-----BEGIN RSA PRIVATE KEY-----");
@@ -54,7 +55,7 @@ class PrivateKeysTest {
   }
 
   @Test
-  void aKeyInAnotherFormatIsRefusedWithTheCommandThatConvertsIt() throws GeneralSecurityException {
+  void aKeyInAnotherFormatIsRefusedWithTheCommandThatConvertsIt() throws Exception {
     Path file = write(key("EC"));
     assertThatThrownBy(() -> PrivateKeys.read(file, Optional.empty()))
         .hasMessageContaining("EC PRIVATE KEY")
@@ -78,8 +79,8 @@ class PrivateKeysTest {
                 .build()));
   }
 
-  private Path write(Object object) {
-    return Certificates.write(folder.resolve("key.pem"), object);
+  private Path write(Object object) throws IOException {
+    return Files.writeString(folder.resolve("key.pem"), TestCertificate.pemOf(object));
   }
 
   private static PrivateKey key(String algorithm) throws GeneralSecurityException {

@@ -3,6 +3,7 @@ package io.setkeeper.mongodb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.testkit.Authority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests of forwarding bytes over TLS, to a fake mongod that echoes them. */
 class TlsSocketsTest {
   private static final String HOST = "mongo-0.mongo.default.svc.cluster.local";
-  private static final Certificates OURS = new Certificates("our-ca");
+  private static final Authority OURS = Authority.named("our-ca");
 
   @TempDir Path folder;
   private ServerSocket mongod = closed();

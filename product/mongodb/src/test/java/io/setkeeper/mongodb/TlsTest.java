@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.testkit.Authority;
+import io.setkeeper.testkit.TestCertificate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,9 +22,9 @@ class TlsTest {
       new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(3));
 
   private static final String HOST = "mongo-0.mongo.default.svc.cluster.local";
-  private static final Certificates OURS = new Certificates("our-ca");
-  private static final Certificates THEIRS = new Certificates("their-ca");
-  private static final Certificates.Signed SERVER = OURS.issue("mongo-0", HOST);
+  private static final Authority OURS = Authority.named("our-ca");
+  private static final Authority THEIRS = Authority.named("their-ca");
+  private static final TestCertificate SERVER = OURS.issue("mongo-0", HOST);
 
   @TempDir Path folder;
 
@@ -60,14 +62,14 @@ class TlsTest {
 
   @Test
   void aRequiredClientCertificateIsSent() {
-    Path both = clientFile(OURS.issue("setkeeper", ""));
+    Path both = clientFile(OURS.issue("setkeeper"));
     assertThat(ask(SERVER, true, new Files().ca(OURS).client(both).allowing(false, false), HOST))
         .isInstanceOf(Mongod.InSet.class);
   }
 
   @Test
   void aRenewedClientCertificateIsSentWithTheNextConnection() {
-    Path file = clientFile(THEIRS.issue("setkeeper", ""));
+    Path file = clientFile(THEIRS.issue("setkeeper"));
     try (FakeMongod mongod =
             FakeMongod.start(
                 OURS.server(SERVER, true),
@@ -75,7 +77,7 @@ class TlsTest {
                 new KeyfileMongod(false).initiated().user("keeper", "secret"));
         Mongods mongods = mongods(new Files().ca(OURS).client(file).allowing(false, false), HOST)) {
       assertThat(mongod.askedBy(mongods)).isInstanceOf(Mongod.Unknown.class);
-      Path ignored = clientFile(OURS.issue("setkeeper", ""));
+      Path ignored = clientFile(OURS.issue("setkeeper"));
       await()
           .atMost(1, MINUTES)
           .untilAsserted(
@@ -83,8 +85,8 @@ class TlsTest {
     }
   }
 
-  private Path clientFile(Certificates.Signed client) {
-    return Certificates.write(folder.resolve("client.pem"), client);
+  private Path clientFile(TestCertificate client) {
+    return client.write(folder.resolve("client.pem"));
   }
 
   @Test
@@ -137,12 +139,12 @@ class TlsTest {
   }
 
   private String why(
-      Certificates.Signed server, boolean demandsClients, TlsSettings settings, String name) {
+      TestCertificate server, boolean demandsClients, TlsSettings settings, String name) {
     return ((Mongod.Unknown) ask(server, demandsClients, settings, name)).why();
   }
 
   private Mongod ask(
-      Certificates.Signed server, boolean demandsClients, TlsSettings settings, String name) {
+      TestCertificate server, boolean demandsClients, TlsSettings settings, String name) {
     KeyfileMongod open = new KeyfileMongod(false).initiated().user("keeper", "secret");
     try (FakeMongod mongod =
             FakeMongod.start(OURS.server(server, demandsClients), "127.0.0.1", open);
@@ -159,7 +161,7 @@ class TlsTest {
         () -> {});
   }
 
-  private TlsSettings trusting(Certificates authority) {
+  private TlsSettings trusting(Authority authority) {
     return new Files().ca(authority).allowing(false, false);
   }
 
@@ -169,7 +171,7 @@ class TlsTest {
     private Optional<Path> client = Optional.empty();
     private Optional<Path> crl = Optional.empty();
 
-    Files ca(Certificates authority) {
+    Files ca(Authority authority) {
       ca = Optional.of(authority.ca(folder));
       return this;
     }

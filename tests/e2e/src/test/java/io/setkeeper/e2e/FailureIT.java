@@ -11,9 +11,11 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.setkeeper.testkit.Authority;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -38,14 +40,15 @@ class FailureIT {
   @Test
   @Tag("long")
   void anExpiredCertificateIsNamedWithItsDates() throws IOException {
-    Authority authority = Authority.in(folder);
+    Authority authority = Authority.rsa();
+    Instant expiry = Instant.now().minus(Duration.ofDays(275));
     Secret secret =
         new SecretBuilder()
             .withNewMetadata()
             .withName("tls")
             .endMetadata()
             .addToStringData("ca", authority.pem())
-            .addToStringData("own", authority.issueExpired("mongo-0"))
+            .addToStringData("own", authority.issue("member", "mongo-0", expiry).combinedPem())
             .build();
     Consumer<PodSpec> withTls =
         pod -> {

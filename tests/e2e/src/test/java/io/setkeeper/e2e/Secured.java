@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.setkeeper.testkit.Authority;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ record Secured(TestSet set, Authority authority) {
   private static final String NAME = "access";
 
   static Secured applied(String namespace, Path folder) throws IOException {
-    Authority authority = Authority.in(folder);
+    Authority authority = Authority.rsa();
     Map<String, String> data =
         Map.of(
             "username",
@@ -52,7 +53,7 @@ record Secured(TestSet set, Authority authority) {
             "ca.pem",
             authority.pem(),
             "tls.pem",
-            authority.issue(names(namespace)));
+            authority.memberPem(names(namespace)));
     TestSet set =
         Recipe.applied(
             namespace, folder, USER + ":" + PASSWORD, List.of(secret(data)), Secured::demandAccess);
@@ -73,7 +74,7 @@ record Secured(TestSet set, Authority authority) {
    * authority.
    */
   void certificateFor(String name) {
-    put("tls.pem", authority.issue(name));
+    put("tls.pem", authority.memberPem(name));
   }
 
   /** Gives all mongods that start later this key. */

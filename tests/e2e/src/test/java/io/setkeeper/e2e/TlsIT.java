@@ -3,6 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class TlsIT {
     set = Recipe.applied("tls", folder);
     setkeeper = Setkeeper.direct(set);
     files = folder;
-    authority = Authority.in(folder);
+    authority = Authority.rsa();
     set.awaitWhole(3, 3);
   }
 
@@ -62,7 +63,7 @@ class TlsIT {
   @Order(1)
   void aFileThatMongodRefusesStopsAtTheFirstPodAndTheSetGoesOn() throws Exception {
     String[] on = {"tls", "on", "--secret", SECRET};
-    String good = authority.issue(NAMES);
+    String good = authority.memberPem(NAMES);
     writeSecret(SECRET, good.replaceAll("\\R", " "));
 
     try (Writer writer = Writer.start(withoutTls(), "stopped")) {
@@ -100,14 +101,14 @@ class TlsIT {
   @Tag("long")
   @Order(3)
   void theMembersGetAnotherCaInSpiteOfInterruptions() throws Exception {
-    authority = Authority.in(Files.createDirectory(files.resolve("other")));
+    authority = Authority.rsa();
     String[] rotate = {
       "rotate",
       "certificates",
       "--ca",
       file(authority.pem()),
       "--certificate",
-      file(authority.issue(NAMES))
+      file(authority.memberPem(NAMES))
     };
 
     Story.underAWriter(
@@ -143,7 +144,7 @@ class TlsIT {
         };
 
     Story.underAWriter(
-        Route.inside(set).withTls(authority.clientOptions()),
+        Route.inside(set).withTls(authority.clientOptions(files)),
         "TLS required",
         () -> underAWriterAtASandboxsProxies("TLS required, at the proxies", requirement));
 
@@ -171,7 +172,7 @@ class TlsIT {
   @Test
   @Order(7)
   void aCertificateForAnotherNameIsRefusedBeforeAnythingChanges() {
-    writeSecret("other", authority.issue("db.example.com"));
+    writeSecret("other", authority.memberPem("db.example.com"));
     set.awaitReady(3);
 
     Run refused = setkeeper.run("tls", "on", "--secret", "other");
@@ -184,7 +185,7 @@ class TlsIT {
   @Test
   @Order(8)
   void aSetGetsTlsInSpiteOfInterruptions() throws Exception {
-    writeSecret(SECRET, authority.issue(NAMES));
+    writeSecret(SECRET, authority.memberPem(NAMES));
 
     Story.underAWriter(
         set,
@@ -205,7 +206,9 @@ class TlsIT {
   }
 
   private String[] renewal() throws IOException {
-    return new String[] {"rotate", "certificates", "--certificate", file(authority.issue(NAMES))};
+    return new String[] {
+      "rotate", "certificates", "--certificate", file(authority.memberPem(NAMES))
+    };
   }
 
   private void withoutARestart(String name, Story story) throws Exception {
@@ -261,7 +264,7 @@ class TlsIT {
                 "MONGO_TLS_CA",
                 file(authority.pem()),
                 "MONGO_TLS_CERT",
-                file(authority.issue(NAMES))));
+                file(authority.memberPem(NAMES))));
   }
 
   private String file(String content) throws IOException {

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
@@ -30,6 +34,9 @@ import tools.jackson.databind.json.JsonMapper;
 class SecuredBackupIT {
   private static String old(Authority authority) {
     JsonMapper json = JsonMapper.shared();
+    Instant expiry = Instant.now().plus(Duration.ofDays(30));
+    TestCertificate members =
+        authority.issue("mongo,O=shop", "*.mongo.default.svc.cluster.local", expiry);
     return """
       apiVersion: v1
       kind: Secret
@@ -82,7 +89,7 @@ class SecuredBackupIT {
         .formatted(
             "k".repeat(64),
             json.writeValueAsString(authority.pem()),
-            json.writeValueAsString(authority.issue("*.mongo.default.svc.cluster.local", 30)));
+            json.writeValueAsString(members.combinedPem()));
   }
 
   @TempDir private Path folder = Path.of("");
@@ -93,7 +100,7 @@ class SecuredBackupIT {
     setkeeper =
         Cli.sandbox(folder, folder.resolve("state"))
             .with(Map.of("MONGODB_USERNAME", "keeper", "MONGODB_PASSWORD", "open-sesame"));
-    Authority authority = Authority.in(folder, "authority");
+    Authority authority = Authority.named("authority");
     Files.writeString(folder.resolve("ca"), authority.pem());
     Path old = Files.writeString(folder.resolve("old.yaml"), old(authority));
     String modern = folder.resolve("modern").toString();

@@ -1,86 +1,76 @@
 package io.setkeeper.testkit;
 
 import java.io.IOException;
-import java.math.BigInteger;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Arrays;
-import java.util.Base64;
-import java.util.Date;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.util.io.pem.PemObject;
 
-/** A certificate that is its own authority, and its key. */
-public record TestCertificate(KeyPair keys, X509Certificate certificate) {
-  private static final char[] PASSWORD = "test".toCharArray();
+/** A certificate and its key. An {@link Authority} issues it. */
+public record TestCertificate(X509Certificate certificate, PrivateKey key) {
+  static final String PASSWORD = "test";
 
-  /** Creates a certificate for some host names. */
+  /** Creates a certificate for some host names that is its own authority. */
   public static TestCertificate of(String subject, String... hosts) {
-    try {
-      KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
-      X500Name name = new X500Name("CN=" + subject);
-      Instant now = Instant.now();
-      JcaX509v3CertificateBuilder builder =
-          new JcaX509v3CertificateBuilder(
-              name,
-              BigInteger.valueOf(now.toEpochMilli()),
-              Date.from(now.minus(Duration.ofHours(1))),
-              Date.from(now.plus(Duration.ofDays(1))),
-              name,
-              keys.getPublic());
-      builder.addExtension(
-          Extension.subjectAlternativeName,
-          false,
-          new GeneralNames(
-              Arrays.stream(hosts)
-                  .map(host -> new GeneralName(GeneralName.dNSName, host))
-                  .toArray(GeneralName[]::new)));
-      return new TestCertificate(
-          keys,
-          new JcaX509CertificateConverter()
-              .getCertificate(
-                  builder.build(
-                      new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()))));
-    } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
-      throw new IllegalStateException(e);
-    }
+    return Authority.selfSigned(subject, hosts);
   }
 
+  /** A key store with the certificate and its key. */
   public KeyStore keyStore() throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, PASSWORD);
-    store.setKeyEntry("key", keys.getPrivate(), PASSWORD, new Certificate[] {certificate});
+    store.load(null, password());
+    store.setKeyEntry("key", key, password(), new Certificate[] {certificate});
     return store;
   }
 
+  /** The password of the key store and of its key. */
   public static char[] password() {
-    return PASSWORD.clone();
+    return PASSWORD.toCharArray();
   }
 
   /** The certificate in PEM. */
-  public String pem() throws GeneralSecurityException {
-    return pem("CERTIFICATE", certificate.getEncoded());
+  public String pem() {
+    return pemOf(certificate);
   }
 
-  /** Its key in PEM. */
+  /** Its key in PEM, as PKCS #8. */
   public String keyPem() {
-    return pem("PRIVATE KEY", keys.getPrivate().getEncoded());
+    return pemOf(new PemObject("PRIVATE KEY", key.getEncoded()));
   }
 
-  private static String pem(String kind, byte[] der) {
-    String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
-    return "-----BEGIN %1$s-----%n%2$s%n-----END %1$s-----%n".formatted(kind, body);
+  /** The key and the certificate in one text, as mongod reads them. */
+  public String combinedPem() {
+    return keyPem() + pem();
+  }
+
+  /** Writes the certificate and then its key to a file, and returns the file. */
+  public Path write(Path file) {
+    return write(file, pem() + keyPem());
+  }
+
+  static Path write(Path file, String text) {
+    try {
+      return Files.writeString(file, text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A certificate, a key or a revocation list in PEM. */
+  public static String pemOf(Object object) {
+    StringWriter text = new StringWriter();
+    try (JcaPEMWriter pem = new JcaPEMWriter(text)) {
+      pem.writeObject(object);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
   }
 }

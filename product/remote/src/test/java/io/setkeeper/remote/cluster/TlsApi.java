@@ -75,7 +75,7 @@ final class TlsApi implements AutoCloseable {
   }
 
   /** The authority of the server's certificate, in PEM. */
-  String authority() throws GeneralSecurityException {
+  String authority() {
     return certificate.pem();
   }
 
