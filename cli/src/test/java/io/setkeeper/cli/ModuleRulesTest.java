@@ -44,7 +44,10 @@ class ModuleRulesTest {
                   List.of(
                       "org.junit.",
                       "org.opentest4j.",
+                      "org.awaitility.",
                       "org.bouncycastle.",
+                      "com.mongodb.",
+                      "org.bson.",
                       "com.sun.net.httpserver.",
                       "javax.")),
               Map.entry(

@@ -2,6 +2,8 @@ package io.setkeeper.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,17 +35,15 @@ enum Client {
 
   abstract List<String> command(Path script, String uri);
 
-  /**
-   * Starts a script that inserts 0, 1, 2, … with {@code w: majority} and prints each acknowledged
-   * number.
-   */
+  /** Starts a script that inserts numbers with {@code w: majority}, and waits until it writes. */
   Writer startWriting(Setkeeper setkeeper) {
-    return Writer.start(setkeeper, command(script(setkeeper, "writer"), setkeeper.uri()));
+    List<String> command = command(script(setkeeper, "writer"), setkeeper.uri());
+    return Writer.start(Run.builder(setkeeper.folder(), setkeeper.environment(), command));
   }
 
   /** The numbers that this client reads through the primary. */
-  List<Integer> numbersFound(Setkeeper setkeeper) {
-    return lines(setkeeper, "reader").map(Integer::valueOf).toList();
+  List<Long> numbersFound(Setkeeper setkeeper) {
+    return lines(setkeeper, "reader").map(Long::valueOf).toList();
   }
 
   /** The addresses of the members that this client has discovered from the connection string. */

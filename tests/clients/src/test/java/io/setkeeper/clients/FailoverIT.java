@@ -32,7 +32,7 @@ class FailoverIT {
   @ParameterizedTest
   @EnumSource
   void aWriterContinuesAfterThePrimarysPodIsDeletedAndLosesNoAcknowledgedWrite(Client client) {
-    List<Integer> acknowledged;
+    List<Long> acknowledged;
     try (var writer = client.startWriting(setkeeper)) {
       writer.awaitMore(20);
       String primary =

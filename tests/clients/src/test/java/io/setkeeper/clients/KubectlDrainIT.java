@@ -25,7 +25,7 @@ class KubectlDrainIT {
       setkeeper.run("up", "--detach", "-f", manifests).succeeded();
       String node = get("nodes", "{.items[0].metadata.name}");
 
-      List<Integer> acknowledged;
+      List<Long> acknowledged;
       try (var writer = Client.PYMONGO.startWriting(setkeeper)) {
         writer.awaitMore(20);
         awaitAllowedDisruptions("1");

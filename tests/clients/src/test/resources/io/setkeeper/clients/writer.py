@@ -1,4 +1,4 @@
-"""Inserts numbers with w: majority until it is stopped, and prints each one when it is acknowledged.
+"""Inserts numbers with w: majority until it is stopped, and prints a line for each, as testkit's Writer reads them.
 
 This script does not retry a failed write, because the driver already does. It skips the number.
 """
@@ -15,8 +15,8 @@ n = int(time.time() * 1000) % 1000000000
 while True:
     try:
         numbers.insert_one({"_id": n, "writer": "pymongo"})
-        print(n, flush=True)
+        print("ok", n, int(time.time() * 1000), flush=True)
     except PyMongoError as error:
-        print(n, error, file=sys.stderr, flush=True)
+        print("failed", n, error, flush=True)
     n += 1
     time.sleep(0.01)

@@ -3,6 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,7 @@ class AdoptionIT {
   void aSetKeepsRunningWithoutItsSidecars(@TempDir Path folder) throws Exception {
     try (TestSet set = Recipe.applied("uninstalled", folder)) {
       Seen before = set.awaitWhole(3, 3);
-      try (Writer writer = Writer.start(set, "uninstalled")) {
+      try (Writer writer = set.startWriter("uninstalled")) {
         set.edit(Legacy::withoutSidecar);
         TestSet.patiently("three pods without a sidecar")
             .until(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.setkeeper.testkit.Writer;
 import java.util.Comparator;
 import java.util.List;
 
@@ -21,7 +22,7 @@ record BadRollout(TestSet set) {
   void stopsAtItsFirstPod(Runnable mistake, String why, Runnable correction) throws Exception {
     List<String> before = uids();
     Writer.Result result;
-    try (Writer writer = Writer.start(set, "rollout-" + before.getLast())) {
+    try (Writer writer = set.startWriter("rollout-" + before.getLast())) {
       mistake.run();
       TestSet.patiently("an Event on %s that says '%s'".formatted(FIRST, why))
           .until(() -> isSaid(before.getLast(), why));

@@ -1,5 +1,7 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.testkit.Writer;
+
 /**
  * The figures that a test measured, on one line each, for readers of CI's output. No test depends
  * on them.

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,7 +84,7 @@ class GlusterIT {
   @Test
   void aDeletedPodComesBackWithItsData() throws Exception {
     Map<String, Integer> ids = set.ids();
-    try (Writer writer = Writer.start(set, "deleted")) {
+    try (Writer writer = set.startWriter("deleted")) {
       set.deleteAndAwaitAnew(set.primary());
       writer.awaitMore(20);
       assertThat(writer.finish().missing()).isEmpty();
@@ -96,7 +97,7 @@ class GlusterIT {
   void aStorageMachineThatIsCutOffCostsItsMemberAndNoAcknowledgedWrite() throws Exception {
     String primary = set.primary();
     int machine = pool.machineOf(volumeOf(set, primary));
-    try (Writer writer = Writer.start(set, "cut")) {
+    try (Writer writer = set.startWriter("cut")) {
       pool.cut(machine);
       try {
         TestSet.patiently("another primary")
@@ -137,7 +138,7 @@ class GlusterIT {
       other.awaitWhole(3, 3);
       other.awaitReady(3);
       haveMachinesOfTheirOwn(other);
-      try (Writer writer = Writer.start(other, "driver")) {
+      try (Writer writer = other.startWriter("driver")) {
         replaceDriver();
         writer.awaitMore(20);
         other.deleteAndAwaitAnew(other.primary());

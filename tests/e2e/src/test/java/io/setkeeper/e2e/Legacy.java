@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +107,7 @@ final class Legacy {
     List<String> old = set.uids();
     Set<String> ever = new TreeSet<>(old);
     Seen adopted;
-    try (Writer writer = Writer.start(set, "adoption")) {
+    try (Writer writer = set.startWriter("adoption")) {
       if (how == Swap.ORPHANED) {
         orphan();
         assertThat(set.uids()).as("pods without a StatefulSet").isEqualTo(old);

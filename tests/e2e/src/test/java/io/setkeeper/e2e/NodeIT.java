@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +55,7 @@ class NodeIT {
   @Tag("long")
   void withoutAnApiServerForAMinuteTheSetTakesWritesAllTheTime() throws Exception {
     Seen before = set.awaitWhole(3, 3);
-    try (Writer writer = Writer.start(set, "no-api")) {
+    try (Writer writer = set.startWriter("no-api")) {
       node.stop("kube-apiserver");
       try {
         Instant end = Instant.now().plus(OUTAGE);
@@ -79,7 +80,7 @@ class NodeIT {
   void aKubeletThatIsRestartedChangesNothing() throws Exception {
     Seen before = set.awaitWhole(3, 3);
     List<String> uids = set.uids();
-    try (Writer writer = Writer.start(set, "kubelet")) {
+    try (Writer writer = set.startWriter("kubelet")) {
       node.restart("kubelet");
       writer.awaitMore(200);
       Writer.Result result = writer.finish();
@@ -109,7 +110,7 @@ class NodeIT {
   void aDrainTakesOnePodAndTheBudgetKeepsTheMajority() throws Exception {
     KubernetesClient client = set.client();
     String nodeName = set.pod("mongo-0").getSpec().getNodeName();
-    try (Writer writer = Writer.start(set, "drain")) {
+    try (Writer writer = set.startWriter("drain")) {
       cordon(client, nodeName, true);
       try {
         List<Boolean> evicted =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -228,7 +229,7 @@ class RecipeIT {
   }
 
   private Writer.Result underWrites(String collection, Runnable what) throws Exception {
-    try (Writer writer = Writer.start(set, collection)) {
+    try (Writer writer = set.startWriter(collection)) {
       what.run();
       writer.awaitMore(20);
       return writer.finish();

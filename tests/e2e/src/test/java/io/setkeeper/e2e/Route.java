@@ -1,7 +1,10 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -76,6 +79,13 @@ record Route(String uri, List<String> launcher, List<String> options, Optional<P
         launcher,
         Stream.concat(options.stream(), stores.stream()).toList(),
         proxies);
+  }
+
+  /** Starts a client that writes on this route, and waits until it writes. */
+  Writer startWriter(String collection) {
+    List<String> command = new ArrayList<>(launcher);
+    command.addAll(Writer.command(options, uri, collection, Duration.ofMillis(100)));
+    return Writer.start(new ProcessBuilder(command), () -> proxies.ifPresent(Process::destroy));
   }
 
   private static String withLogin(TestSet set, String uri) {

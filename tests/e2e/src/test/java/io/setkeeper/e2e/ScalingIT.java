@@ -2,6 +2,7 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +41,7 @@ class ScalingIT {
   void fromThreeToNineToOneAndBackNoWriteIsLostAndVotesAreNeverEvenAtRest() throws Exception {
     try (TestSet set = Recipe.applied("scaling-far", folder);
         ConfigWatch watch = watchOnceFormed(set);
-        Writer writer = Writer.start(set, "scaling")) {
+        Writer writer = set.startWriter("scaling")) {
       Map<String, Integer> ids = set.ids();
 
       scale(set, watch, 5, 5);
@@ -69,7 +70,7 @@ class ScalingIT {
   void theUnchangedRecipeScalesToOneAndBack() throws Exception {
     try (TestSet set = Recipe.unchanged("scaling-unchanged");
         ConfigWatch watch = watchOnceFormed(set);
-        Writer writer = Writer.start(set, "scaling")) {
+        Writer writer = set.startWriter("scaling")) {
       toOneAndBackNothingIsLost(set, watch, writer, "without the hook, three to one and back");
     }
   }

@@ -2,6 +2,8 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Writer;
+
 /** What happens to a set while a client writes. */
 @FunctionalInterface
 interface Story {
@@ -14,7 +16,7 @@ interface Story {
 
   /** Does the same with a client that takes this route. */
   static void underAWriter(Route route, String name, Story story) throws Exception {
-    try (Writer writer = Writer.start(route, name)) {
+    try (Writer writer = route.startWriter(name)) {
       story.play();
       writer.awaitMore(20);
       Writer.Result result = writer.finish();

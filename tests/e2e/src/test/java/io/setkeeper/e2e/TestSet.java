@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
+import io.setkeeper.testkit.Writer;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Comparator;
@@ -91,6 +92,11 @@ final class TestSet implements AutoCloseable {
                     .resource(object)
                     .inNamespace(namespace)
                     .createOr(NonDeletingOperation::update));
+  }
+
+  /** Starts a client that writes on the usual route, and waits until it writes. */
+  Writer startWriter(String collection) {
+    return Route.to(this).startWriter(collection);
   }
 
   /** Changes the StatefulSet, as a user does with {@code kubectl edit}. */

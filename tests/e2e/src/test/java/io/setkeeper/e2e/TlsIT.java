@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ class TlsIT {
     String good = authority.memberPem(NAMES);
     writeSecret(SECRET, good.replaceAll("\\R", " "));
 
-    try (Writer writer = Writer.start(withoutTls(), "stopped")) {
+    try (Writer writer = withoutTls().startWriter("stopped")) {
       Run stopped = setkeeper.run(on);
       assertThat(stopped.exitCode()).as(stopped.err()).isEqualTo(1);
       assertThat(stopped.err()).contains("The change has stopped", "mongo-2", "setkeeper tls off");
@@ -124,7 +125,7 @@ class TlsIT {
   @Order(4)
   @ClusterNeeds(ClusterNeeds.Thing.LOCAL_PODS)
   void clientsWithoutTlsAreShutOutOnRequestAndLetInAgain() throws Exception {
-    try (Writer _ = Writer.start(withoutTls(), "shut out")) {
+    try (Writer _ = withoutTls().startWriter("shut out")) {
       isNotRequiredBecauseOfTheShop();
       assertThat(setkeeper.ok("tls", "on", "--require", "--shut-out")).contains("requireTLS");
     }

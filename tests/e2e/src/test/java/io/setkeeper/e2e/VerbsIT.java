@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Writer;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ class VerbsIT {
   @Test
   @Tag("long")
   void aDriverAtTheProxiesLosesNothingWhileThePrimaryIsDeletedAndTheSetIsScaled() throws Exception {
-    try (Writer writer = Writer.start(Route.throughConnect(set), "proxies")) {
+    try (Writer writer = Route.throughConnect(set).startWriter("proxies")) {
       set.deleteAndAwaitAnew(set.primary());
       writer.awaitMore(20);
       scale(5);

@@ -8,6 +8,7 @@ import com.mongodb.client.MongoClient;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +47,7 @@ class BackupCopyIT {
   @Test
   @Order(1)
   void aBackupProcessThatIsKilledAtEachStepLeavesNoLockNoProcessAndNoGap() throws Exception {
-    try (StoryWriter writer = StoryWriter.start(set.setkeeper().ok("uri"), "killed");
+    try (Writer writer = Writer.start(set.setkeeper().ok("uri"), "killed");
         MongoClient member = set.client(2)) {
       kill(frozenWithTheLock(2));
       often().until(() -> !isLocked(member));
@@ -65,7 +66,7 @@ class BackupCopyIT {
   @Test
   @Order(2)
   void theCopiedMemberIsScaledAwayAndAnotherOneGoesOn() throws Exception {
-    try (StoryWriter writer = StoryWriter.start(set.setkeeper().ok("uri"), "scaled")) {
+    try (Writer writer = Writer.start(set.setkeeper().ok("uri"), "scaled")) {
       set.setkeeper().ok("scale", "statefulset/mongo", "--replicas=4");
       Status.awaitHealthy(set.setkeeper(), status -> status.path("members").size() == 4);
       ProcessHandle backup = frozenWithTheLock(3);
@@ -81,7 +82,7 @@ class BackupCopyIT {
   @Test
   @Order(3)
   void aPrimaryThatDiesDuringTheLockGetsASuccessor() throws Exception {
-    try (StoryWriter writer = StoryWriter.start(set.setkeeper().ok("uri"), "failover");
+    try (Writer writer = Writer.start(set.setkeeper().ok("uri"), "failover");
         MongoClient member = set.client(2)) {
       ProcessHandle primary =
           process(Status.of(set.setkeeper()).path("primary").asString(), "mongo");
@@ -96,8 +97,8 @@ class BackupCopyIT {
     }
   }
 
-  private static void assertGoesOn(StoryWriter writer) throws InterruptedException {
-    assertThat(writer.finish()).containsAll(writer.acknowledged());
+  private static void assertGoesOn(Writer writer) {
+    assertThat(writer.finish().missing()).isEmpty();
     assertThat(set.nextProof()).isEmpty();
     Status.awaitHealthy(set.setkeeper(), _ -> true);
     assertThat(set.setkeeper().ok("status")).doesNotContain("gap");

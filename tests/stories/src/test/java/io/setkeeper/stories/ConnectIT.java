@@ -8,6 +8,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.StreamSupport;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
@@ -82,7 +82,7 @@ class ConnectIT {
       JsonNode ready = connection.awaitLine("the proxies open", line -> hasMembers(line, 3));
       ports = ports(ready);
       assertThat(hostsSeen(ready.path("uri").asString())).isEqualTo(proxies(ports));
-      try (StoryWriter writer = StoryWriter.start(ready.path("uri").asString(), "connect")) {
+      try (Writer writer = Writer.start(ready.path("uri").asString(), "connect")) {
         String primary = ready.path("primary").asString();
         ok("delete", "pod/" + primary);
         connection.awaitLine(
@@ -99,8 +99,7 @@ class ConnectIT {
         JsonNode three = connection.awaitLine("three proxies", line -> hasMembers(line, 3));
         assertThat(ports(three)).isEqualTo(ports);
         writer.awaitMore(10);
-        Set<Long> found = writer.finish();
-        assertThat(found).containsAll(writer.acknowledged());
+        assertThat(writer.finish().missing()).isEmpty();
       }
       assertThat(connection.words())
           .contains("The primary is mongo-", primaryIsAway(ready), "is back", "is closed");

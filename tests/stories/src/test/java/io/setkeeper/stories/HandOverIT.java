@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Set;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,28 +45,28 @@ class HandOverIT {
   @Tag("long")
   void noRetryableWriteFailsWhenThePrimarysPodIsDeleted() throws Exception {
     String primary = before.path("primary").asString();
-    try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "handover")) {
+    try (Writer writer = Writer.start(setkeeper.ok("uri"), "handover")) {
       setkeeper.ok("delete", "pod/" + primary);
       Status.awaitHealthy(setkeeper, status -> !status.path("primary").asString().equals(primary));
       writer.awaitMore(10);
-      Set<Long> found = writer.finish();
+      Writer.Result result = writer.finish();
 
-      assertThat(writer.failures()).isEmpty();
-      assertThat(found).containsAll(writer.acknowledged());
+      assertThat(result.failed()).isEmpty();
+      assertThat(result.missing()).isEmpty();
     }
   }
 
   @Test
   void aKilledPrimaryIsReplacedByRequestNotAfterATimeout() throws Exception {
     long pid = Status.pid(before, before.path("primary").asString(), "mongo");
-    try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "killed")) {
+    try (Writer writer = Writer.start(setkeeper.ok("uri"), "killed")) {
       assertThat(ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly)).contains(true);
       writer.awaitMore(10);
       Document election = lastElection();
       assertThat(election.get("electionTerm", Number.class).longValue())
           .isGreaterThan(before.path("config").path("term").asLong());
       assertThat(election.getString("lastElectionReason")).isEqualTo("stepUpRequest");
-      assertThat(writer.finish()).containsAll(writer.acknowledged());
+      assertThat(writer.finish().missing()).isEmpty();
     }
     Status.await(setkeeper, status -> status.path("primary").isString());
   }

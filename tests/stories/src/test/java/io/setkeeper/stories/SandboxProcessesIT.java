@@ -9,6 +9,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -90,12 +91,12 @@ class SandboxProcessesIT {
   @Test
   void killingThePrimaryLosesNoAcknowledgedWrite() throws Exception {
     long pid = Status.pid(status, status.path("primary").asString(), "mongo");
-    try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "killed")) {
+    try (Writer writer = Writer.start(setkeeper.ok("uri"), "killed")) {
       kill(pid);
       writer.awaitMore(20);
       awaitVoters(3);
 
-      assertThat(writer.finish()).containsAll(writer.acknowledged());
+      assertThat(writer.finish().missing()).isEmpty();
     }
   }
 

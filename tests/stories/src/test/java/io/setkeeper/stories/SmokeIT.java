@@ -3,6 +3,7 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -37,9 +38,9 @@ class SmokeIT {
               .toList();
       assertThat(processes).hasSize(6);
 
-      try (StoryWriter writer = StoryWriter.start(setkeeper.ok("uri"), "smoke")) {
-        assertThat(writer.finish()).containsAll(writer.acknowledged());
-        assertThat(writer.failures()).isEmpty();
+      try (Writer writer = Writer.start(setkeeper.ok("uri"), "smoke")) {
+        assertThat(writer.finish().missing()).isEmpty();
+        assertThat(writer.failed()).isEmpty();
       }
     } finally {
       setkeeper.run("down", "--volumes");

@@ -1,4 +1,4 @@
-package io.setkeeper.e2e;
+package io.setkeeper.testkit;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
@@ -15,23 +15,21 @@ import java.util.concurrent.TimeUnit;
 import org.bson.Document;
 
 /**
- * The program of the writing client. It writes until its standard input ends, and then reads
- * everything back. It prints a line for each write, {@code ok NUMBER MILLIS} or {@code failed
- * NUMBER ERROR}. At the end it prints {@code missing NUMBER} for each acknowledged write that is
- * gone, and {@code done}.
+ * The program of a {@link Writer}. It writes consecutive numbers, with {@code w: majority} and
+ * retryable writes, until its standard input ends. Then it reads everything back.
  */
 public final class WriterMain {
   private static final int SELECTION_SECONDS = 60;
-  private static final int PAUSE_MILLIS = 100;
 
   private WriterMain() {}
 
   /**
    * Runs the client.
    *
-   * @param args the connection string and the collection
+   * @param args the connection string, the collection, and the milliseconds between two writes
    */
   public static void main(String[] args) throws IOException, InterruptedException {
+    long pauseMillis = Long.parseLong(args[2]);
     try (MongoClient client = client(args[0])) {
       MongoCollection<Document> collection =
           client
@@ -45,7 +43,7 @@ public final class WriterMain {
         if (write(collection, number)) {
           acknowledged.add(number);
         }
-        reader.join(PAUSE_MILLIS);
+        reader.join(pauseMillis);
       }
       Set<Long> found = new HashSet<>();
       collection.find().forEach(document -> found.add(document.getLong("_id")));
