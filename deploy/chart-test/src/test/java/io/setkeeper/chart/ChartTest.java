@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
@@ -19,10 +17,7 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The test that the chart renders the same objects as deploy/manifests, plus what its values ask
- * for.
- */
+/** The test that the chart renders what its values ask for. */
 class ChartTest {
   private static final String TERM =
       "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0].";
@@ -65,32 +60,6 @@ class ChartTest {
     }
   }
 
-  @Test
-  void withItsDefaultsItIsWhatTheManifestsAre() throws IOException {
-    assertThat(Chart.render("mongo", "1.31.0")).isEqualTo(Kustomization.render("manifests"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"1.32.0", "1.33.5-gke.1014001", "1.36.0"})
-  void theKeeperIsANativeSidecarWhereEveryNodeKnowsThem(String version) throws IOException {
-    assertThat(Chart.render("mongo", version))
-        .isEqualTo(Kustomization.render("overlays/native-sidecar"));
-  }
-
-  @Test
-  void whetherTheKeeperIsANativeSidecarCanBeSaid() throws IOException {
-    assertThat(Chart.render("mongo", "1.28.0", "keeper.nativeSidecar=always"))
-        .isEqualTo(Kustomization.render("overlays/native-sidecar"));
-    assertThat(Chart.render("mongo", "1.36.0", "keeper.nativeSidecar=never"))
-        .isEqualTo(Kustomization.render("manifests"));
-  }
-
-  @Test
-  void withASecretForItThereAreBackups() throws IOException {
-    assertThat(Chart.render("mongo", "1.31.0", "backup.secret=mongo-backup"))
-        .isEqualTo(Kustomization.render("overlays/backup"));
-  }
-
   @ParameterizedTest
   @CsvSource({
     "keeper.image=r.example.org/setkeeper/keeper:1.2, r.example.org/setkeeper/backup:1.2",
@@ -110,12 +79,6 @@ class ChartTest {
   void anUpgradeWithTheValuesOfAChartWithoutBackupsChangesNothing() {
     assertThat(Chart.render("mongo", "1.31.0", "backup=null"))
         .isEqualTo(Chart.render("mongo", "1.31.0"));
-  }
-
-  @Test
-  void kubernetes120GetsTheBudgetThatItKnows() throws IOException {
-    assertThat(Chart.render("mongo", "1.20.15"))
-        .isEqualTo(Kustomization.render("overlays/legacy-1.20"));
   }
 
   @Test

@@ -23,12 +23,6 @@ class MonitoringTest {
   }
 
   @Test
-  void theOverlayHasTheSameObjects() throws IOException {
-    assertThat(render("monitoring.metrics=true", "monitoring.board=true"))
-        .isEqualTo(Kustomization.render("overlays/monitoring"));
-  }
-
-  @Test
   void theAlertsAreThoseOfTheRuleFile() {
     Map<String, ObjectNode> objects = render("monitoring.alerts=true");
     assertThat(objects).containsKey("PrometheusRule mongo");

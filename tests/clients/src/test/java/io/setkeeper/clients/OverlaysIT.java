@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Kustomize;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,25 +22,14 @@ import tools.jackson.databind.MappingIterator;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The Kustomize overlays, rendered and applied with kubectl. */
+@Needs(Need.KUBECTL)
 class OverlaysIT {
   private static final Path OVERLAYS = Checkout.ROOT.resolve("deploy/overlays");
 
-  static List<String> overlays() throws IOException {
-    try (Stream<Path> folders = Files.list(OVERLAYS)) {
-      return folders.map(folder -> folder.getFileName().toString()).sorted().toList();
-    }
-  }
-
-  private static String render(String folder) {
-    return Run.of(Checkout.ROOT, Map.of(), List.of("kubectl", "kustomize", "deploy/" + folder))
-        .succeeded()
-        .out();
-  }
-
   @ParameterizedTest
-  @MethodSource("overlays")
+  @MethodSource("io.setkeeper.testkit.Kustomize#overlays")
   void anOverlayContainsEverythingFromTheBase(String overlay) {
-    assertThat(kinds(render("overlays/" + overlay))).containsAll(kinds(render("manifests")));
+    assertThat(kinds(Kustomize.render(overlay))).containsAll(kinds(Kustomize.render("manifests")));
   }
 
   private static List<String> kinds(String rendered) {
@@ -48,7 +38,7 @@ class OverlaysIT {
 
   @Test
   void theOldestKubernetesGetsADisruptionBudgetThatItSupports() {
-    assertThat(render("overlays/legacy-1.20"))
+    assertThat(Kustomize.render("overlays/legacy-1.20"))
         .contains("apiVersion: policy/v1beta1\nkind: PodDisruptionBudget")
         .doesNotContain("policy/v1\n");
   }

@@ -53,6 +53,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
     GROWTH,
     /** An API server that enforces RBAC. */
     RIGHTS,
+    /** An API server that enforces the Pod Security Standards, and knows native sidecars. */
+    POD_SECURITY,
     /** Pods whose IPs and names may both be in one config. A sandbox's IPs are loopback's. */
     ADDRESSES,
     /** The real kubectl, used with a real API server. */
@@ -88,6 +90,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
             unless(
                 !isSandbox && target.minorVersion() >= 22,
                 "Kubernetes 1.22 or later, to fill a volume in memory");
+        case POD_SECURITY ->
+            unless(!isSandbox && target.minorVersion() >= 29, "Kubernetes 1.29 or later");
         case NODE, TARBALLS -> unless(hasNode, "the node of e2e/cluster");
         case LOCAL_PODS, GROWTH -> unless(hasNode || isSandbox, "e2e/cluster or a sandbox");
         case STORAGE ->

@@ -18,6 +18,8 @@ public enum Need {
   RESTIC("restic on the PATH"),
   /** The program that tests Prometheus' rules. */
   PROMTOOL("promtool on the PATH, which Debian's package prometheus has"),
+  /** The program that renders kustomizations. */
+  KUBECTL("kubectl on the PATH"),
   /** A program that installs packages of conda-forge. */
   CONDA("micromamba on the PATH"),
   /** The program that installs Debian packages. */
@@ -50,6 +52,7 @@ public enum Need {
       case FORMER_MONGOD -> namedBy("story.formerMongod");
       case RESTIC -> onPath("restic");
       case PROMTOOL -> onPath("promtool");
+      case KUBECTL -> onPath("kubectl");
       case CONDA -> onPath("micromamba");
       case DPKG -> onPath("dpkg");
       case GLUSTERFS ->
