@@ -64,6 +64,7 @@
     <version.jackson>3.2.3</version.jackson>
     <version.jetty>12.1.14</version.jetty>
     <version.jib>0.28.1</version.jib>
+    <version.jmh>1.37</version.jmh>
     <version.jspecify>1.0.0</version.jspecify>
     <version.jsr305>3.0.2</version.jsr305>
     <version.junit>6.1.3</version.junit>
@@ -434,6 +435,11 @@
         <artifactId>archunit</artifactId>
         <version>${version.archunit}</version>
       </dependency>
+      <dependency>
+        <groupId>org.openjdk.jmh</groupId>
+        <artifactId>jmh-core</artifactId>
+        <version>${version.jmh}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -607,6 +613,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- `mvn -q -Pbenchmarks -pl tests/benchmarks -am -DskipTests package` runs the benchmarks that use JMH. -->
+      <id>benchmarks</id>
+      <modules>
+        <module>tests/benchmarks</module>
+      </modules>
     </profile>
   </profiles>
 
