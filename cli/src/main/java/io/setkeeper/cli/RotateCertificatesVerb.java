@@ -1,6 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.operations.rotate.CertificateCommand;
+import io.setkeeper.operations.rotate.RotationRequest;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -47,8 +47,10 @@ final class RotateCertificatesVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     return rotation.run(
-        target ->
-            new CertificateCommand(target, rotation.patience(), out::println)
-                .rotate(new CertificateCommand.Given(certificate, key, ca), rotation.isDryRun()));
+        new RotationRequest.Certificates(read(certificate), read(key), read(ca)), out);
+  }
+
+  private static Optional<RotationRequest.Content> read(Optional<Path> file) {
+    return file.map(it -> RotationOption.read(it, it.toString(), "Name a file in PEM"));
   }
 }

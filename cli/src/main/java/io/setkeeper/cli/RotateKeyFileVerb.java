@@ -1,6 +1,6 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.operations.rotate.KeyFileCommand;
+import io.setkeeper.operations.rotate.RotationRequest;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -32,9 +32,11 @@ final class RotateKeyFileVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return rotation.run(
-        target ->
-            new KeyFileCommand(target, rotation.patience(), out::println)
-                .rotate(keyFile, rotation.isDryRun()));
+    return rotation.run(new RotationRequest.KeyFile(keyFile.map(RotateKeyFileVerb::read)), out);
+  }
+
+  private static RotationRequest.Content read(Path file) {
+    return RotationOption.read(
+        file, "The key file " + file, "Make one: openssl rand -base64 756 > FILE");
   }
 }

@@ -1,8 +1,10 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.operations.rotate.NewPassword;
-import io.setkeeper.operations.rotate.PasswordCommand;
+import io.setkeeper.operations.rotate.RotationRequest;
+import io.setkeeper.remote.Refusal;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,11 +32,16 @@ final class RotatePasswordVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Optional<String> wanted =
-        fromInput ? Optional.of(NewPassword.read(System.in)) : Optional.empty();
     return rotation.run(
-        target ->
-            new PasswordCommand(target, rotation.patience(), out::println)
-                .rotate(wanted, rotation.isDryRun()));
+        new RotationRequest.Password(fromInput ? Optional.of(read()) : Optional.empty()), out);
+  }
+
+  private static RotationRequest.Content read() {
+    try {
+      return new RotationRequest.Content(
+          "standard input", new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new Refusal("Standard input can't be read: " + e, "Write the password there");
+    }
   }
 }

@@ -1,7 +1,12 @@
 package io.setkeeper.cli;
 
-import io.setkeeper.operations.rotate.RotationTarget;
-import java.time.Duration;
+import io.setkeeper.operations.rotate.Rotation;
+import io.setkeeper.operations.rotate.RotationRequest;
+import io.setkeeper.remote.Refusal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 
 /** The options that all rotations have. */
@@ -9,29 +14,23 @@ final class RotationOption {
   @Mixin private SetOption set = new SetOption();
   @Mixin private StepOptions steps = new StepOptions();
 
-  /** The rotation of one secret. */
-  @FunctionalInterface
-  interface Rotation {
-    void of(RotationTarget target) throws InterruptedException;
-  }
-
   /** Rotates a secret of the chosen set. */
-  int run(Rotation rotation) throws InterruptedException {
+  int run(RotationRequest request, PrintWriter out) throws InterruptedException {
     return set.with(
         ClusterRights.TO_ROTATE,
-        opened -> {
-          rotation.of(new RotationTarget(opened.kube(), opened.place(), opened.set()));
-          return ExitCode.OK;
-        });
+        opened -> steps.run(opened, target -> Rotation.of(target, request), out));
   }
 
-  /** Whether to print the steps only. */
-  boolean isDryRun() {
-    return steps.dryRun();
-  }
-
-  /** How long to wait for a set that does not get on. */
-  Duration patience() {
-    return steps.timeout();
+  /**
+   * Reads a file that an option names.
+   *
+   * @param name the file in the message if it can't be read
+   */
+  static RotationRequest.Content read(Path file, String name, String remedy) {
+    try {
+      return new RotationRequest.Content(file.toString(), Files.readString(file));
+    } catch (IOException e) {
+      throw new Refusal("%s can't be read: %s".formatted(name, e), remedy);
+    }
   }
 }

@@ -20,6 +20,22 @@ import java.util.List;
 public final class CertificateRotation {
   private CertificateRotation() {}
 
+  /** The mark of pods that are started with the files that have these hashes. */
+  public static String mark(String ca, String certificate) {
+    return ca + "." + certificate;
+  }
+
+  /**
+   * Whether the pods were started with the present CA's file. Pods without a mark are older than
+   * any rotation, so they have read the file only if no CA has to be added or removed.
+   *
+   * @param mark the mark of the pods; empty if they have none
+   * @param ca the hash of the CA's file
+   */
+  public static boolean isTrustRead(String mark, String ca, CertificateState.Trust trust) {
+    return mark.isEmpty() ? trust == CertificateState.Trust.NEW : mark.startsWith(mark(ca, ""));
+  }
+
   /** The steps that are left until the set has the new certificate, and trusts its CA alone. */
   public static List<CertificateStep> steps(CertificateState now) {
     List<CertificateStep> steps = new ArrayList<>(toTrustBoth(now));

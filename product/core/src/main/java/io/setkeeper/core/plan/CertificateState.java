@@ -20,6 +20,11 @@ public record CertificateState(
     BOTH,
 
     /** The new CA alone. It may be the same as before. */
-    NEW
+    NEW;
+
+    /** The trust of a CA's file that has the new CA or not, and others or not. */
+    public static Trust of(boolean hasNew, boolean hasOthers) {
+      return !hasNew ? FORMER : hasOthers ? BOTH : NEW;
+    }
   }
 }

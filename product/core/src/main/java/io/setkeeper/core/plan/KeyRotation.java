@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  *   b      {0:a b 1:a b 2:b}   → {0:b   1:b   2:b}
  * </pre>
  *
- * <p>The pods carry a mark of the key file that they were started with, which tells how far a
+ * <p>The pods carry a mark of the key file that they were started with, which shows how far a
  * rotation has come.
  */
 public final class KeyRotation {
@@ -58,5 +58,18 @@ public final class KeyRotation {
               KeyStep.REPLACE_PODS));
     }
     return List.copyOf(steps);
+  }
+
+  /**
+   * Decides what to do next. A rotation writes one new key. Otherwise, two rotations to different
+   * keys would replace each other's forever.
+   *
+   * @param hasAdded whether this rotation has added a key
+   */
+  public static Next<KeyStep> next(SetState set, List<KeyStep> left, boolean hasAdded) {
+    Next<KeyStep> next = SecretRotation.next(set, left);
+    return hasAdded && next.equals(new Next.Do<>(KeyStep.ADD_KEY))
+        ? new Next.Refuse<>(SecretRotationReason.KEY_ROTATED_MEANWHILE.with())
+        : next;
   }
 }

@@ -42,4 +42,17 @@ public final class PasswordRotation {
     }
     return List.copyOf(steps);
   }
+
+  /**
+   * Decides what to do next. A rotation writes one new password. Otherwise, two rotations to
+   * different passwords would replace each other's forever.
+   *
+   * @param hasStored whether this rotation has stored a password
+   */
+  public static Next<PasswordStep> next(SetState set, List<PasswordStep> left, boolean hasStored) {
+    Next<PasswordStep> next = SecretRotation.next(set, left);
+    return hasStored && next.equals(new Next.Do<>(PasswordStep.STORE_NEXT))
+        ? new Next.Refuse<>(SecretRotationReason.PASSWORD_ROTATED_MEANWHILE.with())
+        : next;
+  }
 }

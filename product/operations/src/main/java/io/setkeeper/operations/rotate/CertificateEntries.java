@@ -5,7 +5,7 @@ import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.CertificateText;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.Kube;
 
 /**
@@ -15,11 +15,6 @@ import io.setkeeper.remote.cluster.Kube;
  */
 record CertificateEntries(
     Kube kube, String namespace, SecretEntry certificate, SecretEntry ca, boolean isSeenBySidecar) {
-  /** What to do with files that this command can't change. */
-  static final String BY_HAND =
-      "Replace it there (docs/day-two.md, Renew certificates). With another CA, restart the pods"
-          + " after each of three steps: both CAs, the new certificate, the new CA alone";
-
   private static final String[] CERTIFICATE = {"--tlsCertificateKeyFile", "--sslPEMKeyFile"};
   private static final String[] CA = {"--tlsCAFile", "--sslCAFile"};
 
@@ -33,18 +28,15 @@ record CertificateEntries(
   /**
    * Finds the files of a set.
    *
-   * @throws Refusal if the mongods do not use TLS, or if a file does not come from a Secret
+   * @throws BlockedException if the mongods do not use TLS, or if a file does not come from a
+   *     Secret
    */
   static CertificateEntries of(Kube kube, String namespace, PodTemplate template) {
     Mongod member =
         template
             .member()
             .filter(it -> it.value(CERTIFICATE).isPresent())
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        "The mongods have no certificate (--tlsCertificateKeyFile)",
-                        "Switch TLS on first: setkeeper tls on --secret NAME"));
+            .orElseThrow(() -> new BlockedException(RotationReason.NO_CERTIFICATE.with()));
     SecretEntry certificate = entry(template, member, CERTIFICATE);
     return new CertificateEntries(
         kube,
@@ -58,19 +50,15 @@ record CertificateEntries(
     String path =
         member
             .value(flags)
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        "The mongods have no file with the CAs that they trust (%s)"
-                            .formatted(flags[0]),
-                        "Give them one, so that they trust only each other's certificates"));
+            .orElseThrow(() -> new BlockedException(RotationReason.NO_CA_FILE.with()));
     return SecretEntry.ofFile(template.spec(), member.container(), path)
         .orElseThrow(
             () ->
-                new Refusal(
-                    "The file %s of container %s does not come from a Secret"
-                        .formatted(path, member.container().name()),
-                    BY_HAND));
+                new BlockedException(
+                    RotationReason.FILE_FROM_ELSEWHERE.with(
+                        path,
+                        member.container().name(),
+                        RotationReason.CERTIFICATE_BY_HAND.with())));
   }
 
   /** Kubernetes never updates a mount with a subPath. */

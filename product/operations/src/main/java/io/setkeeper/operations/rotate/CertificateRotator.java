@@ -3,63 +3,62 @@ package io.setkeeper.operations.rotate;
 import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.CertificateState;
 import io.setkeeper.core.plan.CertificateStep;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.SecretRotation;
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.keeper.CertificateCheck;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.mongodb.CertificateView;
-import io.setkeeper.operations.Change;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.PlannedChange;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A rotation of the members' certificate, and of the CA that they trust.
  *
  * @param ca the CAs that the members are to trust
  * @param certificate the new certificate; empty to trust a CA in addition, and nothing else
- * @param served reads what each mongod shows to new clients; empty for one that does not answer
  */
 record CertificateRotator(
     CertificateEntries files,
     CertificateText ca,
     Optional<NewCertificate> certificate,
-    Function<ObservedSet, List<Optional<CertificateView>>> served,
-    Replacer pods,
+    Members members,
+    StatefulSetPatches patches,
     InstantSource clock)
-    implements Change {
+    implements Rotator<CertificateRotator.Read, CertificateStep> {
   /** The annotation of the pods with the hashes of the CA's file and of the certificate. */
-  static final String MARK = "rotate.setkeeper.io/certificates";
+  private static final String MARK = "rotate.setkeeper.io/certificates";
 
-  private static final String REMEDY =
-      "An Event on the pod says why (kubectl describe pod). A restart of the pods loads it, too: kubectl rollout restart";
+  /**
+   * The files and the mongods as they are now.
+   *
+   * @param loaded the number of mongods that show the new certificate
+   */
+  record Read(CertificateEntries.Read files, CertificateState state, long loaded, int mongods) {}
 
-  /** One look at the files and at the mongods. */
-  record Look(CertificateEntries.Read files, CertificateState state, long loaded, int members) {}
-
-  /** Reads how far the set has come. */
-  Look look(ObservedSet set) {
+  @Override
+  public Read read(ObservedSet set) {
     CertificateEntries.Read now = files.read();
     CertificateState.Trust trust =
-        !now.ca().contains(ca)
-            ? CertificateState.Trust.FORMER
-            : ca.contains(now.ca()) ? CertificateState.Trust.NEW : CertificateState.Trust.BOTH;
-    String mark = Replacer.mark(set, MARK);
-    boolean isTrustRead =
-        mark.isEmpty()
-            ? trust == CertificateState.Trust.NEW
-            : mark.startsWith(now.ca().hash() + ".");
+        CertificateState.Trust.of(now.ca().contains(ca), !ca.contains(now.ca()));
     Optional<CertificateView> next = certificate.map(NewCertificate::view);
-    List<Optional<CertificateView>> shown = next.isPresent() ? served.apply(set) : List.of();
+    List<Optional<CertificateView>> shown = next.isPresent() ? members.served(set) : List.of();
     long loaded = shown.stream().filter(it -> isSame(it, next)).count();
-    return new Look(
+    return new Read(
         now,
         new CertificateState(
             trust,
-            isTrustRead,
+            CertificateRotation.isTrustRead(pods().mark(set), now.ca().hash(), trust),
             isSame(Optional.of(now.certificate().view(now.ca())), next),
             loaded == shown.size(),
             shown.stream().filter(it -> !isSame(it, next)).allMatch(it -> loads(set, it, next))),
@@ -84,72 +83,114 @@ record CertificateRotator(
             .isPresent();
   }
 
-  /** The steps that are left. */
-  List<CertificateStep> left(CertificateState now) {
+  @Override
+  public Start start(Read now, ObservedSet set) {
+    boolean hasBegun =
+        now.state().isWritten()
+            || now.state().trust() == CertificateState.Trust.BOTH
+            || pods().isUnderWay(set);
+    boolean isAtGoal = left(now, set).isEmpty() && set.forPlan().rollOut().isEmpty();
+    return new Start(
+        hasBegun,
+        List.of(),
+        Optional.of(RotationReason.CERTIFICATES_IN_USE.with()).filter(_ -> isAtGoal));
+  }
+
+  @Override
+  public List<CertificateStep> left(Read now, ObservedSet set) {
     return certificate.isPresent()
-        ? CertificateRotation.steps(now)
-        : CertificateRotation.toTrustBoth(now);
+        ? CertificateRotation.steps(now.state())
+        : CertificateRotation.toTrustBoth(now.state());
   }
 
   @Override
-  public Optional<String> proceed(ObservedSet set) throws InterruptedException {
-    Optional<String> stuck = pods.stuck().replaceIfOutdated(set);
-    return stuck.isPresent() ? stuck : new Round(this, look(set)).proceed(set);
+  public Next<CertificateStep> next(SetState set, List<CertificateStep> left) {
+    return SecretRotation.next(set, left);
   }
 
   @Override
-  public String remedy(ObservedSet set) {
-    return set.forPlan().rollOut().isPresent() ? RUN_AGAIN : REMEDY;
+  public StepReason describe(CertificateStep step, ObservedSet set) {
+    return switch (step) {
+      case ADD_CA -> RotationReason.ADD_CA.with(files.ca().secret());
+      case WRITE_CERTIFICATE -> RotationReason.WRITE_CERTIFICATE.with(files.certificate().secret());
+      case LOAD -> RotationReason.AWAIT_LOAD.with();
+      case REMOVE_FORMER_CA -> RotationReason.REMOVE_CA.with(files.ca().secret());
+      case REPLACE_PODS -> Replacer.describe(set);
+    };
   }
 
-  /** The step that follows from a look. */
-  private record Round(CertificateRotator rotator, Look now)
-      implements PlannedChange<CertificateStep> {
-    @Override
-    public List<CertificateStep> left(ObservedSet set) {
-      return rotator.left(now.state());
-    }
+  @Override
+  public boolean replacesPods(List<CertificateStep> left) {
+    return left.contains(CertificateStep.REPLACE_PODS);
+  }
 
-    @Override
-    public String begin(CertificateStep step, ObservedSet set) {
-      CertificateEntries.Read read = now.files();
-      return switch (step) {
-        case ADD_CA -> {
-          writeCa(read.ca().with(rotator.ca()));
-          yield "Added the new CA to Secret " + read.caSecret().name();
-        }
-        case WRITE_CERTIFICATE -> {
-          read.certificateSecret()
-              .write(
-                  Map.of(
-                      rotator.files().certificate().key(),
-                      rotator.certificate().map(it -> it.text().text())),
-                  Map.of());
-          yield "Wrote the new certificate into Secret " + read.certificateSecret().name();
-        }
-        case LOAD ->
-            "  %d of %d mongods have read the new certificate. This takes about two minutes"
-                .formatted(now.loaded(), now.members());
-        case REMOVE_FORMER_CA -> {
-          writeCa(rotator.ca());
-          yield "Removed the former CA from Secret " + read.caSecret().name();
-        }
-        case REPLACE_PODS -> {
-          rotator.pods().replace(set, MARK, read.ca().hash() + "." + read.certificate().hash());
-          yield "Replacing the pods, one by one, so that each mongod reads its files";
-        }
-      };
+  @Override
+  public List<StepReason> obstacles(Read now, PodTemplate template, SecretReaders others) {
+    List<StepReason> found = new ArrayList<>();
+    Stream.of(now.files().certificateSecret(), now.files().caSecret())
+        .flatMap(
+            secret ->
+                SecretOwner.obstacle(secret, RotationReason.CERTIFICATE_BY_HAND.with()).stream())
+        .distinct()
+        .forEach(found::add);
+    List<String> sharing =
+        Stream.of(files.certificate(), files.ca())
+            .flatMap(entry -> others.asCertificate(entry).stream())
+            .distinct()
+            .toList();
+    if (!sharing.isEmpty()) {
+      found.add(RotationReason.CERTIFICATE_SHARED.with(sharing));
     }
+    return found;
+  }
 
-    private void writeCa(CertificateText text) {
-      now.files()
-          .caSecret()
-          .write(Map.of(rotator.files().ca().key(), Optional.of(text.text())), Map.of());
-    }
+  @Override
+  public List<StepReason> notes(List<CertificateStep> left, SecretReaders others) {
+    return left.contains(CertificateStep.REMOVE_FORMER_CA)
+        ? List.of(RotationReason.CLIENTS_NEED_CA.with())
+        : List.of();
+  }
 
-    @Override
-    public String remedy(ObservedSet set) {
-      return rotator.remedy(set);
-    }
+  @Override
+  public StepResult apply(CertificateStep step, Read now, ObservedSet set) {
+    CertificateEntries.Read read = now.files();
+    return switch (step) {
+      case ADD_CA ->
+          write(read.caSecret(), files.ca(), read.ca().with(ca), RotationReason.CA_ADDED);
+      case WRITE_CERTIFICATE ->
+          write(
+              read.certificateSecret(),
+              files.certificate(),
+              certificate.orElseThrow().text(),
+              RotationReason.CERTIFICATE_WRITTEN);
+      case LOAD -> new StepResult.Waiting(RotationReason.LOADING.with(now.loaded(), now.mongods()));
+      case REMOVE_FORMER_CA -> write(read.caSecret(), files.ca(), ca, RotationReason.CA_REMOVED);
+      case REPLACE_PODS -> {
+        pods().replace(set, CertificateRotation.mark(read.ca().hash(), read.certificate().hash()));
+        yield new StepResult.Applied(RotationReason.PODS_GET_FILES.with());
+      }
+    };
+  }
+
+  private static StepResult write(
+      SetSecret secret, SecretEntry entry, CertificateText text, RotationReason done) {
+    secret.write(entry.key(), text.text());
+    return new StepResult.Applied(done.with(secret.name()));
+  }
+
+  private Replacer pods() {
+    return new Replacer(patches, MARK);
+  }
+
+  @Override
+  public StepReason reached() {
+    return certificate
+        .map(it -> RotationReason.CERTIFICATE_ROTATED.with(it.view().until()))
+        .orElseGet(() -> RotationReason.CA_TRUSTED.with());
+  }
+
+  @Override
+  public List<SecretEntry> entries() {
+    return certificate.isPresent() ? List.of(files.certificate(), files.ca()) : List.of(files.ca());
   }
 }

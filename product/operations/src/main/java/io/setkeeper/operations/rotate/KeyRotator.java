@@ -2,103 +2,126 @@ package io.setkeeper.operations.rotate;
 
 import io.setkeeper.core.plan.KeyRotation;
 import io.setkeeper.core.plan.KeyStep;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.SecretRotation;
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.state.MemberKeys;
-import io.setkeeper.operations.Change;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.PlannedChange;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** A rotation of the key by which the members log in to each other. */
-final class KeyRotator implements Change {
-  /** The annotation of the pods with the mark of their key file. */
-  static final String MARK = UnfinishedPlans.KEY_FILE;
-
+final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
   private final KeyFileEntry file;
-  private final Predicate<String> isDue;
-  private final Supplier<String> newKey;
+  private final Optional<String> wanted;
   private final Replacer pods;
-  private boolean added;
+  private Predicate<String> isDue = _ -> false;
+  private boolean hasAdded;
 
   /**
-   * @param isDue whether a key is to be replaced
-   * @param newKey makes the key that replaces it
+   * @param wanted the new key; empty for a random one
    */
-  KeyRotator(KeyFileEntry file, Predicate<String> isDue, Supplier<String> newKey, Replacer pods) {
+  KeyRotator(KeyFileEntry file, Optional<String> wanted, StatefulSetPatches patches) {
     this.file = file;
-    this.isDue = isDue;
-    this.newKey = newKey;
-    this.pods = pods;
-  }
-
-  /** The steps that are left. */
-  static List<KeyStep> left(MemberKeys keys, ObservedSet set, Predicate<String> isDue) {
-    return KeyRotation.steps(keys, Replacer.mark(set, MARK), isDue);
+    this.wanted = wanted;
+    this.pods = new Replacer(patches, UnfinishedPlans.KEY_FILE);
   }
 
   @Override
-  public Optional<String> proceed(ObservedSet set) throws InterruptedException {
-    Optional<String> stuck = pods.stuck().replaceIfOutdated(set);
-    return stuck.isPresent() ? stuck : new Round(file.read()).proceed(set);
+  public KeyFileEntry.Read read(ObservedSet set) {
+    return file.read();
   }
 
   @Override
-  public String remedy(ObservedSet set) {
-    return RUN_AGAIN;
+  public Start start(KeyFileEntry.Read now, ObservedSet set) {
+    // No key is due yet, so only an earlier rotation has steps left.
+    boolean hasBegun = pods.isUnderWay(set) || !left(now, set).isEmpty();
+    isDue = SecretRotation.isDue(wanted, hasBegun, now.keys().newest());
+    return hasBegun
+        ? new Start(true, List.of(RotationReason.KEY_BEGUN.with()), Optional.empty())
+        : new Start(
+            false,
+            List.of(),
+            Optional.of(RotationReason.KEY_IN_USE.with()).filter(_ -> left(now, set).isEmpty()));
   }
 
-  /** One look at the key file, and the step that follows from it. */
-  private final class Round implements PlannedChange<KeyStep> {
-    private final KeyFileEntry.Read now;
+  @Override
+  public List<KeyStep> left(KeyFileEntry.Read now, ObservedSet set) {
+    return KeyRotation.steps(now.keys(), pods.mark(set), isDue);
+  }
 
-    Round(KeyFileEntry.Read now) {
-      this.now = now;
+  @Override
+  public Next<KeyStep> next(SetState set, List<KeyStep> left) {
+    return KeyRotation.next(set, left, hasAdded);
+  }
+
+  @Override
+  public StepReason describe(KeyStep step, ObservedSet set) {
+    return switch (step) {
+      case ADD_KEY -> RotationReason.ADD_KEY.with(file.entry().secret());
+      case REPLACE_PODS -> Replacer.describe(set);
+      case REMOVE_FORMER_KEY -> RotationReason.REMOVE_KEY.with(file.entry().secret());
+    };
+  }
+
+  @Override
+  public List<StepReason> obstacles(
+      KeyFileEntry.Read now, PodTemplate template, SecretReaders others) {
+    List<StepReason> found = new ArrayList<>();
+    SecretOwner.obstacle(now.secret(), RotationReason.KEY_BY_HAND.with()).ifPresent(found::add);
+    List<String> sharing = others.asKeyFile(file.entry());
+    if (!sharing.isEmpty()) {
+      found.add(RotationReason.KEY_SHARED.with(sharing));
     }
-
-    @Override
-    public List<KeyStep> left(ObservedSet set) {
-      return KeyRotator.left(now.keys(), set, isDue);
+    if (template.member().filter(it -> it.has("--shardsvr", "--configsvr")).isPresent()) {
+      found.add(RotationReason.SHARDED.with());
     }
+    return found;
+  }
 
-    @Override
-    public String begin(KeyStep step, ObservedSet set) {
-      return switch (step) {
-        case ADD_KEY -> {
-          if (added) {
-            throw new Refusal(
-                "Somebody else has rotated the key at the same time, to another one",
-                "The members use that one. To replace it, run the same command again");
+  @Override
+  public StepResult apply(KeyStep step, KeyFileEntry.Read now, ObservedSet set) {
+    return new StepResult.Applied(
+        switch (step) {
+          case ADD_KEY -> {
+            write(
+                now,
+                new MemberKeys(List.of(now.keys().newest(), wanted.orElseGet(NewKey::random))));
+            hasAdded = true;
+            yield RotationReason.KEY_ADDED.with(now.secret().name());
           }
-          write(new MemberKeys(List.of(now.keys().newest(), newKey.get())));
-          added = true;
-          yield "Wrote a new key into Secret %s, after the present one"
-              .formatted(now.secret().name());
-        }
-        case REMOVE_FORMER_KEY -> {
-          write(MemberKeys.of(now.keys().newest()));
-          yield "Removed the former key from Secret " + now.secret().name();
-        }
-        case REPLACE_PODS -> {
-          pods.replace(set, MARK, KeyRotation.mark(now.keys()));
-          yield now.keys().keys().size() > 1
-              ? "Replacing the pods, one by one, so that each member accepts both keys"
-              : "Replacing the pods, one by one, so that each member accepts only the new key";
-        }
-      };
-    }
+          case REMOVE_FORMER_KEY -> {
+            write(now, MemberKeys.of(now.keys().newest()));
+            yield RotationReason.KEY_REMOVED.with(now.secret().name());
+          }
+          case REPLACE_PODS -> {
+            pods.replace(set, KeyRotation.mark(now.keys()));
+            yield now.keys().keys().size() > 1
+                ? RotationReason.PODS_GET_BOTH_KEYS.with()
+                : RotationReason.PODS_GET_NEW_KEY.with();
+          }
+        });
+  }
 
-    private void write(MemberKeys keys) {
-      now.secret().write(Map.of(file.entry().key(), Optional.of(keys.text())), Map.of());
-    }
+  private void write(KeyFileEntry.Read now, MemberKeys keys) {
+    now.secret().write(file.entry().key(), keys.text());
+  }
 
-    @Override
-    public String remedy(ObservedSet set) {
-      return KeyRotator.this.remedy(set);
-    }
+  @Override
+  public StepReason reached() {
+    return RotationReason.KEY_ROTATED.with();
+  }
+
+  @Override
+  public List<SecretEntry> entries() {
+    return List.of(file.entry());
   }
 }

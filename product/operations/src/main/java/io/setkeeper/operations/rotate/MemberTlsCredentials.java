@@ -6,17 +6,18 @@ import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.TlsSettings;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.PrivateFolder;
-import io.setkeeper.remote.Refusal;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 
 /**
  * The use of TLS with members, also while their certificates and CAs change. It takes the files
- * from the members' Secrets, because the command's environment need not have any.
+ * from the members' Secrets, because the user need not have any.
  *
- * @param given the login that is used, and the settings for TLS of the command's environment
+ * @param given the login that is used, and the user's settings for TLS
  * @param files empty if the members use no TLS, or have their files from elsewhere
  * @param next the members' next certificate; empty if they keep theirs
  * @param folder has the trusted CAs, and the members' certificate
@@ -25,22 +26,27 @@ record MemberTlsCredentials(
     MongodAccess given,
     Optional<CertificateEntries> files,
     Optional<CertificateText> next,
-    PrivateFolder folder)
+    PrivateFolder folder,
+    InstantSource clock)
     implements AutoCloseable {
   private static final String TRUSTED = "ca.pem";
 
   /** The access to members that keep their certificates. */
-  static MemberTlsCredentials of(RotationTarget target, PodTemplate template, MongodAccess given) {
+  static MemberTlsCredentials of(OperationTarget target, PodTemplate template, MongodAccess given) {
     return template
         .member()
         .map(Mongod::tlsMode)
         .filter(mode -> mode.connectsWithTls())
         .flatMap(_ -> find(target, template))
-        .map(files -> of(given, files, files.read().ca(), Optional.empty()))
+        .map(files -> of(given, files, files.read().ca(), Optional.empty(), target.clock()))
         .orElseGet(
             () ->
                 new MemberTlsCredentials(
-                    given, Optional.empty(), Optional.empty(), PrivateFolder.create()));
+                    given,
+                    Optional.empty(),
+                    Optional.empty(),
+                    PrivateFolder.create(),
+                    target.clock()));
   }
 
   /**
@@ -52,16 +58,17 @@ record MemberTlsCredentials(
       MongodAccess given,
       CertificateEntries files,
       CertificateText cas,
-      Optional<CertificateText> next) {
+      Optional<CertificateText> next,
+      InstantSource clock) {
     PrivateFolder folder = PrivateFolder.create();
     folder.write(TRUSTED, cas.text());
-    return new MemberTlsCredentials(given, Optional.of(files), next, folder);
+    return new MemberTlsCredentials(given, Optional.of(files), next, folder, clock);
   }
 
-  private static Optional<CertificateEntries> find(RotationTarget target, PodTemplate template) {
+  private static Optional<CertificateEntries> find(OperationTarget target, PodTemplate template) {
     try {
-      return Optional.of(CertificateEntries.of(target.kube(), target.namespace(), template));
-    } catch (Refusal fromElsewhere) {
+      return Optional.of(CertificateEntries.of(target.kube(), target.set().namespace(), template));
+    } catch (BlockedException fromElsewhere) {
       return Optional.empty();
     }
   }
@@ -90,7 +97,7 @@ record MemberTlsCredentials(
    * certificate gets another file, so that new connections are made with it.
    */
   private Path ofMembers(CertificateEntries.Read read) {
-    boolean isExpired = Instant.now().isAfter(read.certificate().view(read.ca()).until());
+    boolean isExpired = clock.instant().isAfter(read.certificate().view(read.ca()).until());
     CertificateText certificate = next.filter(_ -> isExpired).orElse(read.certificate());
     return folder.write(certificate.hash() + ".pem", certificate.text());
   }

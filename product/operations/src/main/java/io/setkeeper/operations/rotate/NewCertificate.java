@@ -3,10 +3,7 @@ package io.setkeeper.operations.rotate;
 import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.mongodb.CertificateView;
 import io.setkeeper.mongodb.MemberCertificate;
-import io.setkeeper.remote.Refusal;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.setkeeper.operations.BlockedException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,61 +15,65 @@ import java.util.Optional;
  * @param ca the CAs that the members are to trust at the end
  */
 record NewCertificate(CertificateText text, CertificateText ca) {
-  /** Reads a file in PEM. */
-  static CertificateText read(Path file) {
-    try {
-      return new CertificateText(file.toString(), Files.readString(file));
-    } catch (IOException e) {
-      throw new Refusal("%s can't be read: %s".formatted(file, e), "Name a file in PEM");
-    }
+  /**
+   * The CAs in a file of the user's.
+   *
+   * @throws BlockedException if there is none
+   */
+  static CertificateText authorities(RotationRequest.Content file) {
+    CertificateText ca = new CertificateText(file.source(), file.text());
+    var _ = view(ca, ca);
+    return ca;
   }
 
   /**
-   * Reads a certificate and its key, which may be in one file.
+   * A certificate and its key, which may be in one file.
    *
-   * @throws Refusal if there is no certificate, or not its key
+   * @throws BlockedException if there is no certificate, or not its key
    */
-  static CertificateText read(Path file, Optional<Path> key) {
-    CertificateText certificate = read(file);
-    String text =
-        key.map(NewCertificate::read)
-            .map(it -> certificate.text().stripTrailing() + "\n" + it.text())
-            .orElse(certificate.text());
-    CertificateText both = new CertificateText(certificate.name(), text);
+  static NewCertificate of(
+      RotationRequest.Content file, Optional<RotationRequest.Content> key, CertificateText ca) {
+    String text = key.map(it -> file.text().stripTrailing() + "\n" + it.text()).orElse(file.text());
+    CertificateText both = new CertificateText(file.source(), text);
     try {
       both.checkKey();
-      return both;
+      return new NewCertificate(both, ca);
     } catch (IllegalArgumentException e) {
-      throw new Refusal(
-          "The certificate can't be used: " + e.getMessage(),
-          "Name the certificate in PEM and its key: --certificate FILE --key FILE");
+      throw new BlockedException(
+          RotationReason.CERTIFICATE_UNUSABLE.with(String.valueOf(e.getMessage())));
     }
   }
 
   /** What the certificate says. */
   CertificateView view() {
+    return view(text, ca);
+  }
+
+  private static CertificateView view(CertificateText text, CertificateText ca) {
     try {
       return text.view(ca);
     } catch (IllegalArgumentException e) {
-      throw new Refusal("The certificate can't be checked: " + e.getMessage(), "Name files in PEM");
+      throw new BlockedException(RotationReason.NOT_PEM.with(String.valueOf(e.getMessage())));
     }
   }
 
   /**
-   * Checks that every member can use it.
+   * Checks that every member can use it, and that the others accept it.
    *
    * @param former the present certificate
    * @param hosts the members' names
-   * @throws Refusal if not
+   * @throws BlockedException if not
    */
   void check(CertificateView former, List<String> hosts, Instant now) {
     List<String> faults = MemberCertificate.faults(text, ca, hosts, now);
     if (!faults.isEmpty()) {
-      throw new Refusal(
-          "The members can't use the certificate in %s: %s"
-              .formatted(text.name(), String.join("; ", faults)),
-          "Have another one issued. If it is of another CA, name that, too: --ca FILE");
+      throw new BlockedException(
+          RotationReason.CERTIFICATE_FAULTY.with(text.name(), String.join("; ", faults)));
     }
-    new CertificateRules(text.name(), former).check(view());
+    String subject = view().subject();
+    if (!subject.equals(former.subject())) {
+      throw new BlockedException(
+          RotationReason.OTHER_SUBJECT.with(text.name(), subject, former.subject()));
+    }
   }
 }

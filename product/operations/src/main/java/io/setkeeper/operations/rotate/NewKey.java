@@ -1,10 +1,7 @@
 package io.setkeeper.operations.rotate;
 
 import io.setkeeper.core.state.MemberKeys;
-import io.setkeeper.remote.Refusal;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.setkeeper.operations.BlockedException;
 import java.security.SecureRandom;
 import java.util.Base64;
 
@@ -17,7 +14,6 @@ final class NewKey {
   private static final int SHORTEST = 32;
 
   private static final int LONGEST = 1024;
-  private static final String MAKE_ONE = "Make one: openssl rand -base64 756 > FILE";
 
   private NewKey() {}
 
@@ -28,29 +24,19 @@ final class NewKey {
   }
 
   /**
-   * Reads a key that the user has made.
+   * The key in a key file of the user's.
    *
-   * @throws Refusal if no mongod would start with it, or if it is easy to guess
+   * @throws BlockedException if no mongod would start with it, or if it is easy to guess
    */
-  static String read(Path file) {
-    String text;
-    try {
-      text = Files.readString(file);
-    } catch (IOException e) {
-      throw new Refusal("The key file %s can't be read: %s".formatted(file, e), MAKE_ONE);
-    }
-    MemberKeys keys = MemberKeys.parse(text);
+  static String of(RotationRequest.Content file) {
+    MemberKeys keys = MemberKeys.parse(file.text());
     if (keys.keys().size() != 1 || !keys.newest().matches("[A-Za-z0-9+/=]+")) {
-      throw new Refusal(
-          "%s is no key: it must have one key, of letters, digits, +, / and =".formatted(file),
-          MAKE_ONE);
+      throw new BlockedException(RotationReason.NOT_A_KEY.with(file.source()));
     }
     int length = keys.newest().length();
     if (length < SHORTEST || length > LONGEST) {
-      throw new Refusal(
-          "The key in %s has %d characters instead of %d to %d"
-              .formatted(file, length, SHORTEST, LONGEST),
-          MAKE_ONE);
+      throw new BlockedException(
+          RotationReason.KEY_LENGTH.with(file.source(), length, SHORTEST, LONGEST));
     }
     return keys.newest();
   }

@@ -4,7 +4,7 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.Credentials;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +27,6 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
    */
   static final String MARK = "rotate.setkeeper.io/password";
 
-  /** What to do with a password that this command can't change. */
-  static final String BY_HAND =
-      "Change the password there and with db.changeUserPassword(), and restart the pods. Until"
-          + " then, the sidecars log in with the key file";
-
   /** The passwords in the Secret. */
   record Read(SetSecret secret, String present, Optional<String> next) {
     /** The time of the last rotation; empty if there was none. */
@@ -43,26 +38,20 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
   /**
    * Finds the password of a set's sidecars.
    *
-   * @throws Refusal if they have none that can be changed without leaving them without a login
+   * @throws BlockedException if they have none that can be changed without leaving them without a
+   *     login
    */
   static PasswordEntry of(Kube kube, String namespace, PodTemplate template) {
     Container sidecar =
         template.sidecars().stream()
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        "The pods have no sidecar, and so no password of one",
-                        "Add Setkeeper: setkeeper modernize"));
+            .orElseThrow(() -> new BlockedException(RotationReason.NO_SIDECAR.with()));
     if (!sidecar.isTold(KEY_FILE)) {
-      throw new Refusal(
-          "The sidecars have no login but the password (container %s has no %s), so each would be locked out until its pod is replaced"
-              .formatted(sidecar.name(), KEY_FILE),
-          "Give them the key file first: docs/access.md, Give the sidecars the key file");
+      throw new BlockedException(RotationReason.ONLY_PASSWORD.with(sidecar.name()));
     }
     SecretEntry password =
         SecretEntry.ofVariable(sidecar, PASSWORD)
-            .orElseThrow(() -> new Refusal(unknown(sidecar), remedy(sidecar)));
+            .orElseThrow(() -> new BlockedException(withoutSecret(sidecar).with(sidecar.name())));
     return new PasswordEntry(
         kube,
         namespace,
@@ -71,16 +60,11 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
         sidecar.variable(SOURCE).orElse(Credentials.DEFAULT_SOURCE));
   }
 
-  private static String unknown(Container sidecar) {
-    return PASSWORD.stream().anyMatch(sidecar::isTold)
-        ? "The password of container %s is written in the StatefulSet".formatted(sidecar.name())
-        : "Container %s has no variable MONGODB_PASSWORD from a Secret".formatted(sidecar.name());
-  }
-
-  private static String remedy(Container sidecar) {
-    return PASSWORD.stream().anyMatch(sidecar::isTold) || sidecar.mayBeToldMore()
-        ? "Put it into a Secret, and name its entry in the variable: valueFrom.secretKeyRef"
-        : "The sidecars log in with the key file alone. To replace that: setkeeper rotate key-file";
+  private static RotationReason withoutSecret(Container sidecar) {
+    if (PASSWORD.stream().anyMatch(sidecar::isTold)) {
+      return RotationReason.PASSWORD_IN_STATEFUL_SET;
+    }
+    return sidecar.mayBeToldMore() ? RotationReason.PASSWORD_UNKNOWN : RotationReason.NO_PASSWORD;
   }
 
   private static String user(Kube kube, String namespace, Container sidecar) {
@@ -92,11 +76,7 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
                     .map(
                         entry ->
                             SetSecret.read(kube, namespace, entry.secret()).required(entry.key())))
-        .orElseThrow(
-            () ->
-                new Refusal(
-                    "Container %s has a password and no user".formatted(sidecar.name()),
-                    "Set MONGODB_USERNAME, too"));
+        .orElseThrow(() -> new BlockedException(RotationReason.NO_USER.with(sidecar.name())));
   }
 
   /** Where the next password is until it is the user's. */

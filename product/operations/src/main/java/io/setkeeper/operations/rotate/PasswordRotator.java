@@ -1,140 +1,148 @@
 package io.setkeeper.operations.rotate;
 
-import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.PasswordRotation;
 import io.setkeeper.core.plan.PasswordStep;
+import io.setkeeper.core.plan.SecretRotation;
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.reconcile.Outcome;
-import io.setkeeper.mongodb.Credentials;
-import io.setkeeper.operations.Change;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.PlannedChange;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** A rotation of the sidecars' password. */
-final class PasswordRotator implements Change {
+final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep> {
   private final PasswordEntry password;
-  private final Predicate<String> isDue;
-  private final Supplier<String> newPassword;
-  private final BiFunction<ObservedSet, Credentials, Outcome> changeUser;
+  private final Optional<String> wanted;
+  private final Members members;
   private final Replacer pods;
   private final InstantSource clock;
-  private boolean stored;
+  private Predicate<String> isDue = _ -> false;
+  private boolean hasStored;
 
   /**
-   * @param isDue whether a password is to be replaced
-   * @param newPassword makes the one that replaces it
-   * @param changeUser gives the user a password, on the primary
+   * @param wanted the new password; empty for a random one
    */
   PasswordRotator(
       PasswordEntry password,
-      Predicate<String> isDue,
-      Supplier<String> newPassword,
-      BiFunction<ObservedSet, Credentials, Outcome> changeUser,
-      Replacer pods,
+      Optional<String> wanted,
+      Members members,
+      StatefulSetPatches patches,
       InstantSource clock) {
     this.password = password;
-    this.isDue = isDue;
-    this.newPassword = newPassword;
-    this.changeUser = changeUser;
-    this.pods = pods;
+    this.wanted = wanted;
+    this.members = members;
+    this.pods = new Replacer(patches, PasswordEntry.MARK);
     this.clock = clock;
   }
 
-  /** The steps that are left. */
-  static List<PasswordStep> left(PasswordEntry.Read now, ObservedSet set, Predicate<String> isDue) {
-    boolean areStartedWithIt =
-        now.mark().isEmpty() || now.mark().equals(Replacer.mark(set, PasswordEntry.MARK));
+  @Override
+  public PasswordEntry.Read read(ObservedSet set) {
+    return password.read();
+  }
+
+  @Override
+  public Start start(PasswordEntry.Read now, ObservedSet set) {
+    // No password is due yet, so only an earlier rotation has steps left.
+    boolean hasBegun = pods.isUnderWay(set) || !left(now, set).isEmpty();
+    isDue = SecretRotation.isDue(wanted, hasBegun, now.present());
+    return hasBegun
+        ? new Start(true, List.of(RotationReason.PASSWORD_BEGUN.with()), Optional.empty())
+        : new Start(
+            false,
+            List.of(),
+            Optional.of(RotationReason.PASSWORD_IN_USE.with())
+                .filter(_ -> left(now, set).isEmpty()));
+  }
+
+  @Override
+  public List<PasswordStep> left(PasswordEntry.Read now, ObservedSet set) {
+    boolean areStartedWithIt = now.mark().isEmpty() || now.mark().equals(pods.mark(set));
     return PasswordRotation.steps(now.present(), now.next(), areStartedWithIt, isDue);
   }
 
   @Override
-  public Optional<String> proceed(ObservedSet set) throws InterruptedException {
-    Optional<String> stuck = pods.stuck().replaceIfOutdated(set);
-    return stuck.isPresent() ? stuck : new Round(password.read()).proceed(set);
+  public Next<PasswordStep> next(SetState set, List<PasswordStep> left) {
+    return PasswordRotation.next(set, left, hasStored);
   }
 
   @Override
-  public String remedy(ObservedSet set) {
-    return RUN_AGAIN;
+  public StepReason describe(PasswordStep step, ObservedSet set) {
+    return switch (step) {
+      case STORE_NEXT -> RotationReason.STORE_PASSWORD.with(secret());
+      case CHANGE_USER -> RotationReason.CHANGE_USER.with(password.user(), secret());
+      case REPLACE_PODS -> Replacer.describe(set);
+    };
   }
 
-  /** One look at the Secret, and the step that follows from it. */
-  private final class Round implements PlannedChange<PasswordStep> {
-    private final PasswordEntry.Read now;
+  @Override
+  public List<StepReason> obstacles(
+      PasswordEntry.Read now, PodTemplate template, SecretReaders others) {
+    return SecretOwner.obstacle(now.secret(), RotationReason.PASSWORD_BY_HAND.with()).stream()
+        .toList();
+  }
 
-    Round(PasswordEntry.Read now) {
-      this.now = now;
-    }
+  @Override
+  public List<StepReason> notes(List<PasswordStep> left, SecretReaders others) {
+    List<String> sharing = others.of(password.entry());
+    return sharing.isEmpty() ? List.of() : List.of(RotationReason.PASSWORD_SHARED.with(sharing));
+  }
 
-    @Override
-    public List<PasswordStep> left(ObservedSet set) {
-      return PasswordRotator.left(now, set, isDue);
-    }
-
-    @Override
-    public String begin(PasswordStep step, ObservedSet set) {
-      return switch (step) {
-        case STORE_NEXT -> {
-          store();
-          yield "Wrote the next password into Secret %s (%s)"
-              .formatted(now.secret().name(), password.nextKey());
-        }
-        case CHANGE_USER -> changeUser(set, now.next().orElseThrow());
-        case REPLACE_PODS -> {
-          pods.replace(set, PasswordEntry.MARK, now.mark());
-          yield "Replacing the pods, one by one, so that each sidecar reads the new password";
-        }
-      };
-    }
-
-    private void store() {
-      if (stored) {
-        throw new Refusal(
-            "Somebody else has rotated the password at the same time, to another one",
-            "The sidecars use that one. To replace it, run the same command again");
+  @Override
+  public StepResult apply(PasswordStep step, PasswordEntry.Read now, ObservedSet set) {
+    return switch (step) {
+      case STORE_NEXT -> {
+        now.secret().write(password.nextKey(), wanted.orElseGet(NewPassword::random));
+        hasStored = true;
+        yield new StepResult.Applied(
+            RotationReason.PASSWORD_STORED.with(secret(), password.nextKey()));
       }
-      now.secret().write(Map.of(password.nextKey(), Optional.of(newPassword.get())), Map.of());
-      stored = true;
-    }
+      case CHANGE_USER -> changeUser(now.secret(), set, now.next().orElseThrow());
+      case REPLACE_PODS -> {
+        pods.replace(set, now.mark());
+        yield new StepResult.Applied(RotationReason.PODS_GET_PASSWORD.with());
+      }
+    };
+  }
 
-    private String changeUser(ObservedSet set, String next) {
-      return switch (changeUser.apply(set, password.with(next))) {
-        case Outcome.Done _ -> {
-          now.secret()
-              .write(
-                  Map.of(
-                      password.entry().key(),
-                      Optional.of(next),
-                      password.nextKey(),
-                      Optional.empty()),
-                  Map.of(
-                      PasswordEntry.MARK,
-                      clock.instant().truncatedTo(ChronoUnit.SECONDS).toString()));
-          yield "Gave the user %s the new password, and made it the present one in Secret %s"
-              .formatted(password.user(), now.secret().name());
-        }
-        case Outcome.Refused(String why) ->
-            throw new Refusal(
-                "The password of %s@%s can't be changed: %s"
-                    .formatted(password.user(), password.source(), why),
-                "Nothing has changed but the entry %s of Secret %s, with which the same command goes on"
-                    .formatted(password.nextKey(), now.secret().name()));
-        case Outcome.Stale(String why) -> "  " + why;
-        case Outcome.Unknown(String why) -> "  " + why;
-      };
-    }
+  private StepResult changeUser(SetSecret stored, ObservedSet set, String next) {
+    return switch (members.changePassword(set, password.with(next))) {
+      case Outcome.Done _ -> {
+        stored.write(
+            Map.of(password.entry().key(), Optional.of(next), password.nextKey(), Optional.empty()),
+            Map.of(PasswordEntry.MARK, clock.instant().truncatedTo(ChronoUnit.SECONDS).toString()));
+        yield new StepResult.Applied(RotationReason.USER_CHANGED.with(password.user(), secret()));
+      }
+      case Outcome.Refused(String why) ->
+          StepResult.Blocked.refused(
+              RotationReason.USER_REFUSED.with(
+                  password.user(), password.source(), why, password.nextKey(), secret()));
+      case Outcome.Stale(String why) ->
+          new StepResult.Waiting(RotationReason.PRIMARY_BUSY.with(why));
+      case Outcome.Unknown _ -> new StepResult.Waiting(RotationReason.USER_UNCONFIRMED.with());
+    };
+  }
 
-    @Override
-    public String remedy(ObservedSet set) {
-      return PasswordRotator.this.remedy(set);
-    }
+  private String secret() {
+    return password.entry().secret();
+  }
+
+  @Override
+  public StepReason reached() {
+    return RotationReason.PASSWORD_ROTATED.with(password.user());
+  }
+
+  @Override
+  public List<SecretEntry> entries() {
+    return List.of(password.entry());
   }
 }

@@ -1,86 +1,99 @@
 package io.setkeeper.operations.rotate;
 
-import io.setkeeper.manifests.json.Json;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.mongodb.CertificateView;
+import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.ReplacementTime;
+import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.SetClient;
-import io.setkeeper.operations.OldStuckPod;
-import io.setkeeper.remote.cluster.Access;
-import io.setkeeper.status.StatusReader;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
- * A set whose members accept another login, or have another certificate, during the change. Before
- * each look it finds out how to connect to them. Used by one thread.
+ * The client of members that accept another login, or have another certificate, during the change.
+ * Before each request it finds out how to connect to them. Used by one thread.
  */
-final class RotationClient implements AutoCloseable {
-  private final RotationTarget target;
-  private final Supplier<MongodAccess> access;
+final class RotationClient implements Members {
+  private final OperationTarget target;
+  private final MemberTlsCredentials tls;
+  private final Optional<KeyFileEntry> keyFile;
   private Optional<Opened> opened = Optional.empty();
 
   private record Opened(MongodAccess access, SetClient set) {}
 
   /**
-   * @param access what all members accept now
+   * @param tls is closed with this client
+   * @param keyFile the login; empty for the one that {@code tls} was given
    */
-  RotationClient(RotationTarget target, Supplier<MongodAccess> access) {
+  RotationClient(OperationTarget target, MemberTlsCredentials tls, Optional<KeyFileEntry> keyFile) {
     this.target = target;
-    this.access = access;
+    this.tls = tls;
+    this.keyFile = keyFile;
   }
 
-  /** Reads the present state. */
-  ObservedSet look() {
+  @Override
+  public ObservedSet read() {
     return now().look();
   }
 
+  @Override
+  public List<StepReason> warnings(ObservedSet set) {
+    return now().warnings(set);
+  }
+
+  @Override
+  public Optional<SecretEntry> keyFile() {
+    return keyFile.map(KeyFileEntry::entry);
+  }
+
+  @Override
+  public Outcome changePassword(ObservedSet set, Credentials next) {
+    return set.snapshot()
+        .selfPod()
+        .flatMap(
+            primary ->
+                now()
+                    .observer()
+                    .send(primary, (mongods, at) -> answer(mongods.changePassword(at, next))))
+        .orElseGet(() -> new Outcome.Unknown(""));
+  }
+
+  private static Optional<Outcome> answer(Outcome outcome) {
+    return outcome instanceof Outcome.Unknown ? Optional.empty() : Optional.of(outcome);
+  }
+
+  @Override
+  public List<Optional<CertificateView>> served(ObservedSet set) {
+    SetClient client = now();
+    return set.snapshot().pods().stream()
+        .map(pod -> client.observer().send(pod, (mongods, at) -> mongods.servedCertificate(at)))
+        .toList();
+  }
+
   /** The set, with connections that the members accept now. */
-  SetClient now() {
-    MongodAccess wanted = access.get();
+  private SetClient now() {
+    MongodAccess wanted =
+        new MongodAccess(
+            keyFile.map(it -> it.read().login()).or(tls.given()::credentials), tls.now());
     if (opened.filter(it -> it.access().equals(wanted)).isEmpty()) {
-      close();
-      opened = Optional.of(new Opened(wanted, open(wanted)));
+      disconnect();
+      opened = Optional.of(new Opened(wanted, target.openAsUser(wanted)));
     }
     return opened.orElseThrow().set();
   }
 
-  Replacer replacer() {
-    SetClient set = now();
-    return new Replacer(set.patches(), new OldStuckPod(set.kube(), set.statefulSet()));
-  }
-
-  /** The step that replaces the pods, with the time that it takes. */
-  String replacement(ObservedSet seen) {
-    return "Replace the %d pods, one by one (%s)"
-        .formatted(seen.pods(), PlanText.time(ReplacementTime.time(now().pods()), seen.pods()));
-  }
-
-  /**
-   * Whether the last step of a rotation is under way: some pods have another mark than new ones
-   * get.
-   *
-   * @param annotation the annotation with the mark
-   */
-  boolean isEnding(ObservedSet seen, String annotation) {
-    String mark = Replacer.mark(seen, annotation);
-    return !mark.isEmpty()
-        && now().pods().stream()
-            .anyMatch(pod -> !Json.text(pod, "metadata", "annotations", annotation).equals(mark));
-  }
-
-  private SetClient open(MongodAccess wanted) {
-    try {
-      StatusReader observer = StatusReader.of(target.kube(), target.place(), target.set(), wanted);
-      return new SetClient(target.kube(), target.place(), target.set(), observer);
-    } catch (IllegalArgumentException e) {
-      throw Access.unusable(e);
-    }
+  private void disconnect() {
+    opened.ifPresent(it -> it.set().close());
+    opened = Optional.empty();
   }
 
   @Override
   public void close() {
-    opened.ifPresent(it -> it.set().observer().close());
-    opened = Optional.empty();
+    try (tls) {
+      disconnect();
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.rotate;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import java.util.List;
@@ -45,22 +46,16 @@ final class SecretOwner {
   }
 
   /**
-   * What keeps a change of the Secret from lasting, as a sentence with its remedy.
+   * What keeps a change of the Secret from lasting.
    *
    * @param byHand what to do where the content is kept
    */
-  static Optional<String> obstacle(SetSecret secret, String byHand) {
+  static Optional<StepReason> obstacle(SetSecret secret, StepReason byHand) {
     return of(secret.object())
-        .map(
-            owner ->
-                "%s would write the former content of Secret %s back. %s"
-                    .formatted(owner, secret.name(), byHand))
+        .map(owner -> RotationReason.SECRET_OWNED.with(owner, secret.name(), byHand))
         .or(
             () ->
-                Fields.flag(secret.object(), "immutable")
-                    ? Optional.of(
-                        "Secret %s is immutable: create one with another name and the same content, and name it in the StatefulSet"
-                            .formatted(secret.name()))
-                    : Optional.empty());
+                Optional.of(RotationReason.SECRET_IMMUTABLE.with(secret.name()))
+                    .filter(_ -> Fields.flag(secret.object(), "immutable")));
   }
 }

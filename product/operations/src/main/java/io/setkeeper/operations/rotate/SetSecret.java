@@ -3,7 +3,7 @@ package io.setkeeper.operations.rotate;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.Refusal;
+import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.nio.charset.StandardCharsets;
@@ -20,17 +20,12 @@ record SetSecret(Kube kube, Ref ref, ObjectNode object) {
   /**
    * Reads a Secret.
    *
-   * @throws Refusal if it does not exist
+   * @throws BlockedException if it does not exist
    */
   static SetSecret read(Kube kube, String namespace, String name) {
     Ref ref = Ref.to(Kind.SECRET, namespace, name);
     ObjectNode object =
-        kube.find(ref)
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        "There is no Secret '%s' in namespace '%s'".formatted(name, namespace),
-                        "The pods of the set use it, and can't start without it: create it again"));
+        kube.find(ref).orElseThrow(() -> new BlockedException(RotationReason.NO_SECRET.with(name)));
     return new SetSecret(kube, ref, object);
   }
 
@@ -47,20 +42,21 @@ record SetSecret(Kube kube, Ref ref, ObjectNode object) {
   /**
    * The text of an entry that the pods need.
    *
-   * @throws Refusal if there is none
+   * @throws BlockedException if there is none
    */
   String required(String key) {
     return text(key)
-        .orElseThrow(
-            () ->
-                new Refusal(
-                    "Secret %s has no entry '%s'".formatted(name(), key),
-                    "The pods of the set use it, and can't start without it: write it again"));
+        .orElseThrow(() -> new BlockedException(RotationReason.NO_ENTRY.with(name(), key)));
   }
 
   /** An annotation; empty if there is none of this name. */
   Optional<String> annotation(String name) {
     return Fields.optional(object, "metadata", "annotations", name);
+  }
+
+  /** Writes one entry. */
+  void write(String key, String text) {
+    write(Map.of(key, Optional.of(text)), Map.of());
   }
 
   /** Writes entries, and leaves the others as they are. An empty text removes an entry. */

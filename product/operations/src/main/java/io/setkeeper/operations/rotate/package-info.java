@@ -1,6 +1,6 @@
 /**
- * The verb {@code rotate}. It replaces the secrets by which the members, and the sidecars, know
- * each other. These are in Secrets, which this package reads and writes.
+ * The {@link io.setkeeper.operations.rotate.Rotation} of the secrets by which the members, and the
+ * sidecars, know each other. These are in Secrets, which this package reads and writes.
  */
 @NullMarked
 package io.setkeeper.operations.rotate;

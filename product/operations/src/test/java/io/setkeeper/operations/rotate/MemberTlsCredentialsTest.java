@@ -14,6 +14,7 @@ import io.setkeeper.testkit.TestCertificate;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,8 @@ class MemberTlsCredentialsTest {
       Path written;
 
       try (MemberTlsCredentials access =
-          MemberTlsCredentials.of(MongodAccess.OPEN, files, cas, Optional.empty())) {
+          MemberTlsCredentials.of(
+              MongodAccess.OPEN, files, cas, Optional.empty(), InstantSource.system())) {
         TlsSettings tls = access.now().orElseThrow();
         written = tls.certificate().orElseThrow();
 

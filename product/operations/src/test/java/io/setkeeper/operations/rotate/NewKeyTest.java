@@ -1,49 +1,40 @@
 package io.setkeeper.operations.rotate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.remote.Refusal;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NewKeyTest {
   private static final String KEY = "bWVtYmVycyBrbm93IGVhY2ggb3RoZXI+Lw==";
 
-  @TempDir private Path folder = Path.of("");
-
-  private String read(String text) throws IOException {
-    return NewKey.read(Files.writeString(folder.resolve("key"), text));
+  private static String read(String text) {
+    return NewKey.of(new RotationRequest.Content("new.key", text));
   }
 
   @Test
-  void aRandomKeyIsNeverTheSameAndIsAccepted() throws IOException {
+  void aRandomKeyIsNeverTheSameAndIsAccepted() {
     String key = NewKey.random();
 
     assertThat(read(key)).isEqualTo(key).isNotEqualTo(NewKey.random());
   }
 
   @Test
-  void theLinesOfAKeyBelongTogether() throws IOException {
+  void theLinesOfAKeyBelongTogether() {
     assertThat(read(KEY.substring(0, 8) + "\n" + KEY.substring(8) + "\n")).isEqualTo(KEY);
   }
 
+  @Test
+  void aKeyThatIsEasyToGuessIsRefused() {
+    assertThat(Reasons.blocking(() -> read("c2hvcnQ=")))
+        .isEqualTo(RotationReason.KEY_LENGTH.with("new.key", 8, 32, 1024));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "c2hvcnQ=, has 8 characters",
-    "'- bWVtYmVycw==\n- b3RoZXI=', must have one key",
-    "it is a secret!, must have one key"
-  })
-  void aFileThatNoMongodShouldHaveIsNamed(String text, String why) {
-    assertThatThrownBy(() -> read(text.replace("\\n", "\n")))
-        .isInstanceOf(Refusal.class)
-        .hasMessageContaining(folder.resolve("key").toString())
-        .hasMessageContaining(why)
-        .hasMessageContaining("openssl rand");
+  @ValueSource(strings = {"- bWVtYmVycw==\n- b3RoZXI=", "it is a secret!", ""})
+  void aFileThatNoMongodShouldHaveIsNamed(String text) {
+    assertThat(Reasons.blocking(() -> read(text)))
+        .isEqualTo(RotationReason.NOT_A_KEY.with("new.key"));
   }
 }

@@ -1,11 +1,17 @@
 package io.setkeeper.operations.rotate;
 
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.mongodb.CertificateText;
+import io.setkeeper.mongodb.CertificateView;
+import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.status.MongodVersion;
@@ -14,6 +20,7 @@ import io.setkeeper.testkit.FakeApi;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,10 +29,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The Secret {@code access} and the StatefulSet of a healthy set. The set follows each patch at
- * once.
+ * The Secret {@code access}, the StatefulSet and the one member of a set. The set follows each
+ * patch at once.
  */
-final class ObedientObjects {
+final class ObedientObjects implements Members {
   private static final String SECRET = "/api/v1/namespaces/shop/secrets/access";
 
   private final FakeApi api;
@@ -39,12 +46,30 @@ final class ObedientObjects {
            "status": {"observedGeneration": 1, "currentRevision": "a", "updateRevision": "a",
                       "updatedReplicas": 1}}
           """);
+  private Iterator<Outcome> outcomes = List.<Outcome>of().iterator();
+  private Map<String, String> readByMongod;
+  private boolean isHealthy = true;
   private int handled;
 
-  ObedientObjects(FakeApi api, String key, String text) {
+  ObedientObjects(FakeApi api, Map<String, String> texts) {
     this.api = api;
-    secret.putObject("data").put(key, base64(text));
+    ObjectNode data = secret.putObject("data");
+    texts.forEach((key, text) -> data.put(key, base64(text)));
+    readByMongod = texts;
     serve();
+  }
+
+  /** Prepares the answers to the attempts to change the user's password. */
+  void answer(Outcome... outcomes) {
+    this.outcomes = List.of(outcomes).iterator();
+  }
+
+  void fallIll() {
+    isHealthy = false;
+  }
+
+  void labelSecret(String name, String value) {
+    Json.with(secret, "metadata", "labels").put(name, value);
   }
 
   private static String base64(String text) {
@@ -55,7 +80,7 @@ final class ObedientObjects {
     api.with("GET " + SECRET, secret.toString()).with("PATCH " + SECRET, "{}");
   }
 
-  /** What was changed, in order: the Secret's texts, and {@code pods}. */
+  /** What was changed, in order: the Secret's texts, the user's password, and {@code pods}. */
   List<String> history() {
     return history;
   }
@@ -71,8 +96,9 @@ final class ObedientObjects {
     return texts;
   }
 
-  /** Carries out the patches that have come since the last look. */
-  ObservedSet look() {
+  /** Carries out the patches that have come since the last read. */
+  @Override
+  public ObservedSet read() {
     List<String> patches =
         api.requests().stream().filter(request -> request.startsWith("PATCH")).toList();
     for (; handled < patches.size(); handled++) {
@@ -80,6 +106,7 @@ final class ObedientObjects {
       if (patches.get(handled).startsWith("PATCH " + Trial.SET)) {
         merge(Json.with(statefulSet, "spec", "template"), Json.at(patch, "spec", "template"));
         history.add("pods");
+        readByMongod = texts();
       } else {
         merge(secret, patch);
         history.add(texts().toString());
@@ -88,6 +115,31 @@ final class ObedientObjects {
     serve();
     return new ObservedSet(statefulSet.deepCopy(), "mongo", snapshot(), status());
   }
+
+  @Override
+  public List<StepReason> warnings(ObservedSet set) {
+    return List.of();
+  }
+
+  @Override
+  public Optional<SecretEntry> keyFile() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Outcome changePassword(ObservedSet set, Credentials next) {
+    history.add("user=" + next.password());
+    return outcomes.next();
+  }
+
+  @Override
+  public List<Optional<CertificateView>> served(ObservedSet set) {
+    CertificateText certificate = new CertificateText("mongod", readByMongod.get("tls.pem"));
+    return List.of(Optional.of(certificate.view(certificate)));
+  }
+
+  @Override
+  public void close() {}
 
   private static void merge(ObjectNode into, JsonNode patch) {
     patch
@@ -115,15 +167,15 @@ final class ObedientObjects {
         Map.of());
   }
 
-  private static SetStatus status() {
+  private SetStatus status() {
     return new SetStatus(
         "rs0",
-        true,
+        isHealthy,
         List.of(),
         Optional.of("db-0"),
         Optional.empty(),
         List.of(),
-        new SetStatus.Keeping(Optional.of("db-0"), "Nothing to do", ""),
+        new SetStatus.Keeping(Optional.of("db-0"), isHealthy ? "Nothing to do" : "No primary", ""),
         List.of(),
         MongodVersion.UNKNOWN,
         List.of());

@@ -1,7 +1,6 @@
 package io.setkeeper.operations.rotate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -59,17 +58,18 @@ class SecretsOfASetTest {
 
   @Test
   void aKeyFileFromElsewhereIsNamedWithTheStepsByHand() {
-    assertThatThrownBy(() -> KeyFileEntry.of(kube, "shop", template("--keyFile=/srv/key")))
-        .hasMessageContaining("/srv/key of container mongo does not come from a Secret")
-        .hasMessageContaining("the old and the new key");
+    assertThat(
+            Reasons.blocking(() -> KeyFileEntry.of(kube, "shop", template("--keyFile=/srv/key"))))
+        .isEqualTo(
+            RotationReason.KEY_FILE_FROM_ELSEWHERE.with(
+                "/srv/key", "mongo", RotationReason.KEY_BY_HAND.with()));
   }
 
   @Test
   void aSecretThatIsGoneIsNamed() {
     KeyFileEntry file = KeyFileEntry.of(kube, "shop", template("--keyFile=/etc/mongod/key"));
 
-    assertThatThrownBy(file::read)
-        .hasMessageContaining("There is no Secret 'access' in namespace 'shop'");
+    assertThat(Reasons.blocking(file::read)).isEqualTo(RotationReason.NO_SECRET.with("access"));
   }
 
   @Test
@@ -83,24 +83,25 @@ class SecretsOfASetTest {
 
   @Test
   void sidecarsThatWouldBeLockedOutKeepTheirPassword() {
-    assertThatThrownBy(() -> PasswordEntry.of(kube, "shop", template("--auth", USER, PASSWORD)))
-        .hasMessageContaining("locked out")
-        .hasMessageContaining("Give them the key file first");
+    assertThat(
+            Reasons.blocking(
+                () -> PasswordEntry.of(kube, "shop", template("--auth", USER, PASSWORD))))
+        .isEqualTo(RotationReason.ONLY_PASSWORD.with("keeper"));
   }
 
   @Test
   void aPasswordInTheStatefulSetIsNotChanged() {
     String literal = "{\"name\": \"MONGODB_PASSWORD\", \"value\": \"x\"}";
 
-    assertThatThrownBy(
-            () -> PasswordEntry.of(kube, "shop", template("--auth", USER, literal, KEY_FILE)))
-        .hasMessageContaining("is written in the StatefulSet")
-        .hasMessageContaining("secretKeyRef");
+    assertThat(
+            Reasons.blocking(
+                () -> PasswordEntry.of(kube, "shop", template("--auth", USER, literal, KEY_FILE))))
+        .isEqualTo(RotationReason.PASSWORD_IN_STATEFUL_SET.with("keeper"));
   }
 
   @Test
   void aSetWithoutTlsHasNoCertificate() {
-    assertThatThrownBy(() -> CertificateEntries.of(kube, "shop", template("--auth")))
-        .hasMessageContaining("no certificate (--tlsCertificateKeyFile)");
+    assertThat(Reasons.blocking(() -> CertificateEntries.of(kube, "shop", template("--auth"))))
+        .isEqualTo(RotationReason.NO_CERTIFICATE.with());
   }
 }

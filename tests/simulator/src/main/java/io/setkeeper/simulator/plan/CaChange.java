@@ -4,6 +4,8 @@ import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.CertificateState;
 import io.setkeeper.core.plan.CertificateState.Trust;
 import io.setkeeper.core.plan.CertificateStep;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.SecretRotation;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.simulator.mark.ExpectedMarks;
 import io.setkeeper.simulator.run.SimulatedCluster;
@@ -20,11 +22,16 @@ record CaChange(SimulatedCluster cluster, MemberAccess access) implements Task<C
     return CertificateRotation.steps(
         new CertificateState(
             trust(),
-            access.template().mark().equals(trust().name()),
+            CertificateRotation.isTrustRead(access.template().mark(), caHash(), trust()),
             access.files().issuer().equals(NEW),
             cluster.nodes().pods().stream()
                 .allMatch(pod -> access.readBy(pod).issuer().equals(NEW)),
             false));
+  }
+
+  @Override
+  public Next<CertificateStep> next(SetState set, List<CertificateStep> left) {
+    return SecretRotation.next(set, left);
   }
 
   @Override
@@ -36,14 +43,20 @@ record CaChange(SimulatedCluster cluster, MemberAccess access) implements Task<C
         cluster.marks().reached(ExpectedMarks.CA_CHANGED);
       }
       case REMOVE_FORMER_CA -> write(access.files().issuer(), Set.of(NEW));
-      case REPLACE_PODS -> access.replacePods(trust().name());
+      case REPLACE_PODS ->
+          access.replacePods(CertificateRotation.mark(caHash(), access.files().issuer()));
       case LOAD -> throw new IllegalStateException("no sidecar loads a certificate of another CA");
     }
   }
 
   private Trust trust() {
-    Set<String> trusted = access.files().trusted();
-    return !trusted.contains(NEW) ? Trust.FORMER : trusted.size() > 1 ? Trust.BOTH : Trust.NEW;
+    return Trust.of(
+        access.files().trusted().contains(NEW), access.files().trusted().contains(FORMER));
+  }
+
+  /** The names of the CAs stand for the hash of their file. */
+  private String caHash() {
+    return String.join("+", access.files().trusted().stream().sorted().toList());
   }
 
   private void write(String issuer, Set<String> trusted) {

@@ -2,6 +2,7 @@ package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.plan.KeyRotation;
 import io.setkeeper.core.plan.KeyStep;
+import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.simulator.mark.ExpectedMarks;
@@ -9,8 +10,17 @@ import io.setkeeper.simulator.run.SimulatedCluster;
 import java.util.List;
 
 /** The task of {@code setkeeper rotate key-file}. */
-record KeyChange(SimulatedCluster cluster, MemberAccess access) implements Task<KeyStep> {
+final class KeyChange implements Task<KeyStep> {
   private static final String NEW = "new";
+
+  private final SimulatedCluster cluster;
+  private final MemberAccess access;
+  private boolean hasAdded;
+
+  KeyChange(SimulatedCluster cluster, MemberAccess access) {
+    this.cluster = cluster;
+    this.access = access;
+  }
 
   @Override
   public List<KeyStep> left(SetState set) {
@@ -18,9 +28,17 @@ record KeyChange(SimulatedCluster cluster, MemberAccess access) implements Task<
   }
 
   @Override
+  public Next<KeyStep> next(SetState set, List<KeyStep> left) {
+    return KeyRotation.next(set, left, hasAdded);
+  }
+
+  @Override
   public void begin(KeyStep step) {
     switch (step) {
-      case ADD_KEY -> write(new MemberKeys(List.of(keys().newest(), NEW)));
+      case ADD_KEY -> {
+        write(new MemberKeys(List.of(keys().newest(), NEW)));
+        hasAdded = true;
+      }
       case REPLACE_PODS -> access.replacePods(KeyRotation.mark(keys()));
       case REMOVE_FORMER_KEY -> {
         write(MemberKeys.of(keys().newest()));

@@ -39,7 +39,7 @@ final class MemberAccess implements PodEvents {
   /**
    * The parts of a pod template that the plans change.
    *
-   * @param mark the annotation that tells with which files the pods were started
+   * @param mark the annotation that shows with which files the pods were started
    */
   record Template(TlsUse tls, String mark) {}
 

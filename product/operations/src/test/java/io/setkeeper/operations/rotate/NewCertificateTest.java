@@ -1,8 +1,9 @@
 package io.setkeeper.operations.rotate;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.testkit.TestCertificate;
 import java.security.GeneralSecurityException;
@@ -10,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class CertificateRulesTest {
+class NewCertificateTest {
   private static final String WILDCARD = "*.db.shop.svc.cluster.local";
   private static final List<String> HOSTS =
       List.of("db-0.db.shop.svc.cluster.local", "db-1.db.shop.svc.cluster.local");
@@ -35,14 +36,24 @@ class CertificateRulesTest {
 
   @Test
   void whatKeepsAMemberFromUsingItIsNamed() {
-    assertThatThrownBy(() -> check(issued("db", HOSTS.getFirst())))
-        .hasMessageContaining("can't use the certificate in new.pem")
-        .hasMessageContaining("lacks the name " + WILDCARD);
+    StepReason why = Reasons.blocking(() -> check(issued("db", HOSTS.getFirst())));
+
+    assertThat(why.code()).isEqualTo(RotationReason.CERTIFICATE_FAULTY);
+    assertThat(why.facts()).containsEntry("source", "new.pem");
+    assertThat(why.facts().get("faults")).asString().contains("lacks the name " + WILDCARD);
   }
 
   @Test
   void anotherSubjectIsRefused() {
-    assertThatThrownBy(() -> check(issued("x", WILDCARD)))
-        .hasMessageContaining("'CN=x' instead of 'CN=db'");
+    assertThat(Reasons.blocking(() -> check(issued("x", WILDCARD))))
+        .isEqualTo(RotationReason.OTHER_SUBJECT.with("new.pem", "CN=x", "CN=db"));
+  }
+
+  @Test
+  void aFileWithoutACaIsRefused() {
+    RotationRequest.Content file = new RotationRequest.Content("ca.pem", "no certificate");
+
+    assertThat(Reasons.blocking(() -> NewCertificate.authorities(file)).code())
+        .isEqualTo(RotationReason.NOT_PEM);
   }
 }

@@ -1,0 +1,292 @@
+package io.setkeeper.operations.rotate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.SecretRotationReason;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.mongodb.CertificateText;
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
+import io.setkeeper.remote.cluster.ClusterPlace;
+import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.testkit.TestCertificate;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Rotations in a set whose Kubernetes does at once what it is asked for. */
+class RotationProcedureTest {
+  private static final PodTemplate TEMPLATE =
+      new PodTemplate(
+          Json.parse(
+              """
+              {"containers": [
+                 {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"]},
+                 {"name": "keeper", "image": "setkeeper/keeper", "readinessProbe": {"httpGet": {"port": 1}}}]}
+              """),
+          ConfigMaps.NONE);
+  private static final SecretEntry KEY = new SecretEntry("access", "key");
+
+  private final Trial trial = new Trial();
+  private final OperationTarget target;
+
+  RotationProcedureTest(@TempDir Path folder) throws IOException {
+    target =
+        new OperationTarget(
+            trial.patches(folder).kube(),
+            new ClusterPlace(
+                KubeContext.read(Optional.of(trial.api().kubeconfig(folder)), Optional.empty())),
+            new MongoSet(
+                "shop",
+                "db",
+                "rs0",
+                1,
+                0,
+                "db",
+                "cluster.local",
+                "mongo",
+                27017,
+                false,
+                true,
+                List.of()),
+            () -> MongodAccess.OPEN,
+            InstantSource.system());
+  }
+
+  @AfterEach
+  void close() {
+    trial.close();
+  }
+
+  private ObedientObjects with(String key, String text) {
+    return new ObedientObjects(trial.api(), Map.of(key, text));
+  }
+
+  private Procedure keyRotation(ObedientObjects objects, Optional<String> wanted) {
+    KeyFileEntry file = new KeyFileEntry(target.kube(), "shop", KEY);
+    return new RotationProcedure<>(
+        target, TEMPLATE, objects, new KeyRotator(file, wanted, target.patches()));
+  }
+
+  private Procedure passwordRotation(ObedientObjects objects) {
+    PasswordEntry password =
+        new PasswordEntry(
+            target.kube(), "shop", new SecretEntry("access", "password"), "keeper", "admin");
+    return new RotationProcedure<>(
+        target,
+        TEMPLATE,
+        objects,
+        new PasswordRotator(
+            password, Optional.of("staple"), objects, target.patches(), target.clock()));
+  }
+
+  private Procedure certificateRotation(
+      ObedientObjects objects, TestCertificate next, boolean isCaOnly) throws Exception {
+    CertificateEntries files =
+        new CertificateEntries(
+            target.kube(),
+            "shop",
+            new SecretEntry("access", "tls.pem"),
+            new SecretEntry("access", "ca.crt"),
+            false);
+    CertificateText ca = new CertificateText("ca.pem", next.pem());
+    Optional<NewCertificate> certificate =
+        Optional.of(
+                new NewCertificate(new CertificateText("new.pem", next.pem() + next.keyPem()), ca))
+            .filter(_ -> !isCaOnly);
+    return new RotationProcedure<>(
+        target,
+        TEMPLATE,
+        objects,
+        new CertificateRotator(files, ca, certificate, objects, target.patches(), target.clock()));
+  }
+
+  private ObedientObjects withCertificate() throws Exception {
+    TestCertificate former = TestCertificate.of("db", "db");
+    return new ObedientObjects(
+        trial.api(), Map.of("tls.pem", former.pem() + former.keyPem(), "ca.crt", former.pem()));
+  }
+
+  private static Stream<StepReason.Code> applied(List<StepResult> results) {
+    return results.stream()
+        .flatMap(
+            it ->
+                it instanceof StepResult.Applied applied
+                    ? Stream.of(applied.what().code())
+                    : Stream.empty());
+  }
+
+  @Test
+  void theMembersHaveBothKeysBeforeTheFormerOneGoes() {
+    ObedientObjects objects = with("key", "b2xk\n");
+
+    List<StepResult> results = Trial.results(keyRotation(objects, Optional.of("bmV3")));
+
+    assertThat(objects.history())
+        .containsExactly("{key=- b2xk\n- bmV3\n}", "pods", "{key=bmV3\n}", "pods");
+    assertThat(results.getLast()).isInstanceOf(StepResult.Done.class);
+    assertThat(results.toString()).doesNotContain("bmV3", "b2xk");
+    assertThat(trial.api().requests())
+        .filteredOn(request -> request.startsWith("PATCH /api/v1"))
+        .allMatch(request -> request.contains("\"resourceVersion\":\"7\""));
+  }
+
+  @Test
+  void aPlanHasTheStepsAndChangesNothing() {
+    ObedientObjects objects = with("key", "b2xk\n");
+
+    Plan plan = keyRotation(objects, Optional.empty()).plan(objects.read());
+
+    assertThat(plan.steps())
+        .extracting(step -> step.what().code())
+        .containsExactly(
+            RotationReason.ADD_KEY,
+            RotationReason.REPLACE_PODS,
+            RotationReason.REMOVE_KEY,
+            RotationReason.REPLACE_PODS);
+    assertThat(trial.api().requests()).allMatch(request -> request.startsWith("GET"));
+  }
+
+  @Test
+  void aRotationThatHasBegunIsFinishedAndNoOtherBegins() {
+    ObedientObjects objects = with("key", "- b2xk\n- bmV3\n");
+    Procedure rotation = keyRotation(objects, Optional.empty());
+
+    assertThat(rotation.plan(objects.read()).state())
+        .containsExactly(RotationReason.KEY_BEGUN.with());
+    Trial.results(rotation);
+
+    assertThat(objects.history()).containsExactly("pods", "{key=bmV3\n}", "pods");
+  }
+
+  @Test
+  void aSetThatHasTheWantedKeyNeedNotBeHealthy() {
+    ObedientObjects objects = with("key", "bmV3\n");
+    objects.fallIll();
+
+    assertThat(Trial.results(keyRotation(objects, Optional.of("bmV3"))).getLast())
+        .isEqualTo(new StepResult.Done(List.of(RotationReason.KEY_IN_USE.with())));
+  }
+
+  @Test
+  void noRotationBeginsOnASetThatIsNotHealthy() {
+    ObedientObjects objects = with("key", "b2xk\n");
+    objects.fallIll();
+
+    assertThat(Trial.results(keyRotation(objects, Optional.empty())))
+        .containsExactly(
+            new StepResult.Blocked(
+                SecretRotationReason.NOT_HEALTHY.with("No primary"),
+                true,
+                List.of(RotationReason.NEEDS_HEALTH.with())));
+  }
+
+  @Test
+  void aSecretThatHelmWouldWriteBackIsNotChanged() {
+    ObedientObjects objects = with("key", "b2xk\n");
+    objects.labelSecret("app.kubernetes.io/managed-by", "Helm");
+    StepReason owned =
+        RotationReason.SECRET_OWNED.with("Helm", "access", RotationReason.KEY_BY_HAND.with());
+
+    assertThat(Trial.results(keyRotation(objects, Optional.empty())))
+        .containsExactly(
+            new StepResult.Blocked(
+                RotationReason.CANT_BEGIN.with(owned),
+                false,
+                List.of(RotationReason.SET_STAYS.with())));
+  }
+
+  @Test
+  void theSecretHasTheNextPasswordBeforeTheUser() {
+    ObedientObjects objects = with("password", "old");
+    objects.answer(new Outcome.Unknown("no answer"), new Outcome.Done());
+
+    List<StepResult> results = Trial.results(passwordRotation(objects));
+
+    assertThat(objects.history())
+        .containsExactly(
+            "{password=old, password-next=staple}",
+            "user=staple",
+            "user=staple",
+            "{password=staple}",
+            "pods");
+    assertThat(results).contains(new StepResult.Waiting(RotationReason.USER_UNCONFIRMED.with()));
+    assertThat(results.toString()).doesNotContain("staple");
+  }
+
+  @Test
+  void aUserThatCantBeChangedKeepsItsPassword() {
+    ObedientObjects objects = with("password", "old");
+    objects.answer(new Outcome.Refused("11 UserNotFound"));
+
+    assertThat(Trial.results(passwordRotation(objects)).getLast())
+        .isEqualTo(
+            StepResult.Blocked.refused(
+                RotationReason.USER_REFUSED.with(
+                    "keeper", "admin", "11 UserNotFound", "password-next", "access")));
+    assertThat(objects.texts()).containsEntry("password", "old");
+  }
+
+  @Test
+  void theMembersTrustBothCasWhileTheyGetTheNewCertificate() throws Exception {
+    ObedientObjects objects = withCertificate();
+    TestCertificate next = TestCertificate.of("db", "db");
+
+    List<StepResult> results = Trial.results(certificateRotation(objects, next, false));
+
+    assertThat(applied(results))
+        .containsExactly(
+            RotationReason.CA_ADDED,
+            RotationReason.PODS_GET_FILES,
+            RotationReason.CERTIFICATE_WRITTEN,
+            RotationReason.PODS_GET_FILES,
+            RotationReason.CA_REMOVED,
+            RotationReason.PODS_GET_FILES);
+    assertThat(objects.texts())
+        .isEqualTo(Map.of("tls.pem", next.pem() + next.keyPem(), "ca.crt", next.pem()));
+    assertThat(results.toString()).doesNotContain("-----BEGIN");
+  }
+
+  @Test
+  void aCaWithoutACertificateIsOnlyAdded() throws Exception {
+    List<StepResult> results =
+        Trial.results(certificateRotation(withCertificate(), TestCertificate.of("db", "db"), true));
+
+    assertThat(applied(results))
+        .containsExactly(RotationReason.CA_ADDED, RotationReason.PODS_GET_FILES);
+    assertThat(results.getLast())
+        .isInstanceOfSatisfying(
+            StepResult.Done.class,
+            done ->
+                assertThat(done.summary()).startsWith(RotationReason.CA_TRUSTED.with()).hasSize(2));
+  }
+
+  @Test
+  void aRequestWithoutACertificateOrACaHasNoPlan() {
+    RotationRequest request =
+        new RotationRequest.Certificates(Optional.empty(), Optional.empty(), Optional.empty());
+
+    try (Operation rotation = Rotation.of(target, request)) {
+      assertThat(rotation.plan().blocked())
+          .contains(StepResult.Blocked.refused(RotationReason.NO_NEW_CERTIFICATE.with()));
+    }
+  }
+}
