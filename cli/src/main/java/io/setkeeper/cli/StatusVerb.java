@@ -61,7 +61,7 @@ final class StatusVerb implements Callable<Integer> {
 
   private Integer show(SetOption.Opened opened) throws InterruptedException {
     try (StatusReader observer = opened.statusReader()) {
-      StatusSnapshot snapshot = observer.look();
+      StatusSnapshot snapshot = observer.read();
       if (watch) {
         watch(observer, snapshot);
       } else if (format == Format.json) {
@@ -85,7 +85,7 @@ final class StatusVerb implements Callable<Integer> {
         printed = Optional.of(snapshot.status());
       }
       Thread.sleep(PAUSE);
-      snapshot = observer.look();
+      snapshot = observer.read();
     }
   }
 }

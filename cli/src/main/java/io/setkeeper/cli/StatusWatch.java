@@ -78,7 +78,7 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
 
   /** Shows the present state, unless the process is ending and the state is only that. */
   private StatusSnapshot refresh() {
-    StatusSnapshot snapshot = observer.look();
+    StatusSnapshot snapshot = observer.read();
     if (!ShutdownSignal.received()) {
       display.show(snapshot);
     }

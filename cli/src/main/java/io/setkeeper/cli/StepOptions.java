@@ -28,7 +28,6 @@ final class StepOptions {
    */
   int run(SetOption.Opened opened, Function<OperationTarget, Operation> of, PrintWriter out)
       throws InterruptedException {
-
     OperationRunner runner =
         new OperationRunner(
             new Wording(opened.place(), opened.set()),
@@ -47,9 +46,5 @@ final class StepOptions {
 
   boolean dryRun() {
     return dryRun;
-  }
-
-  Duration timeout() {
-    return timeout;
   }
 }

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.setkeeper.system.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -243,6 +244,36 @@ class ModuleRulesTest {
             DescribedPredicate.describe(
                 "the method waits on a monitor",
                 call -> Set.of("wait", "timedWait").contains(call.getName())))
+        .check(OURS);
+  }
+
+  /** The front end loops, sleeps and prints, and gives an operation its login and its clock. */
+  @Test
+  void anOperationLeavesWaitingPrintingAndTheProcessToItsCaller() {
+    Set<String> forbidden =
+        Set.of(
+            "java.lang.Thread.sleep",
+            "java.lang.System.out",
+            "java.lang.System.err",
+            "java.lang.System.getenv",
+            "java.lang.System.nanoTime",
+            "java.lang.System.currentTimeMillis",
+            "java.time.Instant.now",
+            "java.time.InstantSource.system",
+            "java.time.Clock.systemUTC",
+            "io.setkeeper.remote.Environment.ofProcess");
+    noClasses()
+        .that()
+        .resideInAPackage(BASE + "operations..")
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "the target is one of " + forbidden,
+                access ->
+                    forbidden.contains(access.getTargetOwner().getName() + "." + access.getName())))
+        .orShould()
+        .dependOnClassesThat()
+        .belongToAnyOf(Poll.class)
         .check(OURS);
   }
 

@@ -15,7 +15,6 @@ import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.problem.Commands;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record SetClient(Kube kube, Place place, MongoSet set, StatusReader observer)
     implements AutoCloseable {
   /** Reads the present state. This takes seconds if a member does not answer. */
-  public ObservedSet look() {
+  public ObservedSet read() {
     ObservedSet seen = readOnce();
     // The problems are read before the pods. If a deleted pod has gone in between, its failure
     // would count against its successor. So a halt is confirmed by a second read.
@@ -31,9 +30,9 @@ public record SetClient(Kube kube, Place place, MongoSet set, StatusReader obser
   }
 
   private ObservedSet readOnce() {
-    StatusSnapshot picture = observer.look();
+    StatusSnapshot now = observer.read();
     ObjectNode object = kube.find(statefulSet()).orElseThrow(set::gone);
-    return new ObservedSet(object, set.container(), observer.snapshot(), picture.status(), pods());
+    return new ObservedSet(object, set.container(), observer.snapshot(), now.status(), pods());
   }
 
   public Ref statefulSet() {
@@ -56,16 +55,6 @@ public record SetClient(Kube kube, Place place, MongoSet set, StatusReader obser
   }
 
   /** What a person should know before the pods are replaced one by one. */
-  public List<String> oldWarnings(ObservedSet seen) {
-    return Stream.concat(
-            OldRollOutChecks.warnings(seen).stream(),
-            OldRollOutChecks.oplog(
-                storedData(seen).map(StoredData::oplogWindow), ReplacementTime.time(pods()))
-                .stream())
-        .toList();
-  }
-
-  /** What a person should know before the pods are replaced one by one. */
   public List<StepReason> warnings(ObservedSet seen) {
     return RollOutChecks.warnings(seen, storedData(seen).map(StoredData::oplogWindow));
   }
@@ -75,7 +64,7 @@ public record SetClient(Kube kube, Place place, MongoSet set, StatusReader obser
     observer.close();
   }
 
-  /** The size of the data that each member has, as the primary tells it; empty if it does not. */
+  /** The size of the data that each member has, as the primary reports it; empty if it does not. */
   public Optional<StoredData> storedData(ObservedSet seen) {
     return seen.snapshot().selfPod().flatMap(pod -> observer.send(pod, Mongods::storedData));
   }

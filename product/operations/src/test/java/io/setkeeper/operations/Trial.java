@@ -7,11 +7,8 @@ import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** A trial of a change on the StatefulSet {@code db} in {@code shop}, with a fake API server. */
 public final class Trial implements AutoCloseable {
@@ -20,8 +17,6 @@ public final class Trial implements AutoCloseable {
 
   private final FakeApi api;
   private final List<Kube> clients = new ArrayList<>();
-  private final List<String> said = new ArrayList<>();
-  private Duration patience = Duration.ofSeconds(20);
 
   /** A trial whose StatefulSet takes patches. */
   public Trial() {
@@ -32,34 +27,9 @@ public final class Trial implements AutoCloseable {
     }
   }
 
-  /** Makes changes give up as soon as they would have to wait. */
-  public void withoutPatience() {
-    patience = Duration.ZERO;
-  }
-
   /** The API server. */
   public FakeApi api() {
     return api;
-  }
-
-  /** What the user was told. */
-  public List<String> said() {
-    return said;
-  }
-
-  /**
-   * Makes a change completely.
-   *
-   * @param folder a folder for the kubeconfig
-   * @param look the state of the set before each step
-   */
-  public void run(Path folder, Supplier<ObservedSet> look, Function<StatefulSetPatches, Change> of)
-      throws IOException, InterruptedException {
-    try (Kube kube = Kube.open(api.kubeconfig(folder))) {
-      Ref ref = Ref.to(Kind.STATEFUL_SET, "shop", "db");
-      new OldRunner(look, new Pace(Duration.ofMillis(1), patience), said::add)
-          .run(of.apply(new StatefulSetPatches(kube, ref)));
-    }
   }
 
   /** The patches of the StatefulSet, through a client that is closed with this trial. */

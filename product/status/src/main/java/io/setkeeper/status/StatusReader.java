@@ -68,7 +68,7 @@ public final class StatusReader implements AutoCloseable {
   }
 
   /** Reads the present state. This takes seconds if a member does not answer. */
-  public StatusSnapshot look() {
+  public StatusSnapshot read() {
     List<JsonNode> own =
         kube.list(Kind.POD, set.namespace()).stream()
             .filter(pod -> set.owns(Json.name(pod)))

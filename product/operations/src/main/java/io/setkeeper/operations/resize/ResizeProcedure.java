@@ -49,7 +49,7 @@ public final class ResizeProcedure implements Procedure {
 
   @Override
   public ObservedSet read() {
-    return client.look();
+    return client.read();
   }
 
   private MemberVolumes volumes(ObservedSet set) {

@@ -36,7 +36,7 @@ final class RotationClient implements Members {
 
   @Override
   public ObservedSet read() {
-    return now().look();
+    return now().read();
   }
 
   @Override

@@ -56,7 +56,7 @@ record TlsClients(OperationTarget target, SetClient plain, Optional<SetClient> w
 
   @Override
   public ObservedSet read() {
-    return client().look();
+    return client().read();
   }
 
   @Override

@@ -21,7 +21,7 @@ record UpgradeClient(
   static UpgradeClient open(OperationTarget target) {
     SetClient client = target.openAsUser(target.access());
     return new UpgradeClient(
-        client::look,
+        client::read,
         set ->
             new Preconditions(
                 set,

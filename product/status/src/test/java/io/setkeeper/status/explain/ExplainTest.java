@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 class ExplainTest {
-  private static String text(Snapshot look) {
-    return String.join("\n", ExplainText.lines(Snapshots.account(look)));
+  private static String text(Snapshot snapshot) {
+    return String.join("\n", ExplainText.lines(Snapshots.account(snapshot)));
   }
 
   @Test
   void aWholeSetHasNothingToDo() {
-    assertThat(text(Snapshots.look(false, 3, Snapshots.hosts(3))))
+    assertThat(text(Snapshots.of(false, 3, Snapshots.hosts(3))))
         .contains("Replica set rs0 of a test, at 2026-01-01T12:00:00Z")
         .contains("StatefulSet   shop/db: replicas: 3")
         .contains("Lease         free (last held by db-0)")
@@ -30,7 +30,7 @@ class ExplainTest {
 
   @Test
   void aPausedSetIsExplainedAsIfItWereNotPaused() {
-    assertThat(text(Snapshots.look(true, 5, Snapshots.hosts(3))))
+    assertThat(text(Snapshots.of(true, 5, Snapshots.hosts(3))))
         .contains("paused by annotation")
         .contains("db-4   running   10.0.0.4   no config yet, and empty")
         .contains("Wanted: 5 members, 5 votes. The remaining changes:")
@@ -41,8 +41,8 @@ class ExplainTest {
 
   @Test
   void aSetFormedByTheOldSidecarUnderAddressesIsExplainedBeforeItIsAdopted() {
-    Snapshot look = Snapshots.look(false, 3, Snapshots.addresses(3));
-    Snapshot legacy = Snapshots.with(look, new SetRecord.None(), look.mongods());
+    Snapshot snapshot = Snapshots.of(false, 3, Snapshots.addresses(3));
+    Snapshot legacy = Snapshots.with(snapshot, new SetRecord.None(), snapshot.mongods());
 
     assertThat(text(legacy))
         .contains("Record        none: no sidecar has written one yet")
@@ -58,7 +58,7 @@ class ExplainTest {
 
   @Test
   void aSetNamedByItsPodsHasNoWarning() {
-    SetExplanation account = Snapshots.account(Snapshots.look(false, 3, Snapshots.hosts(3)));
+    SetExplanation account = Snapshots.account(Snapshots.of(false, 3, Snapshots.hosts(3)));
 
     assertThat(String.join("\n", ExplainText.lines(account))).doesNotContain("WARNING");
     assertThat(ExplainJson.of(account).path("config").path("members").valueStream())
@@ -67,22 +67,23 @@ class ExplainTest {
 
   @Test
   void anUnreachableMongodIsNamedAndTheRestIsExplained() {
-    Snapshot look = Snapshots.look(false, 3, Snapshots.hosts(3));
-    Map<String, Mongod> mongods = new HashMap<>(look.mongods());
+    Snapshot snapshot = Snapshots.of(false, 3, Snapshots.hosts(3));
+    Map<String, Mongod> mongods = new HashMap<>(snapshot.mongods());
     mongods.put("db-2", new Mongod.Unknown("through the API server's port-forward: no", false));
 
-    assertThat(text(Snapshots.with(look, look.record(), mongods)))
+    assertThat(text(Snapshots.with(snapshot, snapshot.record(), mongods)))
         .contains("unknown: through the API server's port-forward: no")
         .contains("Next, by the sidecar of db-0: ");
   }
 
   @Test
   void withoutAPrimaryASidecarWhoseMongodAnswersIsChosen() {
-    Snapshot look = Snapshots.look(false, 3, Snapshots.hosts(3));
-    Map<String, Mongod> mongods = new HashMap<>(look.mongods());
+    Snapshot snapshot = Snapshots.of(false, 3, Snapshots.hosts(3));
+    Map<String, Mongod> mongods = new HashMap<>(snapshot.mongods());
     mongods.put("db-0", new Mongod.Unknown("Connection refused", true));
 
-    SetExplanation account = Snapshots.account(Snapshots.with(look, look.record(), mongods));
+    SetExplanation account =
+        Snapshots.account(Snapshots.with(snapshot, snapshot.record(), mongods));
 
     assertThat(account.snapshot().self()).isIn("db-1", "db-2");
     assertThat(account.config()).isPresent();
@@ -90,7 +91,7 @@ class ExplainTest {
 
   @Test
   void jsonHasTheSameFacts() {
-    JsonNode json = ExplainJson.of(Snapshots.account(Snapshots.look(true, 5, Snapshots.hosts(3))));
+    JsonNode json = ExplainJson.of(Snapshots.account(Snapshots.of(true, 5, Snapshots.hosts(3))));
 
     assertThat(json.path("next").path("kind").asString()).isEqualTo("act");
     assertThat(json.path("next").path("diff")).hasSize(2);

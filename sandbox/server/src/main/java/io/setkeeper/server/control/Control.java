@@ -99,13 +99,13 @@ public final class Control {
   }
 
   private String members(String separator) {
-    return observer.look().pods().stream().map(PodInfo::name).collect(joining(separator));
+    return observer.read().pods().stream().map(PodInfo::name).collect(joining(separator));
   }
 
   /** Sends a signal to every process of a pod. */
   private void signal(String name, String pod) throws InterruptedException {
     var _ = ref(pod);
-    observer.look().pods().stream()
+    observer.read().pods().stream()
         .filter(info -> info.name().equals(pod))
         .flatMap(info -> info.containers().stream())
         .flatMapToLong(container -> container.pid().stream())
@@ -129,7 +129,7 @@ public final class Control {
       throws InterruptedException {
     Poll poll = Poll.of(PAUSE, TIMEOUT);
     while (true) {
-      StatusSnapshot now = observer.look();
+      StatusSnapshot now = observer.read();
       if (wanted.test(now)) {
         return now;
       }

@@ -69,7 +69,7 @@ public final class Command {
 
   private void run() {
     if (cluster.api().isUp()) {
-      task.attend();
+      task.actAsUser();
       proceed(task.called());
     }
     boolean killed = random.happens(0.05);

@@ -32,7 +32,7 @@ interface Task<S> {
   }
 
   /** Does what the user does beside the command, such as a change of mind or of a manifest. */
-  default void attend() {}
+  default void actAsUser() {}
 
   /** Undoes what a user would not leave behind who gives up in the middle. */
   default void giveUp() {}

@@ -66,7 +66,7 @@ final class Upgrading implements Task<UpgradeStep> {
   }
 
   @Override
-  public void attend() {
+  public void actAsUser() {
     SetReader reader = new SetReader(cluster);
     SetState set = reader.read();
     if (changesMind
