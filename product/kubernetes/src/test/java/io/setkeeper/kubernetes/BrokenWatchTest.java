@@ -108,7 +108,7 @@ class BrokenWatchTest {
   @Test
   void aReopenedWatchNeedsNoRequest() {
     breakTheWatchAndScaleTo(3);
-    api.mendsWatches();
+    api.repairsWatches();
     api.forbids("get statefulsets");
     WAIT.until(() -> cluster.outdated(cachedStatefulSet()).isEmpty());
   }

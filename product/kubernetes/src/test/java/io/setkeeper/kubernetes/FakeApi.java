@@ -89,7 +89,7 @@ final class FakeApi implements AutoCloseable {
   }
 
   /** Accepts watches again. */
-  void mendsWatches() {
+  void repairsWatches() {
     watches = new CountDownLatch(1);
     refusesWatches = false;
   }

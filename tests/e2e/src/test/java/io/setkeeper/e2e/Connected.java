@@ -21,7 +21,7 @@ record Connected(Process process, String uri) {
     Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     String uri =
         await("a connection string of ./setkeeper connect")
-            .atMost(TestSet.PATIENCE)
+            .atMost(TestSet.TIMEOUT)
             .until(() -> uri(log), Optional::isPresent)
             .orElseThrow();
     return new Connected(process, uri);

@@ -114,7 +114,7 @@ final class Legacy {
       }
       modern.stream().filter(StatefulSet.class::isInstance).forEach(set::apply);
       TestSet.patiently("every pod with a sidecar")
-          .atMost(TestSet.PATIENCE.multipliedBy(3))
+          .atMost(TestSet.TIMEOUT.multipliedBy(3))
           .until(
               () -> {
                 List<String> now = set.uids();

@@ -26,7 +26,7 @@ import org.bson.Document;
 final class Mongods implements AutoCloseable {
   private static final int NOT_YET_INITIALIZED = 94;
   private static final int PORT = 27017;
-  private static final int PATIENCE_SECONDS = 5;
+  private static final int TIMEOUT_SECONDS = 5;
 
   private final KubernetesClient client;
   private final String login;
@@ -121,11 +121,11 @@ final class Mongods implements AutoCloseable {
                 // With this name, `setkeeper tls` does not count the tests among the clients.
                 .applicationName("setkeeper-e2e")
                 .applyToClusterSettings(
-                    c -> c.serverSelectionTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS))
+                    c -> c.serverSelectionTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .applyToSocketSettings(
                     s ->
-                        s.connectTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                            .readTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS))
+                        s.connectTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                            .readTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .build());
     return new Way(forward, mongo);
   }

@@ -31,7 +31,7 @@ import org.awaitility.core.ConditionFactory;
  */
 final class TestSet implements AutoCloseable {
   /** The time-out for each wait. It is long, because the machine may be busy with other work. */
-  static final Duration PATIENCE = Duration.ofMinutes(10);
+  static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private final Target target;
   private final KubernetesClient client;
@@ -110,7 +110,7 @@ final class TestSet implements AutoCloseable {
    */
   private static <T> T unhindered(Callable<T> change) {
     return await("a change without a conflict")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsMatching(
             e ->
                 e instanceof KubernetesClientException refused
@@ -280,7 +280,7 @@ final class TestSet implements AutoCloseable {
 
   static ConditionFactory patiently(String what) {
     return await(what)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .ignoreExceptionsInstanceOf(KubernetesClientException.class);
   }

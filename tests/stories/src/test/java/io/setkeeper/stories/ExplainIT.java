@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The explanation of a set before anything is done to it. */
 @Tag("long")
 class ExplainIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   @RegisterExtension private static final RecipeSandbox sandbox = new RecipeSandbox();
   private static final Cli setkeeper = sandbox.setkeeper();
 
@@ -37,7 +37,7 @@ class ExplainIT {
     sandbox.annotate("setkeeper.io/paused", "true");
     setkeeper.ok("scale", "statefulset/mongo", "--replicas=5");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () -> assertThat(explanation().path("next").path("diff")).as("newcomers").hasSize(2));

@@ -33,7 +33,7 @@ class RecoveryIT {
   /** Longer than two election timeouts of a real mongod. */
   private static final Duration TWO_ELECTIONS = Duration.ofSeconds(25);
 
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Pattern ORDER =
       Pattern.compile("setkeeper.io/recover-from='(mongo-0@[^']+)'");
 
@@ -55,7 +55,7 @@ class RecoveryIT {
       List<String> returned = List.of(address("mongo-1"), address("mongo-2"));
       Stream.of("mongo-1", "mongo-2").forEach(RecoveryIT::awaitHeld);
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .during(TWO_ELECTIONS)
           .until(() -> returned.stream().noneMatch(it -> says(it, "isWritablePrimary")));
     } finally {
@@ -80,7 +80,7 @@ class RecoveryIT {
   /** The recovery order that the survivor's sidecar prints. */
   private static String printedOrder() {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> ORDER.matcher(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")),
             Matcher::find)
@@ -89,7 +89,7 @@ class RecoveryIT {
 
   private static void awaitHeld(String pod) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> setkeeper.run("logs", pod, "-c", "mongo-sidecar").out(),
             log -> log.contains("Preventing an election among"));
@@ -99,7 +99,7 @@ class RecoveryIT {
   private static String address(String pod) {
     try (KubernetesClient client = sandbox.client()) {
       return await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () ->
                   Optional.ofNullable(client.pods().inNamespace("default").withName(pod).get())

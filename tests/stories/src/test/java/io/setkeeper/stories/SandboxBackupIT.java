@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SandboxBackupIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   @TempDir private static Path folder = Path.of("");
   private static BackedUpSet set = BackedUpSet.in(folder);
 
@@ -69,7 +69,7 @@ class SandboxBackupIT {
               "{createIndexes: 'orders', indexes: [{key: {a: 1}, name: 'a'}], commitQuorum: 3}");
       Future<?> build =
           CompletableFuture.runAsync(() -> client.getDatabase("shop").runCommand(index));
-      await().atMost(PATIENCE).untilAsserted(() -> assertThat(orders.listIndexes()).hasSize(2));
+      await().atMost(TIMEOUT).untilAsserted(() -> assertThat(orders.listIndexes()).hasSize(2));
       during = BackedUpSet.thisSecond();
       var _ = BackedUpSet.thisSecond();
       slow.getDatabase("admin").runCommand(new Document("fsyncUnlock", 1));
@@ -115,7 +115,7 @@ class SandboxBackupIT {
         .contains("the container restore ended with exit code 137");
     assertThat(killed.waitFor()).isEqualTo(2);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 set.setkeeper()
@@ -184,7 +184,7 @@ class SandboxBackupIT {
     assertThat(set.nextProof()).isEmpty();
     Instant second = set.order("after the copy");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(new ArchiveDamage(set.repository())::changeOneByteOfACopy, name -> !name.isEmpty());
 
@@ -198,7 +198,7 @@ class SandboxBackupIT {
     // The repository may just be pruned.
     String file =
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .ignoreExceptions()
             .until(new ArchiveDamage(set.repository())::changeOneByte, name -> !name.isEmpty());
 

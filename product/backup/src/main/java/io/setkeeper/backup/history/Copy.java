@@ -25,7 +25,7 @@ public record Copy(String id, String set, OpTime at, Optional<MongoVersion> feat
   public Optional<MongoVersion> needsInsteadOf(MongoVersion release) {
     return features
         .filter(it -> !release.opens(it))
-        .map(it -> it.roadTo(release).stream().findFirst().orElse(it));
+        .map(it -> it.upgradePathTo(release).stream().findFirst().orElse(it));
   }
 
   /** Whether the files are known to have another featureCompatibilityVersion. */

@@ -41,7 +41,7 @@ public record Upgrade(
     List<UpgradeStep> steps = new ArrayList<>();
     MongoVersion release = now.release();
     boolean follows = now.isAt(release);
-    for (MongoVersion next : release.roadTo(target)) {
+    for (MongoVersion next : release.upgradePathTo(target)) {
       if (!follows) {
         steps.add(new UpgradeStep.RaiseFeatures(release));
       }

@@ -32,7 +32,7 @@ public record MongoVersion(int major, int minor) implements Comparable<MongoVers
    * mongod reads only data of its own and of the previous major release (manual: release-notes,
    * upgrade), so no major release can be left out. The last one is the target.
    */
-  public List<MongoVersion> roadTo(MongoVersion target) {
+  public List<MongoVersion> upgradePathTo(MongoVersion target) {
     List<MongoVersion> path = new ArrayList<>();
     for (MongoVersion next = nextMajor(); next.compareTo(target) < 0; next = next.nextMajor()) {
       path.add(next);
@@ -45,7 +45,7 @@ public record MongoVersion(int major, int minor) implements Comparable<MongoVers
 
   /** Whether a mongod of this release opens data with this featureCompatibilityVersion. */
   public boolean opens(MongoVersion features) {
-    return features.compareTo(this) <= 0 && features.roadTo(this).size() <= 1;
+    return features.compareTo(this) <= 0 && features.upgradePathTo(this).size() <= 1;
   }
 
   /** The major release after this version. Up to 4.4, the second number counted too. */

@@ -24,9 +24,9 @@ class UpgradeTest {
 
   @Test
   void theOldReleasesHadTwoMajorReleasesInOneNumber() {
-    assertThat(new MongoVersion(4, 0).roadTo(V5))
+    assertThat(new MongoVersion(4, 0).upgradePathTo(V5))
         .containsExactly(new MongoVersion(4, 2), new MongoVersion(4, 4), V5);
-    assertThat(new MongoVersion(3, 4).roadTo(new MongoVersion(4, 0)))
+    assertThat(new MongoVersion(3, 4).upgradePathTo(new MongoVersion(4, 0)))
         .containsExactly(new MongoVersion(3, 6), new MongoVersion(4, 0));
   }
 
@@ -34,7 +34,7 @@ class UpgradeTest {
   void aMinorReleaseIsReachedFromItsMajorRelease() {
     MongoVersion minor = new MongoVersion(8, 2);
 
-    assertThat(V7.roadTo(minor)).containsExactly(new MongoVersion(8, 0), minor);
+    assertThat(V7.upgradePathTo(minor)).containsExactly(new MongoVersion(8, 0), minor);
   }
 
   @Test

@@ -166,8 +166,8 @@ class PreStopCheckTest {
 
   @ParameterizedTest
   @CsvSource({"10,5", "30,15", "40,20", "60,40", "120,100"})
-  void mongodKeepsHalfOfTheGracePeriodOrTwentySeconds(int grace, int patience) {
-    assertThat(PreStopCheck.timeout(Duration.ofSeconds(grace))).hasSeconds(patience);
+  void mongodKeepsHalfOfTheGracePeriodOrTwentySeconds(int grace, int timeout) {
+    assertThat(PreStopCheck.timeout(Duration.ofSeconds(grace))).hasSeconds(timeout);
   }
 
   @Test

@@ -236,7 +236,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aSetWhoseAddressesAreAllNewIsRefusedWithTheOrderThatMendsIt() {
+  void aSetWhoseAddressesAreAllNewIsRefusedWithTheOrderThatFixesIt() {
     Expect.refuses(allAddressesNew(), BY_ADDRESS);
   }
 

@@ -61,7 +61,7 @@ final class DataVersions {
     if (data.compareTo(program) >= 0) {
       return reason(how, "Run MongoDB %s again".formatted(data));
     }
-    MongoVersion next = data.roadTo(program).getFirst();
+    MongoVersion next = data.upgradePathTo(program).getFirst();
     return reason(
         how,
         "Run MongoDB %1$s, set the version with db.adminCommand({setFeatureCompatibilityVersion: \"%1$s\"%2$s}), and upgrade one release at a time"

@@ -27,7 +27,7 @@ final class InitDataCheck implements Check {
 
   private static Optional<String> cause(Container mongod) {
     return VARIABLES.stream()
-        .filter(mongod::isTold)
+        .filter(mongod::hasVariable)
         .findFirst()
         .or(
             () ->

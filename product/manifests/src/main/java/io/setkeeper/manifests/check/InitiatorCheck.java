@@ -38,13 +38,13 @@ final class InitiatorCheck implements Check {
                     set.item(),
                     "container %s forms the replica set, too, and so there can be two sets"
                         .formatted(container.name()),
-                    container.isTold(Mongod.BITNAMI)
+                    container.hasVariable(Mongod.BITNAMI)
                         ? "Use the official image, mongo, with the command mongod --replSet NAME"
                         : "Remove that container, or what initiates the set in it"));
   }
 
   private static boolean initiates(Container container, DeclaredSet set, Scope scope) {
-    return container.isTold(Mongod.BITNAMI)
+    return container.hasVariable(Mongod.BITNAMI)
         || Stream.of("command", "args")
             .flatMap(list -> Fields.texts(container.tree(), list).stream())
             .anyMatch(word -> INITIATES.matcher(word).find())

@@ -41,7 +41,8 @@ final class SidecarCheck implements Check {
     List<Finding> findings = new ArrayList<>();
     String container = "container " + sidecar.name();
     boolean hasLabels =
-        sidecar.mayBeToldMore() || SidecarContract.POD_LABELS.stream().anyMatch(sidecar::isTold);
+        sidecar.mayHaveMoreVariables()
+            || SidecarContract.POD_LABELS.stream().anyMatch(sidecar::hasVariable);
     if (!hasLabels) {
       findings.add(
           Finding.error(
@@ -86,8 +87,8 @@ final class SidecarCheck implements Check {
     String port = Integer.toString(set.port());
     String given = sidecar.variable("MONGO_PORT").orElse("27017");
     return given.equals(port)
-            || sidecar.mayBeToldMore()
-            || (sidecar.isTold("MONGO_PORT") && sidecar.variable("MONGO_PORT").isEmpty())
+            || sidecar.mayHaveMoreVariables()
+            || (sidecar.hasVariable("MONGO_PORT") && sidecar.variable("MONGO_PORT").isEmpty())
         ? Stream.empty()
         : Stream.of(
             Finding.error(

@@ -32,8 +32,8 @@ final class Adoption {
         .filter(
             sidecar ->
                 !sidecar.isSetkeeper()
-                    && SidecarContract.SERVICE.stream().noneMatch(sidecar::isTold))
-        .filter(sidecar -> !sidecar.mayBeToldMore())
+                    && SidecarContract.SERVICE.stream().noneMatch(sidecar::hasVariable))
+        .filter(sidecar -> !sidecar.mayHaveMoreVariables())
         .map(
             sidecar ->
                 Note.of(

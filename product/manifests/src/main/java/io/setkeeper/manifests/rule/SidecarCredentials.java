@@ -13,11 +13,11 @@ public final class SidecarCredentials {
 
   /** Whether the sidecar has, or may have, a login. */
   public static boolean hasLogin(Container sidecar) {
-    return sidecar.mayBeToldMore() || LOGIN.stream().anyMatch(sidecar::isTold);
+    return sidecar.mayHaveMoreVariables() || LOGIN.stream().anyMatch(sidecar::hasVariable);
   }
 
   /** Whether the sidecar uses, or may use, TLS. */
   public static boolean hasTls(Container sidecar) {
-    return sidecar.mayBeToldMore() || TLS.stream().anyMatch(sidecar::isTold);
+    return sidecar.mayHaveMoreVariables() || TLS.stream().anyMatch(sidecar::hasVariable);
   }
 }

@@ -71,7 +71,7 @@ final class SidecarFiles implements Rule.OfSet {
           .ifPresent(path -> files.add(new Needed("MONGO_TLS_CERT", path, "mongod requires TLS")));
     }
     return files.stream()
-        .filter(file -> !sidecar.isTold(file.variable()) && !sidecar.mayBeToldMore());
+        .filter(file -> !sidecar.hasVariable(file.variable()) && !sidecar.mayHaveMoreVariables());
   }
 
   private static Optional<Step> tls(DeclaredSet set, Container sidecar) {

@@ -30,13 +30,13 @@ final class SidecarVariables implements Rule.OfSet {
   }
 
   private static Optional<Step> labels(DeclaredSet set, Container sidecar) {
-    boolean isTold = SidecarContract.POD_LABELS.stream().anyMatch(sidecar::isTold);
+    boolean hasVariable = SidecarContract.POD_LABELS.stream().anyMatch(sidecar::hasVariable);
     boolean wrong =
         sidecar
             .variable(SidecarContract.POD_LABELS)
             .filter(text -> !SidecarContract.selects(text, set.labels()))
             .isPresent();
-    if (!wrong && (isTold || sidecar.mayBeToldMore())) {
+    if (!wrong && (hasVariable || sidecar.mayHaveMoreVariables())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -65,7 +65,7 @@ final class SidecarVariables implements Rule.OfSet {
   private static Optional<Step> port(DeclaredSet set, Container sidecar) {
     List<String> names = List.of("MONGO_PORT");
     String port = Integer.toString(set.port());
-    boolean told = sidecar.isTold(names.getFirst());
+    boolean told = sidecar.hasVariable(names.getFirst());
     boolean wrong =
         told
             ? sidecar.variable(names).filter(value -> !value.equals(port)).isPresent()
@@ -79,7 +79,7 @@ final class SidecarVariables implements Rule.OfSet {
 
   private static Optional<Step> configServer(DeclaredSet set, Container sidecar) {
     List<String> names = List.of("CONFIG_SVR", "MONGO_CONFIG_SVR");
-    return set.member().has("--configsvr") && names.stream().noneMatch(sidecar::isTold)
+    return set.member().has("--configsvr") && names.stream().noneMatch(sidecar::hasVariable)
         ? Optional.of(
             new VariableSteps(set, sidecar)
                 .set(names, "true", "mongod runs with --configsvr, and its config must say so"))

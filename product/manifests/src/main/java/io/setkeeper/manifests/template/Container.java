@@ -67,13 +67,13 @@ public record Container(String list, int index, JsonNode tree) {
   /**
    * Whether the container has an environment variable of this name, wherever its value comes from.
    */
-  public boolean isTold(String variable) {
+  public boolean hasVariable(String variable) {
     return Fields.objects(tree, "env").stream()
         .anyMatch(e -> Json.text(e, "name").equals(variable));
   }
 
   /** Whether the container may have variables that its manifest does not name. */
-  public boolean mayBeToldMore() {
+  public boolean mayHaveMoreVariables() {
     return !tree.path("envFrom").isEmpty();
   }
 
@@ -134,7 +134,7 @@ public record Container(String list, int index, JsonNode tree) {
    * same mongod can open the files, and runs another program.
    */
   public boolean isBackup() {
-    return isTold(SidecarContract.BACKUP_OF);
+    return hasVariable(SidecarContract.BACKUP_OF);
   }
 
   /**

@@ -95,7 +95,7 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
 
   /** Whether it is, or may be, a member of a replica set. */
   public boolean mayBeMember() {
-    return has("--replSet") || !gaps.isEmpty() || container.isTold(BITNAMI);
+    return has("--replSet") || !gaps.isEmpty() || container.hasVariable(BITNAMI);
   }
 
   /** The port that it listens on. */

@@ -182,7 +182,7 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
               script,
               container.environment(),
               arguments.stream().map(Argument::text).toList(),
-              name -> container.isTold(name) || container.mayBeToldMore());
+              name -> container.hasVariable(name) || container.mayHaveMoreVariables());
       Optional<MongodCommand> found = Optional.empty();
       for (List<ShellScript.Word> command : commands) {
         List<Argument> words = new ArrayList<>();

@@ -35,7 +35,7 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
   public Optional<Mongod> member() {
     boolean managed = allContainers().stream().anyMatch(Container::isSidecar);
     return mongods()
-        .filter(mongod -> mongod.has("--replSet") || mongod.container().isTold(Mongod.BITNAMI))
+        .filter(mongod -> mongod.has("--replSet") || mongod.container().hasVariable(Mongod.BITNAMI))
         .findFirst()
         .or(() -> mongods().filter(mongod -> managed && mongod.mayBeMember()).findFirst())
         .or(() -> managed ? mongod() : Optional.empty());

@@ -54,7 +54,7 @@ class CasesTest {
         "class-not-in-files | storage-class | storage-class",
         "no-volume | no-volume | no-volume"
       })
-  void theCauseIsFoundAndMendedOrNamed(String file, String before, String after)
+  void theCauseIsFoundAndFixedOrNamed(String file, String before, String after)
       throws IOException {
     String text = Files.readString(FOLDER.resolve(file + ".yaml"));
     Bundle objects = new Bundle(List.of(ParsedFile.of(file, text)), "default");

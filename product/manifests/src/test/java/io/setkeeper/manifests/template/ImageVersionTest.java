@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MongoVersionTest {
+class ImageVersionTest {
   @ParameterizedTest
   @CsvSource({
     "mongo:7,7.0",

@@ -46,7 +46,7 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
         template.sidecars().stream()
             .findFirst()
             .orElseThrow(() -> new BlockedException(RotationReason.NO_SIDECAR.with()));
-    if (!sidecar.isTold(KEY_FILE)) {
+    if (!sidecar.hasVariable(KEY_FILE)) {
       throw new BlockedException(RotationReason.ONLY_PASSWORD.with(sidecar.name()));
     }
     SecretEntry password =
@@ -61,10 +61,12 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
   }
 
   private static RotationReason withoutSecret(Container sidecar) {
-    if (PASSWORD.stream().anyMatch(sidecar::isTold)) {
+    if (PASSWORD.stream().anyMatch(sidecar::hasVariable)) {
       return RotationReason.PASSWORD_IN_STATEFUL_SET;
     }
-    return sidecar.mayBeToldMore() ? RotationReason.PASSWORD_UNKNOWN : RotationReason.NO_PASSWORD;
+    return sidecar.mayHaveMoreVariables()
+        ? RotationReason.PASSWORD_UNKNOWN
+        : RotationReason.NO_PASSWORD;
   }
 
   private static String user(Kube kube, String namespace, Container sidecar) {

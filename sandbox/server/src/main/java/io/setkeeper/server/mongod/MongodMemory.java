@@ -85,7 +85,7 @@ public final class MongodMemory {
     if (isUpgraded
         || before.isEmpty()
         || now.isEmpty()
-        || before.get().roadTo(now.get()).size() <= 1) {
+        || before.get().upgradePathTo(now.get()).size() <= 1) {
       return;
     }
     throw new Refusal(

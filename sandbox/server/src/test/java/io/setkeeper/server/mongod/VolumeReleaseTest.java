@@ -30,7 +30,7 @@ class VolumeReleaseTest {
   }
 
   @Test
-  void aReleaseThatIsTooNewIsRefusedWithTheRoad() {
+  void aReleaseThatIsTooNewIsRefusedWithTheUpgradePath() {
     assertThatThrownBy(() -> MongodMemory.check(writtenBy("5.0.7"), mongod("8.0.4")))
         .isInstanceOf(Refusal.class)
         .hasMessageContaining("written by MongoDB 5.0, which MongoDB 8.0 can't open")

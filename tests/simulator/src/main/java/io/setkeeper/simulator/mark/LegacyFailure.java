@@ -27,7 +27,7 @@ public enum LegacyFailure {
   ALL_ADDRESSES_NEW(
       12,
       "All pods restart under new addresses",
-      "allAddressesNewAtOnceIsRefusedExplainedAndMendedByAnOrder"),
+      "allAddressesNewAtOnceIsRefusedExplainedAndFixedByAnOrder"),
   AUTHENTICATION(13, "Login needs a user, the user needs a primary", Where.MONGODB),
   TLS(14, "TLS is not verified", Where.MONGODB),
   NAMESPACES(15, "Pods of other namespaces are merged into one set", Where.KUBERNETES),

@@ -250,7 +250,7 @@ class ScenariosTest {
   }
 
   @Test
-  void allAddressesNewAtOnceIsRefusedExplainedAndMendedByAnOrder() {
+  void allAddressesNewAtOnceIsRefusedExplainedAndFixedByAnOrder() {
     Story story = ofASetNamedByAddresses();
 
     List.copyOf(story.cluster().nodes().pods())
