@@ -43,6 +43,7 @@
     <module>tests/stories</module>
     <module>tests/clients</module>
     <module>tests/e2e</module>
+    <module>tests/benchmarks</module>
   </modules>
 
   <properties>
@@ -613,13 +614,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- `mvn -q -Pbenchmarks -pl tests/benchmarks -am -DskipTests package` runs the benchmarks that use JMH. -->
-      <id>benchmarks</id>
-      <modules>
-        <module>tests/benchmarks</module>
-      </modules>
     </profile>
   </profiles>
 

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>setkeeper-benchmarks</artifactId>
   <name>Setkeeper: benchmarks</name>
-  <description>Runs the benchmarks of the control loop with JMH. Only the profile benchmarks has this module.</description>
+  <description>The benchmarks of the control loop. Every build compiles them, and the profile benchmarks runs them with JMH.</description>
 
   <properties>
     <!-- A regular expression for the benchmarks to run. -->
@@ -65,34 +65,44 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>jmh</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>java</executable>
-              <classpathScope>test</classpathScope>
-              <arguments>
-                <argument>--sun-misc-unsafe-memory-access=allow</argument>
-                <argument>-classpath</argument>
-                <classpath />
-                <argument>org.openjdk.jmh.Main</argument>
-                <argument>-foe</argument>
-                <argument>true</argument>
-                <argument>-prof</argument>
-                <argument>gc</argument>
-                <argument>${benchmark}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>benchmarks</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>jmh</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                    <argument>-classpath</argument>
+                    <classpath />
+                    <argument>org.openjdk.jmh.Main</argument>
+                    <argument>-foe</argument>
+                    <argument>true</argument>
+                    <argument>-prof</argument>
+                    <argument>gc</argument>
+                    <argument>${benchmark}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
