@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Command;
 
 class CommandLineTest {
   private final StringWriter out = new StringWriter();
@@ -86,22 +87,8 @@ class CommandLineTest {
 
   @Test
   void everyVerbHasAHelp() {
-    for (String verb :
-        new String[] {
-          "up",
-          "status",
-          "explain",
-          "check",
-          "modernize",
-          "simulate",
-          "scale",
-          "rotate",
-          "delete",
-          "logs",
-          "uri",
-          "kubeconfig",
-          "down"
-        }) {
+    for (Class<?> type : Setkeeper.verbsForUsers()) {
+      String verb = type.getAnnotation(Command.class).name();
       assertThat(run(verb, "--help")).as(verb).isZero();
     }
     assertThat(out.toString()).contains("--timeout", "--watch", "--replicas", "--volumes");
