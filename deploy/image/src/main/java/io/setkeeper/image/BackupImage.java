@@ -36,14 +36,9 @@ final class BackupImage {
     FileTree.delete(root);
     Path from = order.work().resolve("jars");
     List<String> jars = Jars.of(from, Program.BACKUP.jar(order.version()));
-    for (String jar : jars) {
-      Folders.copy(from.resolve(jar), Layout.in(root, Layout.LIB).resolve(jar));
-    }
-    JavaRuntime.link(
-        List.copyOf(NeededModules.of(jars.stream().map(from::resolve).toList())),
-        Layout.in(root, Layout.JAVA));
+    Root.addProgram(order, jars, root);
+    JavaRuntime.linkFor(jars.stream().map(from::resolve).toList(), Layout.in(root, Layout.JAVA));
     Folders.write(Layout.in(root, ARGUMENTS), arguments(order));
-    Folders.copy(order.licence(), Layout.in(root, Layout.HOME + "/LICENSE"));
     Set<String> libraries = new TreeSet<>();
     if (order.base().isEmpty()) {
       libraries.addAll(MachineBase.layOut(root));
@@ -86,7 +81,7 @@ final class BackupImage {
 
   private static Set<String> libraries(Path program, Path root) {
     try {
-      return MachineBase.needed(Commands.run(List.of("ldd", program.toString())), root);
+      return MachineBase.neededBy(program, root);
     } catch (Unbuildable isStatic) {
       return Set.of();
     }

@@ -48,8 +48,7 @@ final class GivenMongod {
    */
   static Set<String> copyLibraries(Path program, Path root) throws IOException {
     Set<String> copied = new TreeSet<>();
-    String ldd = Commands.run(List.of("ldd", program.toString()));
-    for (String library : MachineBase.needed(ldd, root)) {
+    for (String library : MachineBase.neededBy(program, root)) {
       String path = Path.of(library).normalize().toString();
       Folders.copy(Path.of(library), Layout.in(root, path));
       copied.add(path);

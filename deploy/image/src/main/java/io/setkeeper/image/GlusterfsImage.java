@@ -43,14 +43,9 @@ final class GlusterfsImage {
         Dependencies.of(Sbom.read(order), Program.GLUSTERFS.jar(order.version())).stream()
             .filter(jar -> Files.exists(from.resolve(jar)))
             .toList();
-    for (String jar : jars) {
-      Folders.copy(from.resolve(jar), Layout.in(root, Layout.LIB).resolve(jar));
-    }
-    JavaRuntime.link(
-        List.copyOf(NeededModules.of(jars.stream().map(from::resolve).toList())),
-        Layout.in(root, Layout.JAVA));
+    Root.addProgram(order, jars, root);
+    JavaRuntime.linkFor(jars.stream().map(from::resolve).toList(), Layout.in(root, Layout.JAVA));
     Folders.write(Layout.in(root, Layout.FLAGS), String.join("\n", flags()) + "\n");
-    Folders.copy(order.licence(), Layout.in(root, Layout.HOME + "/LICENSE"));
     Set<String> libraries = new TreeSet<>(nsenter(root));
     if (order.base().isEmpty()) {
       libraries.addAll(MachineBase.layOut(root));
@@ -79,8 +74,7 @@ final class GlusterfsImage {
     }
     Folders.copy(program, Layout.in(root, NSENTER));
     Set<String> copied = new TreeSet<>();
-    for (String library :
-        MachineBase.needed(Commands.run(List.of("ldd", program.toString())), root)) {
+    for (String library : MachineBase.neededBy(program, root)) {
       if (!Path.of(library).getFileName().toString().matches("(libc|ld-linux.*)\\.so\\.\\d+")) {
         Folders.copy(Path.of(library), Layout.in(root, library));
         copied.add(library);

@@ -54,4 +54,9 @@ public final class JavaRuntime {
     }
     return said.toString();
   }
+
+  /** Creates a runtime with the modules that these jars need. */
+  public static void linkFor(List<Path> jars, Path folder) throws IOException {
+    link(List.copyOf(NeededModules.of(jars)), folder);
+  }
 }

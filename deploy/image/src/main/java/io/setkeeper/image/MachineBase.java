@@ -3,11 +3,12 @@ package io.setkeeper.image;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * The replacement for a base image: this machine's C library and loader, and the few files that the
@@ -68,7 +69,7 @@ final class MachineBase {
     Set<String> libraries = new TreeSet<>();
     for (Path file : Folders.everything(root)) {
       if (Files.isRegularFile(file) && isElf(file)) {
-        libraries.addAll(needed(Commands.run(List.of("ldd", file.toString())), root));
+        libraries.addAll(neededBy(file, root));
       }
     }
     libraries.stream()
@@ -81,26 +82,24 @@ final class MachineBase {
     return libraries;
   }
 
-  private static Stream<String> paths(String ldd) {
-    return ldd.lines().flatMap(line -> PATH.matcher(line).results().map(result -> result.group(1)));
-  }
-
   /** Returns the machine's libraries that ldd names, except those that are already in the root. */
   static Set<String> needed(String ldd, Path root) {
-    Set<String> found = new TreeSet<>();
-    paths(ldd).filter(path -> !Path.of(path).startsWith(root)).forEach(found::add);
-    return found;
+    return ldd.lines()
+        .flatMap(line -> PATH.matcher(line).results())
+        .map(result -> result.group(1))
+        .filter(path -> !Path.of(path).startsWith(root))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns whether a file is a program or a library for Linux. */
   static boolean isElf(Path file) throws IOException {
     try (var in = Files.newInputStream(file)) {
-      byte[] start = in.readNBytes(4);
-      return start.length == 4
-          && start[0] == 0x7f
-          && start[1] == 'E'
-          && start[2] == 'L'
-          && start[3] == 'F';
+      return Arrays.equals(in.readNBytes(4), new byte[] {0x7f, 'E', 'L', 'F'});
     }
+  }
+
+  /** Returns the libraries that ldd lists for a program, except for those below the root. */
+  static Set<String> neededBy(Path program, Path root) {
+    return needed(Commands.run(List.of("ldd", program.toString())), root);
   }
 }

@@ -23,11 +23,7 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
     JavaRuntime.link(program.modules(), Layout.in(root, Layout.JAVA));
     List<String> flags = Flags.of(order, program);
     Folders.write(Layout.in(root, Layout.FLAGS), String.join("\n", flags) + "\n");
-    for (String jar : jars) {
-      Folders.copy(
-          order.work().resolve("jars").resolve(jar), Layout.in(root, Layout.LIB).resolve(jar));
-    }
-    Folders.copy(order.licence(), Layout.in(root, Layout.HOME + "/LICENSE"));
+    addProgram(order, jars, root);
     if (program == Program.STANDIN) {
       MongodLauncher.layOut(root, jars.getFirst(), flags, order.work().resolve("launcher"));
       Files.createDirectories(Layout.in(root, "/data/db"));
@@ -57,5 +53,14 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
   /** Returns the path of the cache. */
   Path cache() {
     return Layout.in(folder, Layout.CACHE);
+  }
+
+  /** Copies the jars of a program and its licence into a file system. */
+  static void addProgram(Order order, List<String> jars, Path root) throws IOException {
+    Path from = order.work().resolve("jars");
+    for (String jar : jars) {
+      Folders.copy(from.resolve(jar), Layout.in(root, Layout.LIB).resolve(jar));
+    }
+    Folders.copy(order.licence(), Layout.in(root, Layout.HOME + "/LICENSE"));
   }
 }

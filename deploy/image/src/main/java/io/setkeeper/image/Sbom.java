@@ -39,7 +39,7 @@ final class Sbom {
               .formatted(order.work().resolve("bom.json"), missing));
     }
     components.add(runtime());
-    root.libraries().forEach(library -> components.add(file(library)));
+    root.libraries().forEach(path -> components.addObject().put("type", "file").put("name", path));
     bom.set("components", components);
     bom.set("dependencies", dependencies(bom.path("dependencies"), refs));
     subject(order, root, bom);
@@ -49,17 +49,13 @@ final class Sbom {
 
   /** Reads the build's own list, which has the jars of all images. */
   static ObjectNode read(Order order) {
-    return (ObjectNode) JSON.readTree(required(order).toFile());
-  }
-
-  private static Path required(Order order) {
     Path file = order.work().resolve("bom.json");
     if (!Files.exists(file)) {
       throw new Unbuildable(
           "%s is not there: the plugin that makes it does nothing offline. Build without mvn's -o"
               .formatted(file));
     }
-    return file;
+    return (ObjectNode) JSON.readTree(file.toFile());
   }
 
   /** The file name of a jar in the list. */
@@ -90,25 +86,17 @@ final class Sbom {
     return runtime;
   }
 
-  private static ObjectNode file(String library) {
-    ObjectNode file = JSON.createObjectNode();
-    file.put("type", "file");
-    file.put("name", library);
-    return file;
-  }
-
   private static ArrayNode dependencies(JsonNode all, Set<String> refs) {
     ArrayNode kept = JSON.createArrayNode();
     for (JsonNode dependency : all) {
       if (refs.contains(dependency.path("ref").asString(""))) {
         ObjectNode copy = kept.addObject().put("ref", dependency.path("ref").asString(""));
-        ArrayNode on = JSON.createArrayNode();
+        ArrayNode on = copy.putArray("dependsOn");
         for (JsonNode ref : dependency.path("dependsOn")) {
           if (refs.contains(ref.asString(""))) {
             on.add(ref);
           }
         }
-        copy.set("dependsOn", on);
       }
     }
     return kept;

@@ -2,8 +2,6 @@ package io.setkeeper.image;
 
 import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,10 +44,8 @@ final class Tarball {
 
   private static void copy(Path file, Path fresh, JsonNode index, JsonNode forDocker)
       throws IOException {
-    try (InputStream in = Files.newInputStream(file);
-        TarArchiveInputStream from = new TarArchiveInputStream(in);
-        OutputStream out = Files.newOutputStream(fresh);
-        TarArchiveOutputStream to = new TarArchiveOutputStream(out)) {
+    try (TarArchiveInputStream from = new TarArchiveInputStream(Files.newInputStream(file));
+        TarArchiveOutputStream to = new TarArchiveOutputStream(Files.newOutputStream(fresh))) {
       for (TarArchiveEntry entry = from.getNextEntry();
           entry != null;
           entry = from.getNextEntry()) {
@@ -67,8 +63,7 @@ final class Tarball {
   /** Returns the entries that may be JSON documents, judged by their first byte. */
   private static Map<String, byte[]> documents(Path file) throws IOException {
     Map<String, byte[]> documents = new TreeMap<>();
-    try (InputStream in = Files.newInputStream(file);
-        TarArchiveInputStream from = new TarArchiveInputStream(in)) {
+    try (TarArchiveInputStream from = new TarArchiveInputStream(Files.newInputStream(file))) {
       for (TarArchiveEntry entry = from.getNextEntry();
           entry != null;
           entry = from.getNextEntry()) {

@@ -3,7 +3,6 @@ package io.setkeeper.release;
 import io.setkeeper.image.Folders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,9 +55,7 @@ final class DebianPackage {
       add(ar, order, "debian-binary", "2.0\n".getBytes(StandardCharsets.US_ASCII));
       add(ar, order, "control.tar.gz", control.toByteArray());
       ar.putArchiveEntry(entry(order, "data.tar.gz", Files.size(data)));
-      try (InputStream in = Files.newInputStream(data)) {
-        in.transferTo(ar);
-      }
+      Files.copy(data, ar);
       ar.closeArchiveEntry();
     }
     Files.delete(data);

@@ -3,7 +3,6 @@ package io.setkeeper.release;
 import io.setkeeper.image.Commands;
 import io.setkeeper.image.Folders;
 import io.setkeeper.image.JavaRuntime;
-import io.setkeeper.image.NeededModules;
 import io.setkeeper.image.Unbuildable;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
@@ -13,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The unpacked release, in a folder. */
-final class Layout {
+record Layout(Order order, Path root) {
   /** The folder in the working folder. {@code .build/build.sh} knows it too. */
   static final String FOLDER = "setkeeper";
 
@@ -21,23 +20,11 @@ final class Layout {
   private static final List<String> FROM_CHECKOUT =
       List.of("LICENSE", "deploy/chart", "deploy/glusterfs", "deploy/manifests", "deploy/overlays");
 
-  private final Order order;
-  private final Path root;
-
-  private Layout(Order order, Path root) {
-    this.order = order;
-    this.root = root;
-  }
-
   /** Lays out the release without a Java runtime. */
   static Layout of(Order order) throws IOException {
     Layout layout = new Layout(order, order.work().resolve(FOLDER));
     layout.program();
     return layout;
-  }
-
-  Path root() {
-    return root;
   }
 
   private void program() throws IOException {
@@ -73,7 +60,7 @@ final class Layout {
   /** Adds the Java runtime, and the class caches, which only this runtime can use. */
   void addRuntime() throws IOException {
     Path java = root.resolve("java");
-    JavaRuntime.link(List.copyOf(NeededModules.of(jars())), java);
+    JavaRuntime.linkFor(jars(), java);
     Folders.setAge(java, order.time());
     String said = run(java, "train", "--built-at=" + order.time(), "--aot=yes");
     if (!Files.exists(root.resolve("aot"))) {

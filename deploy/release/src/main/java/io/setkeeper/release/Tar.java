@@ -11,12 +11,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.zip.Deflater;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
-import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
 /**
  * A compressed tar archive. All of its files belong to root and have one modification time, so the
@@ -36,11 +34,9 @@ final class Tar implements AutoCloseable {
   }
 
   static Tar to(OutputStream out, Instant time) throws IOException {
-    GzipParameters gzip = new GzipParameters();
-    gzip.setCompressionLevel(Deflater.DEFAULT_COMPRESSION);
     TarArchiveOutputStream tar =
         new TarArchiveOutputStream(
-            new GzipCompressorOutputStream(out, gzip), StandardCharsets.UTF_8.name());
+            new GzipCompressorOutputStream(out), StandardCharsets.UTF_8.name());
     tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
     return new Tar(tar, time);
   }
