@@ -23,7 +23,7 @@ import org.bson.types.ObjectId;
  * it would make the lock of a person look like that of a backup that has died. So a mark without a
  * lock and without a holder is deleted.
  */
-public final class BackupLock {
+public record BackupLock(Member member) {
   /** The application name of the holder's connections. */
   public static final String HOLDER = "setkeeper-backup-lock";
 
@@ -35,8 +35,6 @@ public final class BackupLock {
 
   /** The marks are on this member only, whatever the set's default write concern is. */
   private static final BsonDocument HERE = new BsonDocument("w", new BsonInt32(1));
-
-  private final Member member;
 
   /** The connection to the member. */
   @FunctionalInterface
@@ -57,11 +55,6 @@ public final class BackupLock {
     HELD,
     /** A backup that does not run any more has locked it. */
     ABANDONED
-  }
-
-  /** The lock of a member. */
-  public BackupLock(Member member) {
-    this.member = member;
   }
 
   /** Whether a backup has locked the member. Deletes the mark of a lock that is gone. */

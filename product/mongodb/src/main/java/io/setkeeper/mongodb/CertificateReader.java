@@ -69,12 +69,7 @@ final class CertificateReader {
   private static Optional<String> authority(
       X509Certificate own, List<Certificate> chain, Set<TrustAnchor> trusted) {
     try {
-      X509CertSelector target = new X509CertSelector();
-      target.setCertificate(own);
-      PKIXBuilderParameters parameters = new PKIXBuilderParameters(trusted, target);
-      parameters.setRevocationEnabled(false);
-      parameters.addCertStore(
-          CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+      PKIXBuilderParameters parameters = pathTo(own, chain, trusted);
       if (own.getNotAfter().toInstant().isBefore(Instant.now())) {
         parameters.setDate(own.getNotAfter());
       }
@@ -107,5 +102,18 @@ final class CertificateReader {
 
   private static String sha256(byte[] bytes) throws GeneralSecurityException {
     return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+  }
+
+  /** The search for a path from a trusted CA to a certificate. It ignores revocations. */
+  static PKIXBuilderParameters pathTo(
+      X509Certificate own, List<? extends Certificate> known, Set<TrustAnchor> trusted)
+      throws GeneralSecurityException {
+    X509CertSelector target = new X509CertSelector();
+    target.setCertificate(own);
+    PKIXBuilderParameters parameters = new PKIXBuilderParameters(trusted, target);
+    parameters.setRevocationEnabled(false);
+    parameters.addCertStore(
+        CertStore.getInstance("Collection", new CollectionCertStoreParameters(known)));
+    return parameters;
   }
 }

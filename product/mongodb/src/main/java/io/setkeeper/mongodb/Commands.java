@@ -1,7 +1,10 @@
 package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
+import io.setkeeper.core.reconcile.Outcome;
+import java.util.function.Function;
 import org.bson.BsonDocument;
+import org.bson.BsonInt32;
 
 /** The command interface of one mongod. */
 interface Commands {
@@ -12,6 +15,11 @@ interface Commands {
    */
   BsonDocument ask(String database, BsonDocument command);
 
+  /** Sends such a command without arguments to the database admin. */
+  default BsonDocument ask(String command) {
+    return ask("admin", new BsonDocument(command, new BsonInt32(1)));
+  }
+
   /**
    * Sends a command that changes something. It may take as long as its own time-out says.
    *
@@ -19,9 +27,14 @@ interface Commands {
    */
   BsonDocument execute(String database, BsonDocument command);
 
-  /** Sends such a command to the database admin. */
-  default BsonDocument execute(BsonDocument command) {
-    return execute("admin", command);
+  /** Sends such a command to the database admin. The function says what a failure means. */
+  default Outcome attempt(BsonDocument command, Function<MongoException, Outcome> failure) {
+    try {
+      execute("admin", command);
+      return new Outcome.Done();
+    } catch (MongoException e) {
+      return failure.apply(e);
+    }
   }
 
   /**

@@ -9,7 +9,6 @@ import java.util.Optional;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
-import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.BsonValue;
 
@@ -33,7 +32,7 @@ final class CompatibilityCommands {
    */
   static Optional<Compatibility> ask(Commands mongod, BsonDocument config) {
     try {
-      BsonDocument build = mongod.ask("admin", new BsonDocument("buildInfo", new BsonInt32(1)));
+      BsonDocument build = mongod.ask("buildInfo");
       return Replies.text(build, "version")
           .flatMap(MongoVersion::parse)
           .flatMap(release -> of(release, documents(mongod), config));
@@ -100,11 +99,6 @@ final class CompatibilityCommands {
     if (to.isSince(7, 0)) {
       command.append("confirm", BsonBoolean.TRUE);
     }
-    try {
-      mongod.execute(command);
-      return new Outcome.Done();
-    } catch (MongoException e) {
-      return Failures.outcome(e);
-    }
+    return mongod.attempt(command, Failures::outcome);
   }
 }

@@ -2,14 +2,10 @@ package io.setkeeper.mongodb;
 
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilder;
-import java.security.cert.CertStore;
-import java.security.cert.CollectionCertStoreParameters;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.TrustAnchor;
-import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
@@ -80,16 +76,10 @@ public final class MemberCertificate {
     if (roots.isEmpty()) {
       return Optional.of("the CA's file has no root CA, and mongod needs it to check certificates");
     }
-    X509CertSelector target = new X509CertSelector();
-    target.setCertificate(own);
-    PKIXBuilderParameters parameters = new PKIXBuilderParameters(roots, target);
-    parameters.setRevocationEnabled(false);
+    List<X509Certificate> known = Stream.concat(chain.stream(), trusted.stream()).toList();
+    PKIXBuilderParameters parameters = CertificateReader.pathTo(own, known, roots);
     Instant end = own.getNotAfter().toInstant();
     parameters.setDate(Date.from(now.isAfter(end) ? end : now));
-    List<X509Certificate> known = new ArrayList<>(chain);
-    known.addAll(trusted);
-    parameters.addCertStore(
-        CertStore.getInstance("Collection", new CollectionCertStoreParameters(known)));
     try {
       var _ = CertPathBuilder.getInstance("PKIX").build(parameters);
       return Optional.empty();

@@ -61,7 +61,7 @@ final class MongodProbe {
   private Mongod state() {
     BsonDocument status;
     try {
-      status = commands.ask("admin", command("replSetGetStatus"));
+      status = commands.ask("replSetGetStatus");
     } catch (MongoException e) {
       return switch (Failures.answered(e) ? e.getCode() : 0) {
         case ErrorCodes.NOT_YET_INITIALIZED -> withoutConfig();
@@ -74,9 +74,9 @@ final class MongodProbe {
 
   private Mongod member(BsonDocument status) {
     int self = Replies.selfId(status).orElse(-1);
-    BsonDocument hello = commands.ask("admin", command("hello"));
+    BsonDocument hello = commands.ask("hello");
     boolean writable = Replies.flag(hello, "isWritablePrimary");
-    BsonDocument getConfig = command("replSetGetConfig");
+    BsonDocument getConfig = new BsonDocument("replSetGetConfig", new BsonInt32(1));
     if (writable) {
       getConfig.append("commitmentStatus", BsonBoolean.TRUE);
     }
@@ -151,9 +151,5 @@ final class MongodProbe {
         .empty()
         .<Mongod>map(empty -> new Mongod.Uninitiated(empty, Optional.empty()))
         .orElseGet(() -> new Mongod.Unknown(UNKNOWN_CONTENTS, false));
-  }
-
-  private static BsonDocument command(String name) {
-    return new BsonDocument(name, new BsonInt32(1));
   }
 }

@@ -26,13 +26,9 @@ final class ReplSetCommands {
   private ReplSetCommands() {}
 
   static Outcome initiate(Commands mongod, ReplicaSetConfig config, boolean configServer) {
-    try {
-      mongod.execute(
-          new BsonDocument("replSetInitiate", ConfigDocuments.initial(config, configServer)));
-      return new Outcome.Done();
-    } catch (MongoException e) {
-      return Failures.outcome(e);
-    }
+    BsonDocument command =
+        new BsonDocument("replSetInitiate", ConfigDocuments.initial(config, configServer));
+    return mongod.attempt(command, Failures::outcome);
   }
 
   static Outcome reconfig(Commands mongod, ReplicaSetConfig from, ReplicaSetConfig to) {
@@ -64,9 +60,7 @@ final class ReplSetCommands {
   }
 
   private static BsonDocument config(Commands mongod) {
-    return mongod
-        .ask("admin", new BsonDocument("replSetGetConfig", new BsonInt32(1)))
-        .getDocument("config");
+    return mongod.ask("replSetGetConfig").getDocument("config");
   }
 
   private static Outcome unreadable(MongoException e) {
@@ -94,24 +88,19 @@ final class ReplSetCommands {
           new BsonInt64(Math.max(to.version().version(), Replies.integer(next, "version", 1))));
       command.append("force", BsonBoolean.TRUE);
     }
-    try {
-      mongod.execute(command.append("maxTimeMS", new BsonInt64(RECONFIG.toMillis())));
-      return new Outcome.Done();
-    } catch (MongoException e) {
-      return Failures.reconfigOutcome(e);
-    }
+    command.append("maxTimeMS", new BsonInt64(RECONFIG.toMillis()));
+    return mongod.attempt(command, Failures::reconfigOutcome);
   }
 
   /** Makes the mongod run for election. It answers 125 if it lost (recorded). */
   static Outcome stepUp(Commands mongod) {
-    try {
-      mongod.execute(new BsonDocument("replSetStepUp", new BsonInt32(1)));
-      return new Outcome.Done();
-    } catch (MongoException e) {
-      return e.getCode() == ErrorCodes.COMMAND_FAILED
-          ? new Outcome.Stale("the election was lost: " + Failures.words(e))
-          : Failures.outcome(e);
-    }
+    BsonDocument command = new BsonDocument("replSetStepUp", new BsonInt32(1));
+    return mongod.attempt(
+        command,
+        e ->
+            e.getCode() == ErrorCodes.COMMAND_FAILED
+                ? new Outcome.Stale("the election was lost: " + Failures.words(e))
+                : Failures.outcome(e));
   }
 
   /**
@@ -119,16 +108,15 @@ final class ReplSetCommands {
    * caught up.
    */
   static Outcome stepDown(Commands mongod) {
-    try {
-      mongod.execute(
-          new BsonDocument("replSetStepDown", new BsonInt32(STEP_DOWN_SECONDS))
-              .append("secondaryCatchUpPeriodSecs", new BsonInt32(CATCH_UP_SECONDS)));
-      return new Outcome.Done();
-    } catch (MongoException e) {
-      return e.getCode() == ErrorCodes.EXCEEDED_TIME_LIMIT
-          ? new Outcome.Refused("no electable secondary caught up: " + Failures.words(e))
-          : Failures.outcome(e);
-    }
+    BsonDocument command =
+        new BsonDocument("replSetStepDown", new BsonInt32(STEP_DOWN_SECONDS))
+            .append("secondaryCatchUpPeriodSecs", new BsonInt32(CATCH_UP_SECONDS));
+    return mongod.attempt(
+        command,
+        e ->
+            e.getCode() == ErrorCodes.EXCEEDED_TIME_LIMIT
+                ? new Outcome.Refused("no electable secondary caught up: " + Failures.words(e))
+                : Failures.outcome(e));
   }
 
   /**
@@ -138,26 +126,22 @@ final class ReplSetCommands {
    */
   static Outcome freeze(Commands mongod, Duration period) {
     BsonInt64 seconds = new BsonInt64(period.toSeconds());
-    try {
-      mongod.execute(new BsonDocument("replSetFreeze", seconds));
-      return new Outcome.Done();
-    } catch (MongoException e) {
-      if (e.getCode() != ErrorCodes.NOT_SECONDARY) {
-        return Failures.outcome(e);
-      }
-      return period.isZero() ? new Outcome.Done() : forceDown(mongod, seconds);
-    }
+    BsonDocument command = new BsonDocument("replSetFreeze", seconds);
+    return mongod.attempt(
+        command,
+        e -> {
+          if (e.getCode() != ErrorCodes.NOT_SECONDARY) {
+            return Failures.outcome(e);
+          }
+          return period.isZero() ? new Outcome.Done() : forceDown(mongod, seconds);
+        });
   }
 
   private static Outcome forceDown(Commands mongod, BsonInt64 seconds) {
-    try {
-      mongod.execute(
-          new BsonDocument("replSetStepDown", seconds)
-              .append("secondaryCatchUpPeriodSecs", new BsonInt32(0))
-              .append("force", BsonBoolean.TRUE));
-      return new Outcome.Done();
-    } catch (MongoException e) {
-      return Failures.outcome(e);
-    }
+    BsonDocument command =
+        new BsonDocument("replSetStepDown", seconds)
+            .append("secondaryCatchUpPeriodSecs", new BsonInt32(0))
+            .append("force", BsonBoolean.TRUE);
+    return mongod.attempt(command, Failures::outcome);
   }
 }

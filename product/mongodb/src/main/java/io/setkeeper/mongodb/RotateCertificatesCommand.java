@@ -1,7 +1,5 @@
 package io.setkeeper.mongodb;
 
-import com.mongodb.MongoCommandException;
-import com.mongodb.MongoException;
 import io.setkeeper.core.reconcile.Outcome;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
@@ -18,15 +16,12 @@ final class RotateCertificatesCommand {
   private RotateCertificatesCommand() {}
 
   static Outcome rotate(Commands mongod) {
-    try {
-      mongod.execute(new BsonDocument("rotateCertificates", new BsonInt32(1)));
-      return new Outcome.Done();
-    } catch (MongoCommandException e) {
-      return e.getErrorCode() == ErrorCodes.COMMAND_NOT_FOUND
-          ? new Outcome.Refused("MongoDB reads new certificates without a restart from 5.0 on")
-          : Failures.outcome(e);
-    } catch (MongoException e) {
-      return Failures.outcome(e);
-    }
+    return mongod.attempt(
+        new BsonDocument("rotateCertificates", new BsonInt32(1)),
+        e ->
+            e.getCode() == ErrorCodes.COMMAND_NOT_FOUND
+                ? new Outcome.Refused(
+                    "MongoDB reads new certificates without a restart from 5.0 on")
+                : Failures.outcome(e));
   }
 }

@@ -2,7 +2,6 @@ package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
 import org.bson.BsonDocument;
-import org.bson.BsonInt32;
 
 /**
  * A probe of a mongod's replica-set name. A member's {@code hello} has it. Any other mongod has it
@@ -18,7 +17,7 @@ final class SetNameProbe {
   /** Probes a mongod. */
   static SetName ask(Commands mongod) {
     try {
-      BsonDocument hello = mongod.ask("admin", new BsonDocument("hello", new BsonInt32(1)));
+      BsonDocument hello = mongod.ask("hello");
       return Replies.text(hello, "setName")
           .<SetName>map(SetName.Known::new)
           .orElseGet(() -> byOptions(mongod));
@@ -29,8 +28,7 @@ final class SetNameProbe {
 
   private static SetName byOptions(Commands mongod) {
     try {
-      BsonDocument reply =
-          mongod.ask("admin", new BsonDocument("getCmdLineOpts", new BsonInt32(1)));
+      BsonDocument reply = mongod.ask("getCmdLineOpts");
       return Replies.document(reply, "parsed")
           .flatMap(options -> Replies.document(options, "replication"))
           .flatMap(

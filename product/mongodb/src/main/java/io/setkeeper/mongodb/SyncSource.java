@@ -5,7 +5,6 @@ import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.HostPort;
 import java.util.Optional;
 import org.bson.BsonDocument;
-import org.bson.BsonInt32;
 import org.bson.BsonString;
 
 /** The member whose oplog a secondary reads. */
@@ -20,8 +19,7 @@ final class SyncSource {
    */
   static Optional<Outcome> change(Commands secondary, int from, HostPort to) {
     try {
-      BsonDocument status =
-          secondary.ask("admin", new BsonDocument("replSetGetStatus", new BsonInt32(1)));
+      BsonDocument status = secondary.ask("replSetGetStatus");
       if (Replies.integer(status, "syncSourceId", -1) != from) {
         return Optional.empty();
       }

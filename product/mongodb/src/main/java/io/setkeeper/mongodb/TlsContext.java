@@ -110,7 +110,7 @@ record TlsContext(SSLContext context, TlsSettings settings, List<Long> written) 
     if (store.isEmpty()) {
       return null;
     }
-    TrustManagerFactory factory = trustManagers();
+    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
     factory.init(store.get());
     return factory.getTrustManagers();
   }
@@ -126,13 +126,9 @@ record TlsContext(SSLContext context, TlsSettings settings, List<Long> written) 
     parameters.setRevocationEnabled(true);
     parameters.addCertStore(
         CertStore.getInstance("Collection", new CollectionCertStoreParameters(crls(crl))));
-    TrustManagerFactory factory = trustManagers();
+    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
     factory.init(new CertPathTrustManagerParameters(parameters));
     return factory.getTrustManagers();
-  }
-
-  private static TrustManagerFactory trustManagers() throws GeneralSecurityException {
-    return TrustManagerFactory.getInstance("PKIX");
   }
 
   private static KeyStore emptyStore() throws GeneralSecurityException, IOException {

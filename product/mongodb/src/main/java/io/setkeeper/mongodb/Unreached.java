@@ -11,8 +11,7 @@ final class Unreached extends MongoException {
   private final boolean overTls;
 
   Unreached(Throwable error, boolean overTls, MongoTimeoutException timeout) {
-    super(CLIENT_SIDE, String.valueOf(error.getMessage()), error);
-    this.overTls = overTls;
+    this(error, overTls);
     addSuppressed(timeout);
   }
 

@@ -6,7 +6,6 @@ import java.util.List;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
-import org.bson.BsonInt32;
 import org.bson.BsonInt64;
 import org.bson.BsonString;
 
@@ -26,11 +25,11 @@ final class Users {
     try {
       // This command makes the connection log in. Only then is it known whether the mongod accepts
       // the user.
-      mongod.ask("admin", new BsonDocument("replSetGetStatus", new BsonInt32(1)));
+      mongod.ask("replSetGetStatus");
       if (!mongod.isGuest() && !mongod.isPeer()) {
         return new Outcome.Done();
       }
-      BsonDocument hello = mongod.ask("admin", new BsonDocument("hello", new BsonInt32(1)));
+      BsonDocument hello = mongod.ask("hello");
       if (!Replies.flag(hello, "isWritablePrimary")) {
         return new Outcome.Stale("it is not the writable primary yet, which a new user needs");
       }
@@ -49,14 +48,12 @@ final class Users {
                   .formatted(credentials)
               + " localhost exception, or set a user in admin with a password");
     }
-    try {
-      mongod.execute(command(credentials));
-      return new Outcome.Done();
-    } catch (MongoException e) {
-      return e.getCode() == ErrorCodes.USER_ALREADY_EXISTS
-          ? new Outcome.Stale(Failures.words(e))
-          : Failures.outcome(e);
-    }
+    return mongod.attempt(
+        command(credentials),
+        e ->
+            e.getCode() == ErrorCodes.USER_ALREADY_EXISTS
+                ? new Outcome.Stale(Failures.words(e))
+                : Failures.outcome(e));
   }
 
   /**

@@ -11,15 +11,9 @@ import org.bson.BsonInt32;
 import org.bson.BsonString;
 
 /** The contents of a mongod's volume, as far as they can be read without a set. */
-final class VolumeContents {
+record VolumeContents(Commands commands) {
   /** The databases that every mongod creates itself. */
   private static final Set<String> OWN_DATABASES = Set.of("admin", "config", "local");
-
-  private final Commands commands;
-
-  VolumeContents(Commands commands) {
-    this.commands = commands;
-  }
 
   /** The config in {@code local.system.replset}, with everything that replSetGetConfig hides. */
   Optional<BsonDocument> config() {
@@ -28,9 +22,13 @@ final class VolumeContents {
 
   /** The optime of the last entry in the oplog; {@link OpTime#NONE} if there is none. */
   OpTime written() {
-    return first(
-            new BsonDocument("find", new BsonString("oplog.rs"))
-                .append("sort", new BsonDocument("$natural", new BsonInt32(-1))))
+    return oplogEntry(-1);
+  }
+
+  /** The oldest entry of the oplog for the order 1, and the newest one for -1. */
+  OpTime oplogEntry(int order) {
+    BsonDocument sort = new BsonDocument("$natural", new BsonInt32(order));
+    return first(new BsonDocument("find", new BsonString("oplog.rs")).append("sort", sort))
         .map(Replies::opTime)
         .orElse(OpTime.NONE);
   }

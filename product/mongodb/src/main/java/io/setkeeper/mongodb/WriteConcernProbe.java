@@ -10,15 +10,9 @@ import org.bson.BsonInt32;
 import org.bson.BsonString;
 
 /** A probe of what a primary does with writes whose clients name no write concern. */
-final class WriteConcernProbe {
+record WriteConcernProbe(Commands commands) {
   /** The {@code maxWireVersion} of 5.0, the first release whose default depends on the config. */
   private static final int WIRE_5_0 = 13;
-
-  private final Commands commands;
-
-  WriteConcernProbe(Commands commands) {
-    this.commands = commands;
-  }
 
   /**
    * @param hello the primary's reply to hello
@@ -38,8 +32,7 @@ final class WriteConcernProbe {
       return Source.FIXED;
     }
     try {
-      BsonDocument reply =
-          commands.ask("admin", new BsonDocument("getDefaultRWConcern", new BsonInt32(1)));
+      BsonDocument reply = commands.ask("getDefaultRWConcern");
       return Replies.text(reply, "defaultWriteConcernSource").filter("implicit"::equals).isPresent()
           ? Source.CONFIG
           : Source.FIXED;

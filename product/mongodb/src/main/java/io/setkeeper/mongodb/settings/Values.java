@@ -65,10 +65,9 @@ public record Values<T>(String words, boolean secret, Function<String, Optional<
 
   /** A whole number of seconds between two limits. */
   public static Values<Duration> seconds(int least, int most) {
+    Values<Integer> number = number(least, most);
     return new Values<>(
-        "a whole number from %d to %d".formatted(least, most),
-        false,
-        text -> number(text).filter(n -> n >= least && n <= most).map(n -> Duration.ofSeconds(n)));
+        number.words, false, text -> number.read.apply(text).map(Duration::ofSeconds));
   }
 
   /** One of several words. */
