@@ -36,9 +36,7 @@ public record DesiredMembers(List<Wanted> members) {
     ReplicaSetConfig config = withEverybodyWanted(new PrimaryView(snapshot, set, own, policy));
     // The same set, as if it had all these members already. The rules decide the rest.
     PrimaryView end = new PrimaryView(snapshot, set, own.with(config), policy);
-    List<Member> holders =
-        VoteAssignment.holders(
-            end, end.podMembers().stream().filter(m -> VoteAssignment.isManaged(end, m)).toList());
+    List<Member> holders = VoteAssignment.holders(end, VoteAssignment.managed(end));
     return new DesiredMembers(
         config.members().stream().map(m -> wanted(end, holders.contains(m), m)).toList());
   }

@@ -42,13 +42,11 @@ final class ElectableSecondaries {
           new Decision.Act(new Action.StepDown(), Reason.of(rule, "Stepping down: " + what, why)));
     }
     return Optional.of(
-        new Decision.Act(
-            new Action.Reconfig(view.config(), next),
-            Reason.of(
-                    rule,
-                    "Setting the priority of members that can't stay primary to 0",
-                    "this primary steps down next, and its successor must be able to stay: " + what)
-                .with(view.quorum(), view.quorumOf(next))));
+        view.reconfig(
+            next,
+            rule,
+            "Setting the priority of members that can't stay primary to 0",
+            "this primary steps down next, and its successor must be able to stay: " + what));
   }
 
   /** Waits, because no member can take over. */

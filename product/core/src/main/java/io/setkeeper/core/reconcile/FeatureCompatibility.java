@@ -34,16 +34,8 @@ import java.util.Optional;
  *
  * <p>The sidecar never lowers the FCV: mongod may have to drop data for that.
  */
-final class FeatureCompatibility {
+record FeatureCompatibility(PrimaryView view, Compatibility now) {
   private static final String RULE = "feature-compatibility";
-
-  private final PrimaryView view;
-  private final Compatibility now;
-
-  private FeatureCompatibility(PrimaryView view, Compatibility now) {
-    this.view = view;
-    this.now = now;
-  }
 
   /** What to do about an order for the FCV. Only asked when the set is whole. */
   static Optional<Decision> ordered(PrimaryView view, Instant time) {

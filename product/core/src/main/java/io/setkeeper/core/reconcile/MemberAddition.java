@@ -109,16 +109,14 @@ final class MemberAddition {
     }
     ReplicaSetConfig config = view.config().plus(added);
     String how = data.isEmpty() ? "as an arbiter" : "without a vote";
-    return new Decision.Act(
-        new Action.Reconfig(view.config(), config),
-        Reason.of(
-                RULE,
-                "Adding %s %s"
-                    .formatted(next.stream().map(Pod::name).collect(Collectors.joining(", ")), how),
-                next.size() == 1
-                    ? "the StatefulSet wants it, and its mongod answers and has no other data"
-                    : "the StatefulSet wants them, and their mongods answer and have no other data")
-            .with(view.quorum(), view.quorumOf(config)));
+    return view.reconfig(
+        config,
+        RULE,
+        "Adding %s %s"
+            .formatted(next.stream().map(Pod::name).collect(Collectors.joining(", ")), how),
+        next.size() == 1
+            ? "the StatefulSet wants it, and its mongod answers and has no other data"
+            : "the StatefulSet wants them, and their mongods answer and have no other data");
   }
 
   private static boolean isArbiter(PrimaryView view, Pod pod) {

@@ -111,12 +111,10 @@ final class MemberAttributes {
   }
 
   private static Decision reconfig(PrimaryView view, ReplicaSetConfig next) {
-    return new Decision.Act(
-        new Action.Reconfig(view.config(), next),
-        Reason.of(
-                RULE,
-                "Changing " + String.join("; ", ConfigDiff.between(view.config(), next)),
-                "the StatefulSet's annotations or the nodes' zones say so")
-            .with(view.quorum(), view.quorumOf(next)));
+    return view.reconfig(
+        next,
+        RULE,
+        "Changing " + String.join("; ", ConfigDiff.between(view.config(), next)),
+        "the StatefulSet's annotations or the nodes' zones say so");
   }
 }

@@ -84,10 +84,7 @@ final class MemberRemoval {
 
   private static Decision remove(PrimaryView view, Member member) {
     ReplicaSetConfig next = view.config().without(m -> m.id() == member.id());
-    return new Decision.Act(
-        new Action.Reconfig(view.config(), next),
-        Reason.of(RULE, "Removing " + view.name(member), why(view, member))
-            .with(view.quorum(), view.quorumOf(next)));
+    return view.reconfig(next, RULE, "Removing " + view.name(member), why(view, member));
   }
 
   private static String why(PrimaryView view, Member member) {

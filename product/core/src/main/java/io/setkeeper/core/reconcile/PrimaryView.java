@@ -80,6 +80,12 @@ final class PrimaryView {
     return Quorum.of(next, own, this::stays);
   }
 
+  /** The decision to install a config. Its reason has the quorum before and after. */
+  Decision reconfig(ReplicaSetConfig next, String rule, String what, String why) {
+    Reason reason = Reason.of(rule, what, why).with(quorum(), quorumOf(next));
+    return new Decision.Act(new Action.Reconfig(config(), next), reason);
+  }
+
   /** Whether the member counts as healthy in a quorum. */
   boolean isCounted(Member member) {
     return Quorum.isHealthy(member, own) && stays(member);

@@ -58,13 +58,11 @@ final class Promotion {
     Member voter = MemberAttributes.desired(view, member.with(1, 1));
     double priority = hasArbiter(view.config()) ? 0 : voter.priority();
     ReplicaSetConfig next = view.config().change(member.id(), m -> voter.with(1, priority));
-    return new Decision.Act(
-        new Action.Reconfig(view.config(), next),
-        Reason.of(
-                RULE,
-                "Giving %s its vote".formatted(view.name(member)),
-                "it is %s and caught up".formatted(view.state(member)))
-            .with(view.quorum(), view.quorumOf(next)));
+    return view.reconfig(
+        next,
+        RULE,
+        "Giving %s its vote".formatted(view.name(member)),
+        "it is %s and caught up".formatted(view.state(member)));
   }
 
   static boolean hasArbiter(ReplicaSetConfig config) {
@@ -86,9 +84,6 @@ final class Promotion {
         VoteAssignment.settings(view, member).votes().orElse(1) == 0
             ? "its annotation gives it no vote"
             : "an odd number of votes tolerates as many failures as the even number above it";
-    return new Decision.Act(
-        new Action.Reconfig(view.config(), next),
-        Reason.of(RULE, "Taking the vote of " + view.name(member), why)
-            .with(view.quorum(), view.quorumOf(next)));
+    return view.reconfig(next, RULE, "Taking the vote of " + view.name(member), why);
   }
 }

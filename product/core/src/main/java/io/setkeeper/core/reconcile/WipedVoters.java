@@ -47,12 +47,10 @@ final class WipedVoters {
 
   private static Decision takeVote(PrimaryView view, Member member) {
     ReplicaSetConfig next = view.config().change(member.id(), m -> m.with(0, 0));
-    return new Decision.Act(
-        new Action.Reconfig(view.config(), next),
-        Reason.of(
-                RULE,
-                "Taking the vote of %s until it has caught up".formatted(view.name(member)),
-                "its volume is empty, and its vote could help to elect a member that lacks acknowledged writes")
-            .with(view.quorum(), view.quorumOf(next)));
+    return view.reconfig(
+        next,
+        RULE,
+        "Taking the vote of %s until it has caught up".formatted(view.name(member)),
+        "its volume is empty, and its vote could help to elect a member that lacks acknowledged writes");
   }
 }

@@ -151,51 +151,29 @@ public sealed interface Mongod {
 
     /** The same answer with another config. */
     public InSet with(ReplicaSetConfig other) {
-      return new InSet(
-          selfId,
-          state,
-          writable,
-          term,
-          other,
-          committed,
-          peers,
-          heartbeatInterval,
-          defaultWriteConcern,
-          compatibility);
+      return copy(selfId, other, committed, compatibility);
     }
 
     /** The same answer, as if another member had given it. */
     public InSet by(int member) {
-      return new InSet(
-          member,
-          state,
-          writable,
-          term,
-          config,
-          committed,
-          peers,
-          heartbeatInterval,
-          defaultWriteConcern,
-          compatibility);
+      return copy(member, config, committed, compatibility);
     }
 
     /** The same answer with a committed config. */
     public InSet withCommittedConfig() {
-      return new InSet(
-          selfId,
-          state,
-          writable,
-          term,
-          config,
-          true,
-          peers,
-          heartbeatInterval,
-          defaultWriteConcern,
-          compatibility);
+      return copy(selfId, config, true, compatibility);
     }
 
     /** The same answer with another release and FCV. */
     public InSet with(Compatibility other) {
+      return copy(selfId, config, committed, Optional.of(other));
+    }
+
+    private InSet copy(
+        int selfId,
+        ReplicaSetConfig config,
+        boolean committed,
+        Optional<Compatibility> compatibility) {
       return new InSet(
           selfId,
           state,
@@ -206,7 +184,7 @@ public sealed interface Mongod {
           peers,
           heartbeatInterval,
           defaultWriteConcern,
-          Optional.of(other));
+          compatibility);
     }
 
     /** How it sees a member; empty if its status does not list the member. */
