@@ -38,32 +38,30 @@ final class AccessCheck implements Check {
                         "%s: no volume has the key file %s: without it mongod does not start"
                             .formatted(container, path),
                         "Mount the Secret with the key there, unless the image has it")));
-    set.keeper().ifPresent(sidecar -> sidecar(set, sidecar).forEach(findings::add));
+    set.keeper().ifPresent(sidecar -> findings.addAll(sidecar(set, sidecar)));
     return findings.stream();
   }
 
-  private static Stream<Finding> sidecar(DeclaredSet set, Container sidecar) {
-    Stream<Finding> login =
-        set.member().demandsLogin() && !SidecarCredentials.hasLogin(sidecar)
-            ? Stream.of(
-                Finding.error(
-                    "sidecar-login",
-                    set.item(),
-                    "mongod requires a login, and container %s has none".formatted(sidecar.name()),
-                    "Give it MONGODB_USERNAME and MONGODB_PASSWORD from a Secret, or the key file"
-                        + " as SETKEEPER_KEY_FILE"))
-            : Stream.empty();
-    Stream<Finding> tls =
-        set.member().demandsTls() && !SidecarCredentials.hasTls(sidecar)
-            ? Stream.of(
-                Finding.error(
-                    "sidecar-tls",
-                    set.item(),
-                    "mongod requires TLS, and container %s does not use it"
-                        .formatted(sidecar.name()),
-                    "Set MONGO_SSL_ENABLED to \"true\", and MONGO_TLS_CA to the file with the"
-                        + " certificate authority"))
-            : Stream.empty();
-    return Stream.concat(login, tls);
+  private static List<Finding> sidecar(DeclaredSet set, Container sidecar) {
+    List<Finding> findings = new ArrayList<>();
+    if (set.member().demandsLogin() && !SidecarCredentials.hasLogin(sidecar)) {
+      findings.add(
+          Finding.error(
+              "sidecar-login",
+              set.item(),
+              "mongod requires a login, and container %s has none".formatted(sidecar.name()),
+              "Give it MONGODB_USERNAME and MONGODB_PASSWORD from a Secret, or the key file"
+                  + " as SETKEEPER_KEY_FILE"));
+    }
+    if (set.member().demandsTls() && !SidecarCredentials.hasTls(sidecar)) {
+      findings.add(
+          Finding.error(
+              "sidecar-tls",
+              set.item(),
+              "mongod requires TLS, and container %s does not use it".formatted(sidecar.name()),
+              "Set MONGO_SSL_ENABLED to \"true\", and MONGO_TLS_CA to the file with the"
+                  + " certificate authority"));
+    }
+    return findings;
   }
 }

@@ -45,18 +45,13 @@ final class InitiatorCheck implements Check {
 
   private static boolean initiates(Container container, DeclaredSet set, Scope scope) {
     return container.hasVariable(Mongod.BITNAMI)
-        || Stream.of("command", "args")
-            .flatMap(list -> Fields.texts(container.tree(), list).stream())
-            .anyMatch(word -> INITIATES.matcher(word).find())
+        || words(container).anyMatch(word -> INITIATES.matcher(word).find())
         || scripts(container, set, scope).anyMatch(script -> INITIATES.matcher(script).find());
   }
 
   /** The texts of the ConfigMaps from which a container runs scripts. */
   private static Stream<String> scripts(Container container, DeclaredSet set, Scope scope) {
-    List<String> words =
-        Stream.of("command", "args")
-            .flatMap(list -> Fields.texts(container.tree(), list).stream())
-            .toList();
+    List<String> words = words(container).toList();
     return Fields.objects(container.tree(), "volumeMounts").stream()
         .filter(m -> words.stream().anyMatch(word -> word.contains(Json.text(m, "mountPath"))))
         .flatMap(
@@ -107,5 +102,10 @@ final class InitiatorCheck implements Check {
 
   private static Finding finding(Item item, String problem, String remedy) {
     return Finding.error(NAME, item, problem, remedy + ": the sidecar forms the set");
+  }
+
+  private static Stream<String> words(Container container) {
+    return Stream.of("command", "args")
+        .flatMap(list -> Fields.texts(container.tree(), list).stream());
   }
 }

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,33 +24,13 @@ public record Quantity(String text, long bytes) implements Comparable<Quantity> 
       Pattern.compile(
           "([0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(m|[kMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,2})?");
 
-  private static final Map<String, BigDecimal> FACTORS =
-      Map.ofEntries(
-          Map.entry("m", new BigDecimal("0.001")),
-          Map.entry("k", BigDecimal.TEN.pow(3)),
-          Map.entry("M", BigDecimal.TEN.pow(6)),
-          Map.entry("G", BigDecimal.TEN.pow(9)),
-          Map.entry("T", BigDecimal.TEN.pow(12)),
-          Map.entry("P", BigDecimal.TEN.pow(15)),
-          Map.entry("E", BigDecimal.TEN.pow(18)),
-          Map.entry("Ki", BigDecimal.valueOf(1L << 10)),
-          Map.entry("Mi", BigDecimal.valueOf(1L << 20)),
-          Map.entry("Gi", BigDecimal.valueOf(1L << 30)),
-          Map.entry("Ti", BigDecimal.valueOf(1L << 40)),
-          Map.entry("Pi", BigDecimal.valueOf(1L << 50)),
-          Map.entry("Ei", BigDecimal.valueOf(1L << 60)));
-
   /** Reads an amount; empty if the text is none, or if it has more than 8 EiB. */
   public static Optional<Quantity> parse(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       return Optional.empty();
     }
-    String unit = Optional.ofNullable(matcher.group(2)).orElse("");
-    BigDecimal factor =
-        unit.matches("[eE].*[0-9]")
-            ? new BigDecimal("1" + unit)
-            : FACTORS.getOrDefault(unit, BigDecimal.ONE);
+    BigDecimal factor = factor(Optional.ofNullable(matcher.group(2)).orElse(""));
     BigDecimal bytes =
         new BigDecimal(matcher.group(1)).multiply(factor).setScale(0, RoundingMode.CEILING);
     return bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0
@@ -80,5 +59,15 @@ public record Quantity(String text, long bytes) implements Comparable<Quantity> 
   @Override
   public String toString() {
     return text;
+  }
+
+  private static BigDecimal factor(String unit) {
+    return switch (unit) {
+      case "m" -> new BigDecimal("0.001");
+      case "k", "M", "G", "T", "P", "E" -> BigDecimal.valueOf(1000).pow(" kMGTPE".indexOf(unit));
+      case "", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei" ->
+          BigDecimal.valueOf(1024).pow(UNITS.indexOf(unit));
+      default -> new BigDecimal("1" + unit); // an exponent, such as e3
+    };
   }
 }

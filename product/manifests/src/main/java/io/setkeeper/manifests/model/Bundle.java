@@ -66,11 +66,6 @@ public final class Bundle {
     return files;
   }
 
-  /** The namespace for objects that name none. */
-  public String namespace() {
-    return namespace;
-  }
-
   /** The objects in the files. The items of a List are returned one by one. */
   public List<Item> items() {
     return Items.from(last, items.all());

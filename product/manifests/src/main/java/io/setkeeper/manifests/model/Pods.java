@@ -9,9 +9,4 @@ public final class Pods {
   public static final JsonPointer CLAIMS = JsonPointer.compile("/spec/volumeClaimTemplates");
 
   private Pods() {}
-
-  /** The path of a container. */
-  public static JsonPointer container(String list, int index) {
-    return POD.appendProperty(list).appendIndex(index);
-  }
 }

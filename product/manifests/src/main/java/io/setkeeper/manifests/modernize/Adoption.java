@@ -65,8 +65,7 @@ final class Adoption {
                     + " kubectl delete statefulset "
                     + after.name()
                     + " --cascade=orphan (pods and volumes stay, mongods keep running), then"
-                    + " kubectl"
-                    + " apply: the StatefulSet adopts its pods, and "
+                    + " kubectl apply: the StatefulSet adopts its pods, and "
                     + restart
                     + ". Existing claims keep their class"));
   }

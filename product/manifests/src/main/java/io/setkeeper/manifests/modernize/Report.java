@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -66,7 +65,7 @@ public final class Report {
         (object, count) ->
             lines.add("%s: %d change%s".formatted(object, count, count == 1 ? "" : "s")));
     if (!added.isEmpty()) {
-      lines.add("Added: " + added.stream().collect(Collectors.joining(", ")));
+      lines.add("Added: " + String.join(", ", added));
     }
     lines.add("Each change with its reason: --report full");
     return lines;

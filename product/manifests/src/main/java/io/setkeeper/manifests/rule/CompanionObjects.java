@@ -6,6 +6,8 @@ import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.text.Edit;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -55,29 +57,22 @@ final class CompanionObjects implements Rule.OfSet {
               ClientAccess::needsNoPolicy,
               ClientAccess::policy));
 
-  /** The check whether the files have a companion object. */
-  @FunctionalInterface
-  interface Presence {
-    boolean has(DeclaredSet set, Bundle bundle);
-  }
-
-  /** The writer of a companion object. */
-  @FunctionalInterface
-  interface Writer {
-    String write(DeclaredSet set, ModernizeOptions options);
-  }
-
   /**
    * A companion object.
    *
    * @param what its description, with a placeholder for its name
    */
-  private record Companion(String kind, String what, String why, Presence presence, Writer writer) {
+  private record Companion(
+      String kind,
+      String what,
+      String why,
+      BiPredicate<DeclaredSet, Bundle> exists,
+      BiFunction<DeclaredSet, ModernizeOptions, String> yaml) {
 
     Step step(DeclaredSet set, ModernizeOptions options) {
       return Step.of(
           set.item(),
-          new Edit.AddObjects(List.of(writer.write(set, options))),
+          new Edit.AddObjects(List.of(yaml.apply(set, options))),
           "adds " + what.formatted(Names.of(kind, set)),
           why);
     }
@@ -86,7 +81,7 @@ final class CompanionObjects implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return ALL.stream()
-        .filter(companion -> !companion.presence.has(set, bundle))
+        .filter(companion -> !companion.exists.test(set, bundle))
         .map(companion -> companion.step(set, options));
   }
 }

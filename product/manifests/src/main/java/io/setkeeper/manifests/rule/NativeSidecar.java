@@ -11,6 +11,7 @@ import io.setkeeper.manifests.text.Edit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
 
 /**
  * The rule that makes the sidecar a native sidecar, if the cluster supports it. This is an init
@@ -30,12 +31,12 @@ final class NativeSidecar implements Rule.OfSet {
   }
 
   private static Step step(DeclaredSet set, Container sidecar) {
-    int index = set.pod().path(INIT).size();
+    JsonPointer moved = Pods.POD.appendProperty(INIT).appendIndex(set.pod().path(INIT).size());
     return new Step(
         set.item(),
         List.of(
             new Edit.Move(sidecar.at(), Pods.POD, INIT),
-            new Edit.Put(Pods.container(INIT, index), "restartPolicy: Always", Optional.of("env"))),
+            new Edit.Put(moved, "restartPolicy: Always", Optional.of("env"))),
         "container %s is a native sidecar".formatted(sidecar.name()),
         "every node of this version knows native sidecars (1.29): it starts before mongod and ends"
             + " after it");

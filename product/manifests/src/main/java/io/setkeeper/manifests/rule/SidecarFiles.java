@@ -109,13 +109,7 @@ final class SidecarFiles implements Rule.OfSet {
     }
     if (mounted.isEmpty()) {
       String entry = "name: %s\nmountPath: %s\nreadOnly: true".formatted(volume, folder);
-      edits.add(
-          sidecar.tree().path("volumeMounts").isEmpty()
-              ? new Edit.Put(
-                  sidecar.at(),
-                  "volumeMounts:\n- " + entry.replace("\n", "\n  ") + "\n",
-                  Optional.empty())
-              : new Edit.Append(sidecar.at().appendProperty("volumeMounts"), entry));
+      edits.add(new VariableSteps(set, sidecar).append("volumeMounts", entry));
     }
     edits.add(
         new VariableSteps(set, sidecar)

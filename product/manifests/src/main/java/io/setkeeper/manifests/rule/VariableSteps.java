@@ -39,11 +39,15 @@ record VariableSteps(DeclaredSet set, Container sidecar) {
 
   /** The edit that adds a variable. */
   Edit add(String name, String value) {
-    String entry = "name: %s\nvalue: %s".formatted(name, Scalars.text(value));
-    return sidecar.tree().path(LIST).isEmpty()
+    return append(LIST, "name: %s\nvalue: %s".formatted(name, Scalars.text(value)));
+  }
+
+  /** The edit that adds an entry to a list of the sidecar, and the list if it has none. */
+  Edit append(String list, String entry) {
+    return sidecar.tree().path(list).isEmpty()
         ? new Edit.Put(
-            sidecar.at(), "env:\n- " + entry.replace("\n", "\n  ") + "\n", Optional.empty())
-        : new Edit.Append(sidecar.at().appendProperty(LIST), entry);
+            sidecar.at(), list + ":\n- " + entry.replace("\n", "\n  ") + "\n", Optional.empty())
+        : new Edit.Append(sidecar.at().appendProperty(list), entry);
   }
 
   private Step step(Edit edit, String what, String why) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The search for mongod in what a container runs. It looks behind wrappers such as {@code numactl},
@@ -225,9 +225,9 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
           || files.find(words.getFirst().text()).isPresent();
     }
 
-    private static int indexOf(List<Argument> words, Function<String, Boolean> program) {
+    private static int indexOf(List<Argument> words, Predicate<String> program) {
       for (int i = 0; i < words.size(); i++) {
-        if (program.apply(name(words.get(i).text()))) {
+        if (program.test(name(words.get(i).text()))) {
           return i;
         }
       }

@@ -1,9 +1,8 @@
 package io.setkeeper.manifests.text;
 
-import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
@@ -20,7 +19,7 @@ final class JsonWriter {
       case JsonNode t when t.isObject() ->
           entries(t, JsonWriter::line).collect(Collectors.joining(", ", "{", "}"));
       case JsonNode t when t.isArray() ->
-          items(t).stream().map(JsonWriter::line).collect(Collectors.joining(", ", "[", "]"));
+          t.valueStream().map(JsonWriter::line).collect(Collectors.joining(", ", "[", "]"));
       default -> tree.toString();
     };
   }
@@ -33,7 +32,7 @@ final class JsonWriter {
   static String lines(JsonNode tree, String indent) {
     if (!tree.isContainer()
         || tree.isEmpty()
-        || (items(tree).stream().noneMatch(JsonNode::isContainer) && tree.isArray())) {
+        || (tree.valueStream().noneMatch(JsonNode::isContainer) && tree.isArray())) {
       return line(tree);
     }
     String inner = indent + UNIT;
@@ -41,7 +40,7 @@ final class JsonWriter {
     Stream<String> parts =
         tree.isObject()
             ? entries(tree, value -> lines(value, inner))
-            : items(tree).stream().map(item -> lines(item, inner));
+            : tree.valueStream().map(item -> lines(item, inner));
     String open = tree.isObject() ? "{" : "[";
     String close = tree.isObject() ? "}" : "]";
     return parts.collect(Collectors.joining(between, open + "\n" + inner, "\n" + indent + close));
@@ -52,12 +51,7 @@ final class JsonWriter {
     return StringNode.valueOf(name) + ": ";
   }
 
-  private static Stream<String> entries(
-      JsonNode object, java.util.function.Function<JsonNode, String> value) {
+  private static Stream<String> entries(JsonNode object, Function<JsonNode, String> value) {
     return object.properties().stream().map(e -> key(e.getKey()) + value.apply(e.getValue()));
-  }
-
-  private static List<JsonNode> items(JsonNode array) {
-    return StreamSupport.stream(array.spliterator(), false).toList();
   }
 }

@@ -17,7 +17,6 @@ import tools.jackson.databind.JsonNode;
  * @param object its node, at which the paths of the edits begin
  */
 record TextEdits(Lines lines, SourceNode object, BlockStyle block, FlowStyle flow) {
-
   static TextEdits of(String text, SourceNode root, SourceNode object) {
     Lines lines = new Lines(text);
     return new TextEdits(lines, object, new BlockStyle(lines, root), new FlowStyle(lines));
@@ -96,10 +95,9 @@ record TextEdits(Lines lines, SourceNode object, BlockStyle block, FlowStyle flo
   }
 
   private Mapping mapping(JsonPointer at) {
-    return written(at) instanceof Mapping mapping ? mapping : notAMapping(at);
-  }
-
-  private static Mapping notAMapping(JsonPointer at) {
+    if (written(at) instanceof Mapping mapping) {
+      return mapping;
+    }
     throw new IllegalArgumentException("no mapping: " + at);
   }
 
