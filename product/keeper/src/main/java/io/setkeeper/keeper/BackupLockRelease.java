@@ -13,22 +13,14 @@ import org.slf4j.LoggerFactory;
  * A listener that unlocks this pod's mongod if a backup has locked it and does not run any more, or
  * if the set has no primary. A locked member can't vote, so there might be no primary until the
  * copy is complete (recorded).
+ *
+ * @param hasBackup whether a process beside this pod's mongod makes backups; no other locks it
+ * @param unlock unlocks this pod's mongod; given whether to do so while the backup still runs.
+ *     Returns whether the mongod was locked.
  */
-final class BackupLockRelease implements ControlLoop.Listener {
+record BackupLockRelease(BooleanSupplier hasBackup, Predicate<Boolean> unlock)
+    implements ControlLoop.Listener {
   private static final Logger log = LoggerFactory.getLogger(BackupLockRelease.class);
-
-  private final BooleanSupplier hasBackup;
-  private final Predicate<Boolean> unlock;
-
-  /**
-   * @param hasBackup whether a process beside this pod's mongod makes backups; no other locks it
-   * @param unlock unlocks this pod's mongod; given whether to do so while the backup still runs.
-   *     Returns whether the mongod was locked.
-   */
-  BackupLockRelease(BooleanSupplier hasBackup, Predicate<Boolean> unlock) {
-    this.hasBackup = hasBackup;
-    this.unlock = unlock;
-  }
 
   @Override
   public void taken(Reconciliation step, Instant begun) {

@@ -23,6 +23,7 @@ import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.StateWriter;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.settings.UnusableSettings;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ record ControllerWiring(
       Health health,
       PodTermination podTermination,
       PreStopHook hook)
-      throws UnusableAccess {
+      throws UnusableSettings {
     SetScope scope = set.scope();
     HostPort self = scope.host(settings.pod());
     MemberHostnames names = new MemberHostnames(settings.ownMongod(), self.host());
@@ -128,11 +129,12 @@ record ControllerWiring(
     }
   }
 
-  private Mongods mongods(MemberHostnames names) throws UnusableAccess {
+  /** Fails if a file in the settings for login or TLS is invalid. The message names the file. */
+  private Mongods mongods(MemberHostnames names) throws UnusableSettings {
     try {
       return new Mongods(settings.access(), names::of, wakeup::ring);
     } catch (IllegalArgumentException e) {
-      throw new UnusableAccess(e);
+      throw new UnusableSettings(List.of(String.valueOf(e.getMessage())));
     }
   }
 

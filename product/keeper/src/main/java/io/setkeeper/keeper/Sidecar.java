@@ -27,6 +27,7 @@ import io.setkeeper.kubernetes.Events;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.kubernetes.OwnerResolver;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.settings.UnusableSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -194,7 +195,7 @@ final class Sidecar {
       wiring.run(
           memory, shutdown, ownPod, meters, arbiterRule, health, podTermination, preStopHook);
       return 0;
-    } catch (UnusableAccess e) {
+    } catch (UnusableSettings e) {
       log.error(e.getMessage());
       return UNUSABLE;
     }

@@ -86,18 +86,14 @@ final class AnnotationReader {
 
   private Map<Integer, MemberSpec> members() {
     Map<Integer, MemberSpec> members = new HashMap<>();
-    annotations.forEach(
-        (key, json) -> {
-          if (key.startsWith(Annotations.MEMBER)) {
-            ordinal(key)
-                .ifPresent(
-                    ordinal -> {
-                      MemberSpecReader member = MemberSpecReader.read(json);
-                      member.faults().forEach(why -> fault(key, why));
-                      member.settings().ifPresent(settings -> members.put(ordinal, settings));
-                    });
-          }
-        });
+    for (String key : annotations.keySet()) {
+      OptionalInt ordinal = key.startsWith(Annotations.MEMBER) ? ordinal(key) : OptionalInt.empty();
+      if (ordinal.isPresent()) {
+        MemberSpecReader member = MemberSpecReader.read(annotations.get(key));
+        member.faults().forEach(why -> fault(key, why));
+        member.settings().ifPresent(settings -> members.put(ordinal.getAsInt(), settings));
+      }
+    }
     return members;
   }
 

@@ -6,13 +6,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.utils.URLUtils;
+import io.setkeeper.manifests.template.SidecarContract;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -71,10 +71,7 @@ record Lister(KubernetesClient client, String namespace) {
   }
 
   private String uri(Selection selection, String token) {
-    String labels =
-        selection.labels().entrySet().stream()
-            .map(label -> label.getKey() + "=" + label.getValue())
-            .collect(Collectors.joining(","));
+    String labels = SidecarContract.text(selection.labels());
     return URLUtils.join(client.getMasterUrl().toString(), selection.kind().path(namespace))
         + "?limit="
         + PAGE

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -25,17 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * ApiFailure} with a message for people. Every list and watch names one object or a {@link
  * Selection}, so no caller holds what belongs to others.
  */
-final class NamespacedApi {
-  private final KubernetesClient client;
-  private final String namespace;
-  private final Lister lister;
-
-  NamespacedApi(KubernetesClient client, String namespace) {
-    this.client = client;
-    this.namespace = namespace;
-    this.lister = new Lister(client, namespace);
-  }
-
+record NamespacedApi(KubernetesClient client, String namespace) {
   /** Reads one object; empty if it does not exist. */
   Optional<ObjectNode> get(Kind kind, String name) throws ApiFailure {
     return call("get", kind, name, () -> resources(kind).withName(name).get()).map(this::tree);
@@ -43,7 +32,7 @@ final class NamespacedApi {
 
   /** Lists the selected objects. */
   List<ObjectNode> list(Selection selection) throws ApiFailure {
-    return call("list", selection.kind(), "", () -> lister.list(selection).items()).orElseThrow();
+    return call("list", selection.kind(), "", () -> lister().list(selection).items()).orElseThrow();
   }
 
   /** An informer of the selected objects. It has not started yet. */
@@ -52,7 +41,7 @@ final class NamespacedApi {
     var labelled =
         (ListerWatcher<GenericKubernetesResource, ?>)
             resources(selection.kind()).withLabels(selection.labels());
-    return new SelectionSource(selection, lister, labelled).informer();
+    return new SelectionSource(selection, lister(), labelled).informer();
   }
 
   /** An informer of one object. It has not started yet. */
@@ -98,11 +87,7 @@ final class NamespacedApi {
           GenericKubernetesResourceList,
           Resource<GenericKubernetesResource>>
       resources(Kind kind) {
-    MixedOperation<
-            GenericKubernetesResource,
-            GenericKubernetesResourceList,
-            Resource<GenericKubernetesResource>>
-        all = client.genericKubernetesResources(context(kind));
+    var all = client.genericKubernetesResources(context(kind));
     return kind.namespaced() ? all.inNamespace(namespace) : all;
   }
 
@@ -116,10 +101,6 @@ final class NamespacedApi {
         .build();
   }
 
-  String namespace() {
-    return namespace;
-  }
-
   private <T> Optional<T> call(String verb, Kind kind, String name, Supplier<T> request)
       throws ApiFailure {
     try {
@@ -127,5 +108,9 @@ final class NamespacedApi {
     } catch (KubernetesClientException e) {
       throw ApiFailure.of(verb, kind, namespace, name, e);
     }
+  }
+
+  private Lister lister() {
+    return new Lister(client, namespace);
   }
 }

@@ -6,11 +6,11 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.SidecarContract;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The replica set that a pod belongs to. */
 public sealed interface OwnerResolver {
@@ -93,11 +93,6 @@ public sealed interface OwnerResolver {
   }
 
   private static String text(Map<String, String> labels) {
-    return labels.isEmpty()
-        ? "no labels"
-        : new TreeMap<>(labels)
-            .entrySet().stream()
-                .map(label -> label.getKey() + "=" + label.getValue())
-                .collect(Collectors.joining(","));
+    return labels.isEmpty() ? "no labels" : SidecarContract.text(new TreeMap<>(labels));
   }
 }

@@ -20,27 +20,18 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The backup process beside a member. It runs until it is asked to end. */
-public final class Agent {
+/**
+ * The backup process beside a member. It runs until it is asked to end.
+ *
+ * @param work a folder for its files, as large as the data needs
+ */
+public record Agent(Settings settings, Path work) {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
   private static final Duration REFRESH = Duration.ofSeconds(5);
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
 
   /** The time for which a command waits until this pod's mongod can be reached. */
   static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
-
-  private final Settings settings;
-  private final Path work;
-
-  /**
-   * An agent that has not begun.
-   *
-   * @param work a folder for its files, as large as the data needs
-   */
-  public Agent(Settings settings, Path work) {
-    this.settings = settings;
-    this.work = work;
-  }
 
   private interface Part {
     void run() throws InterruptedException;

@@ -32,32 +32,17 @@ import org.slf4j.LoggerFactory;
 /**
  * The proof that backups can be restored: the copy before the new one, brought to the same time
  * with the archived oplog, must have the same data.
+ *
+ * @param program the mongod
+ * @param folder a folder for the restored files
  */
-final class Prover {
+record Prover(Path program, Repository repository, Catalogue catalogue, Path folder) {
   private static final Logger LOG = LoggerFactory.getLogger(Prover.class);
   private static final Duration ARCHIVED = Duration.ofMinutes(5);
   private static final int MOST_NAMES = 5;
 
   /** The longest wait for index builds, because no copy is made during a proof. */
   private static final Duration INDEXED = Duration.ofHours(12);
-
-  private final Path program;
-  private final Repository repository;
-  private final Catalogue catalogue;
-  private final Path folder;
-
-  /**
-   * A prover.
-   *
-   * @param program the mongod
-   * @param folder a folder for the restored files
-   */
-  Prover(Path program, Repository repository, Catalogue catalogue, Path folder) {
-    this.program = program;
-    this.repository = repository;
-    this.catalogue = catalogue;
-    this.folder = folder;
-  }
 
   /**
    * Opens a new copy, and compares it with the one before it. The catalogue gets the result.

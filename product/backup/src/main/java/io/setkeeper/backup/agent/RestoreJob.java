@@ -35,8 +35,11 @@ import java.util.stream.Stream;
  * <p>A set is restored only once: its sidecars' record says that it was. If the first member gets
  * an empty volume later, it copies the data of the others. With the old data, it would be a second
  * primary.
+ *
+ * @param work a folder for the archived oplog
+ * @param out receives a line for each step
  */
-public final class RestoreJob {
+public record RestoreJob(Settings settings, Path work, Consumer<String> out) {
   /** The message if this mongod can't open the copy. The release that can follows. */
   public static final String OTHER_RELEASE = "the copy for that second needs MongoDB ";
 
@@ -44,22 +47,6 @@ public final class RestoreJob {
 
   /** What a new volume can have. */
   private static final String OF_THE_FILE_SYSTEM = "lost+found";
-
-  private final Settings settings;
-  private final Path work;
-  private final Consumer<String> out;
-
-  /**
-   * A restore that has not begun.
-   *
-   * @param work a folder for the archived oplog
-   * @param out receives a line for each step
-   */
-  public RestoreJob(Settings settings, Path work, Consumer<String> out) {
-    this.settings = settings;
-    this.work = work;
-    this.out = out;
-  }
 
   /**
    * Restores the data if this pod has the first member and its volume is new.

@@ -7,8 +7,11 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -87,16 +90,11 @@ public record ArchivedOplog(List<Path> folders, Limit limit) {
       byte[] length = new byte[LENGTH];
       length[0] = (byte) first;
       in.readFully(length, 1, LENGTH - 1);
-      int size =
-          (length[0] & 0xff)
-              | (length[1] & 0xff) << 8
-              | (length[2] & 0xff) << 16
-              | (length[3] & 0xff) << 24;
+      int size = ByteBuffer.wrap(length).order(ByteOrder.LITTLE_ENDIAN).getInt();
       if (size < LENGTH + 1 || size > LONGEST) {
         throw new EOFException("no document");
       }
-      byte[] bytes = new byte[size];
-      System.arraycopy(length, 0, bytes, 0, LENGTH);
+      byte[] bytes = Arrays.copyOf(length, size);
       in.readFully(bytes, LENGTH, size - LENGTH);
       return new RawBsonDocument(bytes);
     }

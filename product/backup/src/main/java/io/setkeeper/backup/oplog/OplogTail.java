@@ -3,6 +3,7 @@ package io.setkeeper.backup.oplog;
 import com.mongodb.CursorType;
 import com.mongodb.MongoException;
 import com.mongodb.ReadConcern;
+import com.mongodb.client.FindIterable;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoCursor;
@@ -59,36 +60,28 @@ public final class OplogTail implements AutoCloseable {
 
   /** The newest entry that a majority has; empty if there is none. */
   public static Optional<OpTime> newest(MongoClient mongod) {
-    return Optional.ofNullable(oplog(mongod).find().sort(Sorts.descending("$natural")).first())
-        .map(Entries::position);
+    return first(oplog(mongod).find().sort(Sorts.descending("$natural")));
   }
 
   /** The newest entry that the mongod has itself. */
   public static OpTime newestHere(MongoClient mongod) {
-    return Optional.ofNullable(
-            oplog(mongod)
-                .withReadConcern(ReadConcern.LOCAL)
-                .find()
-                .sort(Sorts.descending("$natural"))
-                .first())
-        .map(Entries::position)
-        .orElse(OpTime.NONE);
+    MongoCollection<RawBsonDocument> here = oplog(mongod).withReadConcern(ReadConcern.LOCAL);
+    return first(here.find().sort(Sorts.descending("$natural"))).orElse(OpTime.NONE);
   }
 
   /** Whether a majority has an entry. */
   public static boolean has(MongoClient mongod, OpTime entry) {
-    return Optional.ofNullable(
-            oplog(mongod).find(Filters.gte("ts", Entries.timestamp(entry))).first())
-        .map(Entries::position)
-        .filter(entry::equals)
-        .isPresent();
+    return first(oplog(mongod).find(Filters.gte("ts", Entries.timestamp(entry))))
+        .equals(Optional.of(entry));
   }
 
   /** Whether the oplog begins before an entry. If it lacks the entry then, that was rolled back. */
   public static boolean goesBackTo(MongoClient mongod, OpTime entry) {
-    return Optional.ofNullable(oplog(mongod).find().first())
-        .filter(oldest -> Entries.position(oldest).seconds() < entry.seconds())
-        .isPresent();
+    return first(oplog(mongod).find()).filter(it -> it.seconds() < entry.seconds()).isPresent();
+  }
+
+  private static Optional<OpTime> first(FindIterable<RawBsonDocument> entries) {
+    return Optional.ofNullable(entries.first()).map(Entries::position);
   }
 
   private static MongoCollection<RawBsonDocument> oplog(MongoClient mongod) {

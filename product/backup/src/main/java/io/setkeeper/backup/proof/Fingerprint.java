@@ -4,6 +4,7 @@ import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.mongod.Collections;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -61,11 +62,7 @@ public record Fingerprint(SortedMap<String, String> collections) {
   public SortedSet<String> differences(Fingerprint other) {
     SortedSet<String> all = new TreeSet<>(collections.keySet());
     all.addAll(other.collections.keySet());
-    all.removeIf(
-        name -> {
-          String here = collections.getOrDefault(name, "");
-          return here.equals(other.collections.getOrDefault(name, ""));
-        });
+    all.removeIf(name -> Objects.equals(collections.get(name), other.collections.get(name)));
     return all;
   }
 }

@@ -16,17 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** A gRPC server on a Unix socket. It needs no native library. */
-final class SocketServer implements AutoCloseable {
-  private final Path socket;
-  private final EventLoopGroup loop;
-  private final Server server;
-
-  private SocketServer(Path socket, EventLoopGroup loop, Server server) {
-    this.socket = socket;
-    this.loop = loop;
-    this.server = server;
-  }
-
+record SocketServer(Path socket, EventLoopGroup loop, Server server) implements AutoCloseable {
   /**
    * Starts a server. A socket that an earlier one has left is replaced.
    *

@@ -4,22 +4,18 @@ package io.setkeeper.glusterfs.gluster;
 public final class GlusterFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
-  private final String reason;
-
   /** A failure with its reason, and the remedy if there is one. */
   public GlusterFailure(String reason) {
     super(reason);
-    this.reason = reason;
   }
 
   /** A failure that another one caused. */
   public GlusterFailure(String reason, Throwable cause) {
     super(reason, cause);
-    this.reason = reason;
   }
 
   /** The message, never null. */
   public String reason() {
-    return reason;
+    return String.valueOf(getMessage());
   }
 }

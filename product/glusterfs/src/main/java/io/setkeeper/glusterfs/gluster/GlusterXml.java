@@ -18,13 +18,7 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** The XML that {@code gluster --xml} prints. Pure. */
-final class GlusterXml {
-  private final Element root;
-
-  private GlusterXml(Element root) {
-    this.root = root;
-  }
-
+record GlusterXml(Element root) {
   /** Parses an answer; returns empty for any other text. Entities and doctypes are refused. */
   static Optional<GlusterXml> parse(String text) {
     try {

@@ -5,7 +5,15 @@ import java.util.List;
 /** One thing that the provisioner has to do. A task can be repeated at any time without harm. */
 sealed interface Task {
   /** What the task is about: there is at most one task for it at a time. */
-  String subject();
+  default String subject() {
+    return switch (this) {
+      case Create task -> "claim " + task.claim();
+      case Expand task -> "claim " + task.claim();
+      case Refuse task -> "claim " + task.claim();
+      case Delete task -> "volume " + task.volume();
+      case Keep task -> "volume " + task.volume();
+    };
+  }
 
   /**
    * Creates a volume and its PersistentVolume.
@@ -14,45 +22,20 @@ sealed interface Task {
    * @param volume the PersistentVolume without what only the service knows
    */
   record Create(ClaimId claim, ServiceAccess service, VolumeRequest request, VolumePlan volume)
-      implements Task {
-    @Override
-    public String subject() {
-      return "claim " + claim;
-    }
-  }
+      implements Task {}
 
   /** Grows a volume, and reports it to Kubernetes. */
   record Expand(ClaimId claim, ServiceAccess service, String volume, String handle, int size)
-      implements Task {
-    @Override
-    public String subject() {
-      return "claim " + claim;
-    }
-  }
+      implements Task {}
 
   /** Deletes a volume, and then its PersistentVolume. */
-  record Delete(String volume, ServiceAccess service, String handle) implements Task {
-    @Override
-    public String subject() {
-      return "volume " + volume;
-    }
-  }
+  record Delete(String volume, ServiceAccess service, String handle) implements Task {}
 
   /** Says why a claim gets no volume. */
-  record Refuse(ClaimId claim, String reason) implements Task {
-    @Override
-    public String subject() {
-      return "claim " + claim;
-    }
-  }
+  record Refuse(ClaimId claim, String reason) implements Task {}
 
   /** Says why a released volume is not deleted. */
-  record Keep(String volume, String reason) implements Task {
-    @Override
-    public String subject() {
-      return "volume " + volume;
-    }
-  }
+  record Keep(String volume, String reason) implements Task {}
 
   /** Where the volume service of a StorageClass is, and how to log in. */
   record ServiceAccess(java.net.URI address, Credentials credentials) {}

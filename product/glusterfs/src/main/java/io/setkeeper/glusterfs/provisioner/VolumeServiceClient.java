@@ -183,14 +183,10 @@ public record VolumeServiceClient(ServiceConnection service, Duration timeout) {
       answer = service.get(next);
     }
     if (answer.code() >= 300) {
-      throw refused(what, answer);
+      throw new VolumeFailure(
+          "the volume service did not %s: %d %s".formatted(what, answer.code(), answer.text()));
     }
     return answer;
-  }
-
-  private static VolumeFailure refused(String what, Answer answer) {
-    return new VolumeFailure(
-        "the volume service did not %s: %d %s".formatted(what, answer.code(), answer.text()));
   }
 
   private static void pause() throws VolumeFailure {

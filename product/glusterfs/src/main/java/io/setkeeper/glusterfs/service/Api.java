@@ -18,29 +18,13 @@ import java.util.UUID;
  * The requests of heketi's API that Kubernetes makes. Questions are answered at once. Changes
  * become an {@link Operation}.
  */
-final class Api {
-  private final Gluster gluster;
-  private final PoolReader reader;
-  private final Operations operations;
-  private final Creation creation;
-  private final Removal removal;
-  private final int copies;
-
-  Api(
-      Gluster gluster,
-      PoolReader reader,
-      Operations operations,
-      Creation creation,
-      Removal removal,
-      int copies) {
-    this.gluster = gluster;
-    this.reader = reader;
-    this.operations = operations;
-    this.creation = creation;
-    this.removal = removal;
-    this.copies = copies;
-  }
-
+record Api(
+    Gluster gluster,
+    PoolReader reader,
+    Operations operations,
+    Creation creation,
+    Removal removal,
+    int copies) {
   /**
    * Answers a request.
    *

@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  * The creation of a volume. The option that says that it is complete is set last, and nobody gets
  * the volume's name before. So a volume without it can be removed.
  */
-final class Creation {
+record Creation(
+    Gluster gluster, PoolReader reader, Removal removal, ServiceSettings settings, Clock clock) {
   private static final Logger LOG = LoggerFactory.getLogger(Creation.class);
 
   /** Gluster's own options for databases. They switch off caches in the client. */
@@ -49,21 +50,6 @@ final class Creation {
   private static final String MISSING = "No such file or directory";
 
   private static final long GIB = 1L << 30;
-
-  private final Gluster gluster;
-  private final PoolReader reader;
-  private final Removal removal;
-  private final ServiceSettings settings;
-  private final Clock clock;
-
-  Creation(
-      Gluster gluster, PoolReader reader, Removal removal, ServiceSettings settings, Clock clock) {
-    this.gluster = gluster;
-    this.reader = reader;
-    this.removal = removal;
-    this.settings = settings;
-    this.clock = clock;
-  }
 
   /** Creates the volume. If that fails, nothing of it is left on this machine. */
   void create(String id, VolumeRequest request)

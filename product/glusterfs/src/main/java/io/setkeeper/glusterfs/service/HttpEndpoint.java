@@ -17,23 +17,13 @@ import org.slf4j.LoggerFactory;
  * The way from an HTTP request to the {@link Api} and back. It checks the token and the size, and
  * logs the reason of every refusal: Kubernetes' events do not show it.
  */
-final class HttpEndpoint implements HttpHandler {
+record HttpEndpoint(Api api, Optional<TokenCheck> tokens, Clock clock) implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoint.class);
 
   /** Kubernetes sends less than 1 KiB. */
   private static final int LARGEST_BODY = 1 << 16;
 
   private static final int CONTENT_TOO_LARGE = 413;
-
-  private final Api api;
-  private final Optional<TokenCheck> tokens;
-  private final Clock clock;
-
-  HttpEndpoint(Api api, Optional<TokenCheck> tokens, Clock clock) {
-    this.api = api;
-    this.tokens = tokens;
-    this.clock = clock;
-  }
 
   @Override
   public void handle(HttpExchange exchange) throws IOException {

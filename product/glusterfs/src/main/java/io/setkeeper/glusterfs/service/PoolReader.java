@@ -13,18 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the pool from Gluster. */
-final class PoolReader {
+record PoolReader(Gluster gluster, InetAddress address, Path bricks) {
   private static final Logger LOG = LoggerFactory.getLogger(PoolReader.class);
-
-  private final Gluster gluster;
-  private final InetAddress address;
-  private final Path bricks;
-
-  PoolReader(Gluster gluster, InetAddress address, Path bricks) {
-    this.gluster = gluster;
-    this.address = address;
-    this.bricks = bricks;
-  }
 
   Pool read() throws GlusterFailure, InterruptedException {
     List<VolumeInfo> volumes = gluster.volumes();

@@ -14,12 +14,10 @@ final class RefusedRequest extends Exception {
   static final String ID_NOT_FOUND = "Id not found";
 
   private final int status;
-  private final String reason;
 
   RefusedRequest(int status, String reason) {
     super(reason);
     this.status = status;
-    this.reason = reason;
   }
 
   static RefusedRequest badRequest(String reason) {
@@ -43,6 +41,6 @@ final class RefusedRequest extends Exception {
   }
 
   String reason() {
-    return reason;
+    return String.valueOf(getMessage());
   }
 }

@@ -29,18 +29,8 @@ import org.slf4j.LoggerFactory;
  * <p>Each step may be repeated. A deletion that was cut short is finished at the next start,
  * because the volume is marked first.
  */
-final class Removal {
+record Removal(Gluster gluster, PoolReader reader, ServiceSettings settings) {
   private static final Logger LOG = LoggerFactory.getLogger(Removal.class);
-
-  private final Gluster gluster;
-  private final PoolReader reader;
-  private final ServiceSettings settings;
-
-  Removal(Gluster gluster, PoolReader reader, ServiceSettings settings) {
-    this.gluster = gluster;
-    this.reader = reader;
-    this.settings = settings;
-  }
 
   /** Deletes a volume because somebody asked for it. Does nothing if there is none. */
   void delete(String id) throws GlusterFailure, IOException, InterruptedException {

@@ -1,12 +1,9 @@
 package io.setkeeper.keeper.access;
 
-import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.mongodb.Mongods;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,20 +13,7 @@ import java.util.function.Function;
 final class ParallelProbes {
   private ParallelProbes() {}
 
-  /**
-   * The state of each pod's mongod, by pod name. The mongod of a pod without an address is unknown.
-   */
-  static Map<String, Mongod> ask(
-      Collection<Pod> pods, Function<Pod, Optional<HostPort>> addressOf, Mongods mongods) {
-    return ask(
-        pods,
-        pod -> {
-          Optional<HostPort> address = addressOf.apply(pod);
-          return address.isPresent() ? mongods.ask(address.get()) : withoutAddress();
-        });
-  }
-
-  /** As above, with the given probe. */
+  /** The state of each pod's mongod, by pod name. */
   static Map<String, Mongod> ask(Collection<Pod> pods, Function<Pod, Mongod> probe) {
     Map<String, Mongod> answers = new ConcurrentHashMap<>();
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -83,7 +83,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
     Optional<HostPort> primary = targets.primary(ownMongod).flatMap(this::address);
     primary.ifPresent(mongods::watch);
     List<Pod> others = targets.others(ownMongod);
-    Map<String, Mongod> answers = new HashMap<>(ParallelProbes.ask(others, this::address, mongods));
+    Map<String, Mongod> answers = new HashMap<>(ParallelProbes.ask(others, this::ask));
     answers.put(self.pod(), ownMongod);
     mongods.keepOnly(addresses(others, primary));
     return new Snapshot(
@@ -131,6 +131,10 @@ public final class SidecarClusterAccess implements ClusterAccess {
   }
 
   private Optional<HostPort> address(Pod pod) {
-    return pod.address().map(ip -> new HostPort(ip, pod.host().port()));
+    return AddressResolver.POD_ADDRESS.to(pod);
+  }
+
+  private Mongod ask(Pod pod) {
+    return address(pod).map(mongods::ask).orElseGet(ParallelProbes::withoutAddress);
   }
 }

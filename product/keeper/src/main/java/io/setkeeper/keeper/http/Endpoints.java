@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 public final class Endpoints implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Endpoints.class);
 
-  private static final String TEXT = "text/plain; charset=utf-8";
   private static final int LONGEST = 64 * 1024;
 
   private final HttpServer server;
@@ -75,10 +74,10 @@ public final class Endpoints implements AutoCloseable {
     boolean isOwn =
         from.isLoopbackAddress() || from.equals(exchange.getLocalAddress().getAddress());
     if (!isOwn) {
-      return new EndpointResponse(403, TEXT, "only processes of this pod may post here\n");
+      return EndpointResponse.text(403, "only processes of this pod may post here");
     }
     if (!exchange.getRequestMethod().equals("POST")) {
-      return new EndpointResponse(405, TEXT, "only POST is allowed here\n");
+      return EndpointResponse.text(405, "only POST is allowed here");
     }
     byte[] body = exchange.getRequestBody().readNBytes(LONGEST + 1);
     return body.length > LONGEST
@@ -90,10 +89,8 @@ public final class Endpoints implements AutoCloseable {
     String path = exchange.getRequestURI().getPath();
     Answer answer = answers.get(path);
     if (answer == null) {
-      return new EndpointResponse(
-          404,
-          TEXT,
-          "not found: " + path + "; paths: " + String.join(" ", answers.keySet()) + "\n");
+      return EndpointResponse.text(
+          404, "not found: " + path + "; paths: " + String.join(" ", answers.keySet()));
     }
     return guarded(exchange, answer);
   }
@@ -106,7 +103,7 @@ public final class Endpoints implements AutoCloseable {
       return EndpointResponse.unavailable("the sidecar is shutting down");
     } catch (RuntimeException e) {
       log.error("Unexpected error while answering {}", exchange.getRequestURI().getPath(), e);
-      return new EndpointResponse(500, TEXT, "unexpected error in the sidecar\n");
+      return EndpointResponse.text(500, "unexpected error in the sidecar");
     }
   }
 

@@ -3,8 +3,6 @@ package io.setkeeper.keeper.metrics;
 import io.setkeeper.core.reconcile.Action;
 import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.reconcile.Outcome;
-import io.setkeeper.core.reconcile.Reconciliation;
-import java.util.Optional;
 
 /** The label values of decisions, actions and outcomes. */
 public final class MetricLabels {
@@ -18,12 +16,6 @@ public final class MetricLabels {
       case Decision.Refuse refuse -> "refuse";
       case Decision.Converged rest -> "rest";
     };
-  }
-
-  static Optional<String> action(Reconciliation step) {
-    return step.decision() instanceof Decision.Act act
-        ? Optional.of(of(act.action()))
-        : Optional.empty();
   }
 
   /** The name of an action in the metrics. */
@@ -41,11 +33,7 @@ public final class MetricLabels {
     };
   }
 
-  static String outcome(Reconciliation step) {
-    return step.outcome().map(MetricLabels::of).orElse("none");
-  }
-
-  private static String of(Outcome outcome) {
+  static String of(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Done done -> "done";
       case Outcome.Stale stale -> "stale";

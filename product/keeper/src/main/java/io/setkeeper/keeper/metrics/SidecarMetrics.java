@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.keeper.loop.ControlLoop;
@@ -123,17 +124,11 @@ public final class SidecarMetrics implements ControlLoop.Listener {
             "kind",
             MetricLabels.of(step.decision()))
         .increment();
-    MetricLabels.action(step)
-        .ifPresent(
-            action ->
-                registry
-                    .counter(
-                        "setkeeper.actions",
-                        "action",
-                        action,
-                        "outcome",
-                        MetricLabels.outcome(step))
-                    .increment());
+    if (step.decision() instanceof Decision.Act act) {
+      String action = MetricLabels.of(act.action());
+      String outcome = step.outcome().map(MetricLabels::of).orElse("none");
+      registry.counter("setkeeper.actions", "action", action, "outcome", outcome).increment();
+    }
     latest = latest.next(step.snapshot());
   }
 

@@ -55,10 +55,7 @@ public record SidecarSettings(
    * @param json whether to write JSON objects, one per line
    * @param level the lowest level that is logged: error, warn, info or debug
    */
-  public record LogSettings(boolean json, String level) {
-    /** The settings until the environment has been read. */
-    public static final LogSettings DEFAULT = new LogSettings(false, "info");
-  }
+  public record LogSettings(boolean json, String level) {}
 
   public SidecarSettings {
     podLabels = Map.copyOf(podLabels);

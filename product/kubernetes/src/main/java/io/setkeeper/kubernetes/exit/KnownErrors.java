@@ -36,37 +36,28 @@ final class KnownErrors {
       List.of(
           known(
               "(No space left on device|Disk quota exceeded)",
-              found ->
-                  new ExitReason(
-                      Kind.DISK_FULL,
-                      "because its volume is full (%s)".formatted(found.part(1)),
-                      "Give the pod's claim more storage, if its StorageClass allows that, or free"
-                          + " space on the volume")),
+              Kind.DISK_FULL,
+              "because its volume is full (%s)",
+              "Give the pod's claim more storage, if its StorageClass allows that, or free"
+                  + " space on the volume"),
           known(
               "(Input/output error|Read-only file system|Stale file handle"
                   + "|Transport endpoint is not connected)",
-              found ->
-                  new ExitReason(
-                      Kind.DISK_FAILURE,
-                      "because its disk has failed (%s)".formatted(found.part(1)),
-                      DISK)),
+              Kind.DISK_FAILURE,
+              "because its disk has failed (%s)",
+              DISK),
           known(
               "permissions on (\\S+) are too open",
-              found ->
-                  new ExitReason(
-                      Kind.KEY_FILE,
-                      "because others can read its key file " + found.part(1),
-                      "Give mongod a copy of the key that only its user can read. The file of a"
-                          + " Secret is no such copy in a pod with fsGroup")),
+              Kind.KEY_FILE,
+              "because others can read its key file %s",
+              "Give mongod a copy of the key that only its user can read. The file of a"
+                  + " Secret is no such copy in a pod with fsGroup"),
           known(
               // The line goes on with the key itself.
               "invalid char in key file ([^:\\s]+)",
-              found ->
-                  new ExitReason(
-                      Kind.KEY_FILE,
-                      "because its key file %s has a character that base64 lacks"
-                          .formatted(found.part(1)),
-                      KEY)),
+              Kind.KEY_FILE,
+              "because its key file %s has a character that base64 lacks",
+              KEY),
           known(
               "Read security file failed|Error reading file /|error opening file: /"
                   + "|[Ss]ecurity key (?:size|in|file) ",
@@ -92,39 +83,29 @@ final class KnownErrors {
           known("InvalidSSLConfiguration", KnownErrors::certificate),
           known(
               "read-only directory: ([^\\s\"]+)",
-              found ->
-                  new ExitReason(
-                      Kind.DATA_FOLDER,
-                      "because its user may not write its data folder " + found.part(1),
-                      OWNER)),
+              Kind.DATA_FOLDER,
+              "because its user may not write its data folder %s",
+              OWNER),
           known(
               "handle-open: open.*(Permission denied|Operation not permitted)",
-              found ->
-                  new ExitReason(
-                      Kind.DATA_FOLDER,
-                      "because its user may not open its data files (%s)".formatted(found.part(1)),
-                      OWNER)),
+              Kind.DATA_FOLDER,
+              "because its user may not open its data files (%s)",
+              OWNER),
           known(
               "Failed to read metadata from ([^\\s\"]+)",
-              found ->
-                  new ExitReason(
-                      Kind.DATA_FOLDER,
-                      "because its user may not read its data file " + found.part(1),
-                      OWNER)),
+              Kind.DATA_FOLDER,
+              "because its user may not read its data file %s",
+              OWNER),
           known(
               "Another mongod instance is already running on the (\\S+) directory",
-              found ->
-                  new ExitReason(
-                      Kind.DATA_FOLDER,
-                      "because another mongod uses its data folder " + found.part(1),
-                      "Give each pod a volume of its own, with volumeClaimTemplates")),
+              Kind.DATA_FOLDER,
+              "because another mongod uses its data folder %s",
+              "Give each pod a volume of its own, with volumeClaimTemplates"),
           known(
               "Data directory (\\S+) not found",
-              found ->
-                  new ExitReason(
-                      Kind.DATA_FOLDER,
-                      "because its data folder %s does not exist".formatted(found.part(1)),
-                      "Mount the volume there, or correct --dbpath")),
+              Kind.DATA_FOLDER,
+              "because its data folder %s does not exist",
+              "Mount the volume there, or correct --dbpath"),
           known(
               "Address already in use",
               found ->
@@ -139,6 +120,11 @@ final class KnownErrors {
               found -> options(found.line().text())));
 
   private KnownErrors() {}
+
+  /** An error whose first group replaces the {@code %s} in {@code how}. */
+  private static Known known(String text, Kind kind, String how, String remedy) {
+    return known(text, found -> new ExitReason(kind, how.replace("%s", found.part(1)), remedy));
+  }
 
   private static Known known(String text, Function<Found, ExitReason> meaning) {
     return new Known(Pattern.compile(text), meaning);
