@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A read-only view of a StatefulSet. A field that is missing has the API server's default. */
 public record StatefulSetObject(JsonNode tree) {
+
   /** The ordinal in {@code <prefix>-<ordinal>}, as the names of pods and claims have it. */
   public static OptionalInt ordinal(String name, String prefix) {
     String digits = name.startsWith(prefix + "-") ? name.substring(prefix.length() + 1) : "";
@@ -57,5 +58,26 @@ public record StatefulSetObject(JsonNode tree) {
   /** Whether an object, such as a pod, names this StatefulSet as an owner. */
   public boolean owns(JsonNode object) {
     return Meta.owners(object).stream().anyMatch(it -> Json.text(it, "uid").equals(Json.uid(tree)));
+  }
+
+  /** Whether the status describes the present spec. */
+  public boolean isSeenByController() {
+    return Fields.number(tree, 0, "status", "observedGeneration")
+        >= Fields.number(tree, 0, "metadata", "generation");
+  }
+
+  /** The revision that all pods had when the last rollout was complete. */
+  public String currentRevision() {
+    return Json.text(tree, "status", "currentRevision");
+  }
+
+  /** The revision of the template that the controller has seen last. */
+  public String updateRevision() {
+    return Json.text(tree, "status", "updateRevision");
+  }
+
+  /** The number of pods that have the {@link #updateRevision}. */
+  public int updatedReplicas() {
+    return Fields.number(tree, 0, "status", "updatedReplicas");
   }
 }
