@@ -7,7 +7,6 @@ import io.setkeeper.simulator.kubernetes.PodRun;
 import io.setkeeper.simulator.run.SimulatedCluster;
 import io.setkeeper.simulator.time.Network;
 import io.setkeeper.simulator.time.SeededRandom;
-import io.setkeeper.simulator.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,20 +37,14 @@ public final class Adoption {
     this.byAddress = random.happens(0.6);
     this.withoutTheFirst = random.happens(0.3);
     this.firstId = random.oneOf(List.of(0, 0, 10));
-    cluster.timeline().after(random.between(3_000, 9_000), this::initiate);
+    cluster.after(random.between(3_000, 9_000), this::initiate);
     long adopted = random.between(12_000, 70_000);
-    cluster
-        .timeline()
-        .after(
-            adopted,
-            () ->
-                cluster
-                    .api()
-                    .order(
-                        "unpaused: Setkeeper adopts the set",
-                        StatefulSetEdits.annotate(StatefulSetEdits.paused(false))));
+    cluster.after(
+        adopted,
+        () ->
+            cluster.annotate("unpaused: Setkeeper adopts the set", StatefulSetEdits.paused(false)));
     if (withoutTheFirst && random.happens(0.5)) {
-      cluster.timeline().after(adopted - 1_000, this::hideTheSet);
+      cluster.after(adopted - 1_000, this::hideTheSet);
     }
   }
 
@@ -63,31 +56,9 @@ public final class Adoption {
     List<String> first = List.of(Names.pod(0), Network.API);
     List<String> others =
         cluster.nodes().pods().stream().filter(p -> p.ordinal() > 0).map(PodRun::name).toList();
-    cluster
-        .trace()
-        .add(
-            cluster.timeline().now(),
-            "cluster",
-            Trace.Kind.FAULT,
-            "partition: %s | %s".formatted(first, others));
-    for (String here : first) {
-      for (String there : others) {
-        cluster.network().cut(here, there);
-        cluster.network().cut(there, here);
-      }
-    }
-    cluster
-        .timeline()
-        .after(
-            HIDDEN,
-            () -> {
-              for (String here : first) {
-                for (String there : others) {
-                  cluster.network().heal(here, there);
-                  cluster.network().heal(there, here);
-                }
-              }
-            });
+    cluster.traceFault("partition: %s | %s".formatted(first, others));
+    cluster.network().partition(first, others);
+    cluster.after(HIDDEN, () -> cluster.network().endPartition(first, others));
   }
 
   private void initiate() {

@@ -82,7 +82,7 @@ final class DataLoss {
   }
 
   private Optional<Volume> volume(Member member) {
-    OptionalInt ordinal = cluster.api().state().statefulSet().ordinalOf(member.host());
+    OptionalInt ordinal = cluster.statefulSet().ordinalOf(member.host());
     return ordinal.isPresent() ? cluster.nodes().volume(ordinal.getAsInt()) : Optional.empty();
   }
 
@@ -100,9 +100,9 @@ final class DataLoss {
           cluster.nodes().pod(claim.ordinal()).isEmpty()
               && cluster.api().state().pod(Names.pod(claim.ordinal())).isEmpty()
               && config.get().member(Names.host(claim.ordinal())).isEmpty()
-              && !cluster.api().state().statefulSet().wants(claim.ordinal());
+              && !cluster.statefulSet().wants(claim.ordinal());
       if (free) {
-        context.trace("claim %s is deleted".formatted(claim.name()));
+        cluster.traceFault("claim %s is deleted".formatted(claim.name()));
         cluster.nodes().deleteClaim(claim.ordinal());
         cluster.emptied(Names.pod(claim.ordinal()));
         return;
@@ -137,7 +137,7 @@ final class DataLoss {
       withoutNode.add(pod.ordinal());
     }
     disksRemain = random.happens(0.5);
-    context.trace(
+    cluster.traceFault(
         "the machines of %s are lost%s"
             .formatted(withoutNode, disksRemain ? ", for a while" : " for good"));
     for (int ordinal : withoutNode) {
@@ -149,7 +149,7 @@ final class DataLoss {
     }
     repairing = true;
     operator.call();
-    cluster.timeline().after(random.between(40_000, 70_000), this::giveNodes);
+    cluster.after(random.between(40_000, 70_000), this::giveNodes);
   }
 
   private static boolean isHost(Member member, PodRun pod) {
@@ -194,7 +194,7 @@ final class DataLoss {
     if (cluster.primary().isEmpty() || !isRepaired()) {
       return;
     }
-    context.trace("every volume is lost");
+    cluster.traceFault("every volume is lost");
     cluster.wipeAll();
     repairing = true;
     cluster.forgiveLosses();

@@ -2,7 +2,6 @@ package io.setkeeper.simulator.fault;
 
 import io.setkeeper.simulator.run.SimulatedCluster;
 import io.setkeeper.simulator.time.SeededRandom;
-import io.setkeeper.simulator.trace.Trace;
 
 /**
  * The context that all faults share: the simulated cluster, the random source, and the end of the
@@ -39,18 +38,12 @@ final class FaultContext {
    * Runs something after a random delay in milliseconds, unless the fault phase has ended by then.
    */
   void later(long least, long most, Runnable what) {
-    cluster
-        .timeline()
-        .after(
-            random.between(least, most),
-            () -> {
-              if (!over) {
-                what.run();
-              }
-            });
-  }
-
-  void trace(String what) {
-    cluster.trace().add(cluster.timeline().now(), "cluster", Trace.Kind.FAULT, what);
+    cluster.after(
+        random.between(least, most),
+        () -> {
+          if (!over) {
+            what.run();
+          }
+        });
   }
 }

@@ -9,8 +9,6 @@ import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.run.SimulatedCluster;
 import io.setkeeper.simulator.time.SeededRandom;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 
 /**
@@ -44,7 +42,7 @@ public final class Faults implements SidecarObserver {
     this.slowest = random.oneOf(List.of(5_000L, 12_000L, 30_000L));
     this.inAction = kinds.contains(Fault.SIDECAR_CRASH_IN_ACTION) ? 0.1 : 0;
     cluster.observe(this);
-    cluster.timeline().after(quiet, this::next);
+    cluster.after(quiet, this::next);
   }
 
   /** Draws the kinds of a run: about a third of them on average, and none in one run of eight. */
@@ -63,31 +61,24 @@ public final class Faults implements SidecarObserver {
     return chosen;
   }
 
-  /** Returns the kinds of this run. */
-  public List<Fault> kinds() {
-    return List.copyOf(kinds);
-  }
-
   private void next() {
-    cluster
-        .timeline()
-        .after(
-            random.between(200, slowest),
-            () -> {
-              if (!context.isOver() && !kinds.isEmpty()) {
-                int atOnce = random.happens(0.15) ? 3 : 1;
-                for (int i = 0; i < atOnce; i++) {
-                  begin(random.oneOf(kinds));
-                }
-                next();
-              }
-            });
+    cluster.after(
+        random.between(200, slowest),
+        () -> {
+          if (!context.isOver() && !kinds.isEmpty()) {
+            int atOnce = random.happens(0.15) ? 3 : 1;
+            for (int i = 0; i < atOnce; i++) {
+              begin(random.oneOf(kinds));
+            }
+            next();
+          }
+        });
   }
 
   /** Ends every fault. From then on, nothing disturbs the set. */
   public void end() {
     context.end();
-    context.trace("the faults end");
+    cluster.traceFault("the faults end");
     cluster.network().healAll();
     cluster.api().up();
     cluster.nodes().pods().forEach(processes::thaw);
@@ -101,16 +92,13 @@ public final class Faults implements SidecarObserver {
   public void acts(Snapshot snapshot, Action action, long readStart) {
     if (!context.isOver() && random.happens(inAction)) {
       int ordinal = Names.ordinal(snapshot.self());
-      cluster
-          .timeline()
-          .after(
-              random.between(0, 30),
-              () -> cluster.nodes().pod(ordinal).ifPresent(this::crashSidecar));
+      cluster.after(
+          random.between(0, 30), () -> cluster.nodes().pod(ordinal).ifPresent(this::crashSidecar));
     }
   }
 
   private void crashSidecar(PodRun pod) {
-    context.trace("the sidecar of " + pod.name() + " is killed");
+    cluster.traceFault("the sidecar of " + pod.name() + " is killed");
     cluster.nodes().crashSidecar(pod);
   }
 
@@ -167,10 +155,5 @@ public final class Faults implements SidecarObserver {
   private List<PodRun> some(List<PodRun> pods) {
     double share = random.oneOf(List.of(0.3, 0.6, 1.0));
     return pods.stream().filter(p -> random.happens(share)).toList();
-  }
-
-  /** Returns all kinds, for the table of a campaign. */
-  public static Collection<Fault> all() {
-    return Arrays.asList(Fault.values());
   }
 }

@@ -18,15 +18,9 @@ import java.util.regex.Pattern;
  * the old one. The operator follows the advice of the sidecars, and checks the volumes themselves
  * first.
  */
-final class FreshStarts {
+record FreshStarts(SimulatedCluster cluster) {
   private static final Pattern PRINTED =
       Pattern.compile(Pattern.quote(Annotations.START_AFRESH) + "=(\\S+)");
-
-  private final SimulatedCluster cluster;
-
-  FreshStarts(SimulatedCluster cluster) {
-    this.cluster = cluster;
-  }
 
   /**
    * @param reasons the latest reason of each sidecar, by pod; cleared once its advice was followed
@@ -35,14 +29,11 @@ final class FreshStarts {
     emptyConfigs(reasons);
     for (PodRun pod : cluster.nodes().pods()) {
       Optional<String> identity = printed(reasons.getOrDefault(pod.name(), ""));
-      boolean known =
-          cluster.api().state().statefulSet().annotations().startAfresh().equals(identity);
+      boolean known = cluster.statefulSet().annotations().startAfresh().equals(identity);
       if (identity.isPresent() && !known) {
-        cluster
-            .api()
-            .order(
-                "fresh start ordered, in place of " + identity.get(),
-                StatefulSetEdits.annotate(StatefulSetEdits.startAfresh(identity.get())));
+        cluster.annotate(
+            "fresh start ordered, in place of " + identity.get(),
+            StatefulSetEdits.startAfresh(identity.get()));
       }
     }
     deleteEmptyClaims();
@@ -78,7 +69,7 @@ final class FreshStarts {
     if (!cluster.nodes().volumes().stream().allMatch(Volume::isEmpty)) {
       return;
     }
-    int replicas = cluster.api().state().statefulSet().replicas();
+    int replicas = cluster.statefulSet().replicas();
     for (Claim claim : List.copyOf(cluster.api().state().claims())) {
       if (cluster.nodes().pod(claim.ordinal()).isEmpty() && claim.ordinal() >= replicas) {
         cluster.nodes().deleteClaim(claim.ordinal());

@@ -29,10 +29,9 @@ final class NetworkFaults {
     if (random.happens(0.5)) {
       (random.happens(0.5) ? one : other).add(Network.API);
     }
-    if (!isSplit(one, other)) {
-      return;
+    if (isSplit(one, other)) {
+      separate(one, other, 2_000, 40_000);
     }
-    separate(one, other, 2_000, 40_000);
   }
 
   /**
@@ -40,24 +39,14 @@ final class NetworkFaults {
    * milliseconds.
    */
   void separate(List<String> one, List<String> other, long least, long most) {
-    context.trace("partition: %s | %s".formatted(one, other));
-    for (String here : one) {
-      for (String there : other) {
-        cut(here, there);
-        cut(there, here);
-      }
-    }
+    cluster.traceFault("partition: %s | %s".formatted(one, other));
+    cluster.network().partition(one, other);
     context.later(
         least,
         most,
         () -> {
-          context.trace("partition ends: %s | %s".formatted(one, other));
-          for (String here : one) {
-            for (String there : other) {
-              cluster.network().heal(here, there);
-              cluster.network().heal(there, here);
-            }
-          }
+          cluster.traceFault("partition ends: %s | %s".formatted(one, other));
+          cluster.network().endPartition(one, other);
         });
   }
 
@@ -76,45 +65,41 @@ final class NetworkFaults {
 
   void oneWay(String from, String to) {
     if (!from.equals(to)) {
-      context.trace("no message gets from %s to %s".formatted(from, to));
-      cut(from, to);
+      cluster.traceFault("no message gets from %s to %s".formatted(from, to));
+      cluster.network().cut(from, to);
       context.later(
           2_000,
           40_000,
           () -> {
-            context.trace("%s reaches %s again".formatted(from, to));
+            cluster.traceFault("%s reaches %s again".formatted(from, to));
             cluster.network().heal(from, to);
           });
     }
   }
 
-  private void cut(String from, String to) {
-    cluster.network().cut(from, to);
-  }
-
   void degrade() {
     double loss = random.oneOf(List.of(0.01, 0.05, 0.2));
     long slow = random.oneOf(List.of(20L, 200L, 2_000L));
-    context.trace(
+    cluster.traceFault(
         "messages take up to %d ms, and %d in 100 are lost".formatted(slow, (int) (loss * 100)));
     cluster.network().degrade(loss, slow);
     context.later(
         3_000,
         30_000,
         () -> {
-          context.trace("messages are fast again");
+          cluster.traceFault("messages are fast again");
           cluster.network().degrade(0, 5);
         });
   }
 
   void apiDown() {
-    context.trace("the API server is down");
+    cluster.traceFault("the API server is down");
     cluster.api().down();
     context.later(
         1_000,
         60_000,
         () -> {
-          context.trace("the API server is up again");
+          cluster.traceFault("the API server is up again");
           cluster.api().up();
         });
   }

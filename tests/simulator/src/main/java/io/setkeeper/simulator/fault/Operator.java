@@ -91,7 +91,7 @@ final class Operator implements SidecarObserver {
       recovery.order(reasons);
       freshStarts.order(reasons);
     }
-    cluster.timeline().after(EVERY, this::check);
+    cluster.after(EVERY, this::check);
   }
 
   private boolean isCommitted() {
@@ -120,12 +120,12 @@ final class Operator implements SidecarObserver {
    * report that its claim may hold the set.
    */
   private boolean bringBackVoters() {
-    int replicas = cluster.api().state().statefulSet().replicas();
+    int replicas = cluster.statefulSet().replicas();
     IntStream voters =
         cluster.nodes().volumes().stream()
             .flatMap(volume -> volume.config().stream())
             .flatMap(config -> config.voters().stream())
-            .map(voter -> cluster.api().state().statefulSet().ordinalOf(voter.host()))
+            .map(voter -> cluster.statefulSet().ordinalOf(voter.host()))
             .flatMapToInt(OptionalInt::stream);
     IntStream fresher =
         cluster.api().state().claims().stream().mapToInt(Claim::ordinal).filter(this::hasMore);

@@ -7,20 +7,15 @@ import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.simulator.kubernetes.Names;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.run.SimulatedCluster;
-import io.setkeeper.simulator.trace.Trace;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The remedies of the simulated operator for a set that has a primary. They follow the advice that
  * the sidecars give in their reasons.
  */
-final class OperatorRemedies {
-  private final SimulatedCluster cluster;
-
-  OperatorRemedies(SimulatedCluster cluster) {
-    this.cluster = cluster;
-  }
+record OperatorRemedies(SimulatedCluster cluster) {
 
   /**
    * @param reasons the latest reason of each sidecar, by pod; cleared once its advice was followed
@@ -51,7 +46,7 @@ final class OperatorRemedies {
             .flatMap(volume -> volume.config().stream())
             .anyMatch(config -> config.replicaSetId().equals(recorded()));
     if (isSuspect && !isLeft) {
-      trace("the record is deleted");
+      cluster.traceOrder("the record is deleted");
       cluster.deleteRecord();
       reasons.clear();
     }
@@ -61,10 +56,6 @@ final class OperatorRemedies {
     return cluster.api().state().record() instanceof SetRecord.Initiated record
         ? Optional.of(record.replicaSetId())
         : Optional.empty();
-  }
-
-  private void trace(String what) {
-    cluster.trace().add(cluster.timeline().now(), "api", Trace.Kind.ORDER, what);
   }
 
   /**
@@ -78,25 +69,19 @@ final class OperatorRemedies {
   }
 
   private void annotateNoArbiter() {
-    Map<Integer, MemberSpec> annotations =
-        cluster.api().state().statefulSet().annotations().members();
+    Map<Integer, MemberSpec> annotations = cluster.statefulSet().annotations().members();
     annotations.forEach(
         (ordinal, spec) -> {
           if (spec.arbiter()) {
-            cluster
-                .api()
-                .order(
-                    "arbiter annotation removed: " + ordinal,
-                    StatefulSetEdits.annotate(StatefulSetEdits.member(ordinal, MemberSpec.NONE)));
+            cluster.annotate(
+                "arbiter annotation removed: " + ordinal,
+                StatefulSetEdits.member(ordinal, MemberSpec.NONE));
           }
         });
   }
 
   private void orderAway(HostPort host) {
-    cluster
-        .api()
-        .order(
-            "removal ordered: " + host, StatefulSetEdits.annotate(StatefulSetEdits.removal(host)));
+    cluster.annotate("removal ordered: " + host, StatefulSetEdits.removal(host));
   }
 
   /** Removes the arbiters if there are so many that no config can be changed any more. */
@@ -105,11 +90,7 @@ final class OperatorRemedies {
       return;
     }
     annotateNoArbiter();
-    cluster.primary().flatMap(SimulatedMongod::config).stream()
-        .flatMap(config -> config.members().stream())
-        .filter(Member::arbiterOnly)
-        .map(Member::host)
-        .forEach(this::orderAway);
+    members().filter(Member::arbiterOnly).map(Member::host).forEach(this::orderAway);
     reasons.clear();
   }
 
@@ -118,24 +99,16 @@ final class OperatorRemedies {
    * as new members.
    */
   private void removeStrangers() {
-    cluster
-        .primary()
-        .flatMap(SimulatedMongod::config)
-        .ifPresent(
-            config ->
-                config.members().stream()
-                    .map(Member::host)
-                    .filter(host -> !host.host().startsWith(Names.SET))
-                    .filter(host -> cluster.mongods().resolve(host).isEmpty())
-                    .filter(
-                        host ->
-                            !cluster
-                                .api()
-                                .state()
-                                .statefulSet()
-                                .annotations()
-                                .removals()
-                                .contains(host))
-                    .forEach(this::orderAway));
+    members()
+        .map(Member::host)
+        .filter(host -> !host.host().startsWith(Names.SET))
+        .filter(host -> cluster.mongods().resolve(host).isEmpty())
+        .filter(host -> !cluster.statefulSet().annotations().removals().contains(host))
+        .forEach(this::orderAway);
+  }
+
+  private Stream<Member> members() {
+    return cluster.primary().flatMap(SimulatedMongod::config).stream()
+        .flatMap(config -> config.members().stream());
   }
 }

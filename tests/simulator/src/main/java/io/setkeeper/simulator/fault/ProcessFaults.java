@@ -20,12 +20,12 @@ final class ProcessFaults {
 
   void stallInformers(PodRun pod) {
     long until = cluster.timeline().now() + random.between(1_000, 40_000);
-    context.trace("the informers of %s receive no updates".formatted(pod.name()));
+    cluster.traceFault("the informers of %s receive no updates".formatted(pod.name()));
     cluster.sidecars().in(pod.name()).ifPresent(sidecar -> sidecar.stallInformers(until));
   }
 
   void freeze(PodRun pod, boolean mongod, boolean sidecar) {
-    context.trace(
+    cluster.traceFault(
         "%s freezes%s"
             .formatted(pod.name(), mongod && sidecar ? "" : mongod ? ": mongod" : ": sidecar"));
     if (mongod) {
@@ -38,7 +38,7 @@ final class ProcessFaults {
         500,
         30_000,
         () -> {
-          context.trace(pod.name() + " continues");
+          cluster.traceFault(pod.name() + " continues");
           thaw(pod);
         });
   }

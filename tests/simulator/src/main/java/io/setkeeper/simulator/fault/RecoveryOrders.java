@@ -21,33 +21,20 @@ import java.util.regex.Pattern;
  * The recovery orders of the simulated operator. The operator takes the members to give up from the
  * command that the sidecars print, makes sure that they are lost for good, and names the freshest
  * survivor.
+ *
+ * @param lostForGood whether the pod of an ordinal is lost for good, with its volume
  */
-final class RecoveryOrders {
+record RecoveryOrders(SimulatedCluster cluster, IntPredicate lostForGood) {
   private static final Pattern PRINTED =
       Pattern.compile(Pattern.quote(Annotations.RECOVER_FROM) + "='([^']+)'");
-
-  private final SimulatedCluster cluster;
-  private final IntPredicate lostForGood;
-
-  /**
-   * @param lostForGood whether the pod of an ordinal is lost for good, with its volume
-   */
-  RecoveryOrders(SimulatedCluster cluster, IntPredicate lostForGood) {
-    this.cluster = cluster;
-    this.lostForGood = lostForGood;
-  }
 
   /**
    * Orders the recovery that the sidecars' reasons ask for. An order that is still there was
    * refused, so it is removed first.
    */
   void order(Map<String, String> reasons) {
-    if (cluster.api().state().statefulSet().annotations().recoverFrom().isPresent()) {
-      cluster
-          .api()
-          .order(
-              "recovery order removed",
-              StatefulSetEdits.annotate(StatefulSetEdits.recoverFrom(Optional.empty())));
+    if (cluster.statefulSet().annotations().recoverFrom().isPresent()) {
+      cluster.annotate("recovery order removed", StatefulSetEdits.recoverFrom(Optional.empty()));
       return;
     }
     Optional<PodRun> survivor = freshest();
@@ -59,16 +46,13 @@ final class RecoveryOrders {
         .flatMap(pod -> order(pod, reasons))
         .ifPresent(
             order ->
-                cluster
-                    .api()
-                    .order(
-                        "recovery ordered: " + order,
-                        StatefulSetEdits.annotate(
-                            StatefulSetEdits.recoverFrom(Optional.of(order)))));
+                cluster.annotate(
+                    "recovery ordered: " + order,
+                    StatefulSetEdits.recoverFrom(Optional.of(order))));
   }
 
   private boolean isScaledAway(PodRun pod) {
-    return !cluster.api().state().statefulSet().wants(pod.ordinal());
+    return !cluster.statefulSet().wants(pod.ordinal());
   }
 
   /**
@@ -76,13 +60,9 @@ final class RecoveryOrders {
    * scale up first.
    */
   private void keep(PodRun survivor) {
-    cluster
-        .api()
-        .order(
-            "size annotation removed",
-            StatefulSetEdits.annotate(StatefulSetEdits.size(OptionalInt.empty())));
+    cluster.annotate("size annotation removed", StatefulSetEdits.size(OptionalInt.empty()));
     int wanted = survivor.ordinal() + 1;
-    if (cluster.api().state().statefulSet().replicas() < wanted) {
+    if (cluster.statefulSet().replicas() < wanted) {
       cluster.api().order("scaled back up to " + wanted, StatefulSetEdits.scaleTo(wanted));
     }
   }

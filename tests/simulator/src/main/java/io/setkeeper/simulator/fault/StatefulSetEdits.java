@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The changes that users make to a StatefulSet. */
@@ -33,32 +34,11 @@ public final class StatefulSetEdits {
   }
 
   public static UnaryOperator<AnnotationSpec> size(OptionalInt size) {
-    return w ->
-        new AnnotationSpec(
-            w.paused(),
-            size,
-            w.members(),
-            w.recoverFrom(),
-            w.startAfresh(),
-            w.removals(),
-            w.compatibility(),
-            w.faults());
+    return edit(draft -> draft.size = size);
   }
 
   public static UnaryOperator<AnnotationSpec> member(int ordinal, MemberSpec settings) {
-    return w -> {
-      Map<Integer, MemberSpec> members = new HashMap<>(w.members());
-      members.put(ordinal, settings);
-      return new AnnotationSpec(
-          w.paused(),
-          w.size(),
-          members,
-          w.recoverFrom(),
-          w.startAfresh(),
-          w.removals(),
-          w.compatibility(),
-          w.faults());
-    };
+    return edit(draft -> draft.members.put(ordinal, settings));
   }
 
   /** Makes the member of this ordinal an arbiter. */
@@ -71,64 +51,59 @@ public final class StatefulSetEdits {
   }
 
   public static UnaryOperator<AnnotationSpec> recoverFrom(Optional<RecoveryOrder> order) {
-    return w ->
-        new AnnotationSpec(
-            w.paused(),
-            w.size(),
-            w.members(),
-            order,
-            w.startAfresh(),
-            w.removals(),
-            w.compatibility(),
-            w.faults());
+    return edit(draft -> draft.recoverFrom = order);
   }
 
   public static UnaryOperator<AnnotationSpec> removal(HostPort host) {
-    return w -> {
-      Set<HostPort> removals = new HashSet<>(w.removals());
-      removals.add(host);
-      return new AnnotationSpec(
-          w.paused(),
-          w.size(),
-          w.members(),
-          w.recoverFrom(),
-          w.startAfresh(),
-          removals,
-          w.compatibility(),
-          w.faults());
-    };
+    return edit(draft -> draft.removals.add(host));
   }
 
   public static UnaryOperator<AnnotationSpec> startAfresh(String identity) {
-    return w ->
-        new AnnotationSpec(
-            w.paused(),
-            w.size(),
-            w.members(),
-            w.recoverFrom(),
-            Optional.of(identity),
-            w.removals(),
-            w.compatibility(),
-            w.faults());
+    return edit(draft -> draft.startAfresh = Optional.of(identity));
   }
 
   /** Sets an invalid annotation, or removes it. */
   public static UnaryOperator<AnnotationSpec> faults(Optional<AnnotationSpec.Fault> fault) {
-    List<AnnotationSpec.Fault> all = fault.stream().toList();
-    return w ->
-        new AnnotationSpec(
-            w.paused(),
-            w.size(),
-            w.members(),
-            w.recoverFrom(),
-            w.startAfresh(),
-            w.removals(),
-            w.compatibility(),
-            all);
+    return edit(draft -> draft.faults = fault.stream().toList());
   }
 
   /** An invalid size annotation. */
   public static AnnotationSpec.Fault badSize() {
     return new AnnotationSpec.Fault(Annotations.SIZE, "'many' is not a number from 1 to 50");
+  }
+
+  private static UnaryOperator<AnnotationSpec> edit(Consumer<Draft> change) {
+    return before -> {
+      Draft draft = new Draft(before);
+      change.accept(draft);
+      return new AnnotationSpec(
+          before.paused(),
+          draft.size,
+          draft.members,
+          draft.recoverFrom,
+          draft.startAfresh,
+          draft.removals,
+          before.compatibility(),
+          draft.faults);
+    };
+  }
+
+  /** A mutable copy of the annotations. */
+  private static final class Draft {
+    final Map<Integer, MemberSpec> members;
+    final Set<HostPort> removals;
+    OptionalInt size;
+    Optional<RecoveryOrder> recoverFrom;
+    Optional<String> startAfresh;
+    List<AnnotationSpec.Fault> faults;
+
+    Draft(AnnotationSpec of) {
+      members = new HashMap<>(of.members());
+      removals = new HashSet<>(of.removals());
+      size = of.size();
+      recoverFrom = of.recoverFrom();
+      startAfresh = of.startAfresh();
+      faults = of.faults();
+    }
   }
 }

@@ -5,7 +5,6 @@ import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.simulator.run.SimulatedCluster;
 import io.setkeeper.simulator.time.SeededRandom;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -35,24 +34,16 @@ final class UserChanges {
 
   /** Undoes or completes every change that is still in effect. */
   void end() {
-    cluster.api().order("unpaused", StatefulSetEdits.annotate(StatefulSetEdits.paused(false)));
-    cluster
-        .api()
-        .order(
-            "invalid annotations removed",
-            StatefulSetEdits.annotate(StatefulSetEdits.faults(Optional.empty())));
+    cluster.annotate("unpaused", StatefulSetEdits.paused(false));
+    cluster.annotate("invalid annotations removed", StatefulSetEdits.faults(Optional.empty()));
     takeBack();
     if (beforeZero > 0) {
       scale(beforeZero);
     }
-    int replicas = cluster.api().state().statefulSet().replicas();
-    OptionalInt size = cluster.api().state().statefulSet().annotations().size();
+    int replicas = cluster.statefulSet().replicas();
+    OptionalInt size = cluster.statefulSet().annotations().size();
     if (size.isPresent() && size.getAsInt() > replicas) {
-      cluster
-          .api()
-          .order(
-              "size annotation removed",
-              StatefulSetEdits.annotate(StatefulSetEdits.size(OptionalInt.empty())));
+      cluster.annotate("size annotation removed", StatefulSetEdits.size(OptionalInt.empty()));
     }
   }
 
@@ -70,7 +61,7 @@ final class UserChanges {
     if (!mayScale.getAsBoolean() || beforeZero > 0) {
       return;
     }
-    beforeZero = cluster.api().state().statefulSet().replicas();
+    beforeZero = cluster.statefulSet().replicas();
     scale(0);
     context.later(
         3_000,
@@ -83,69 +74,49 @@ final class UserChanges {
 
   void rollOutBadly() {
     cluster.nodes().rollOutBadly();
-    context.trace("a rollout with a mistake starts");
+    cluster.traceFault("a rollout with a mistake starts");
     context.later(15_000, 60_000, this::takeBack);
   }
 
   private void takeBack() {
-    context.trace("a rollout with a mistake is reverted");
+    cluster.traceFault("a rollout with a mistake is reverted");
     cluster.nodes().takeBack();
   }
 
   void size() {
-    int replicas = cluster.api().state().statefulSet().replicas();
+    int replicas = cluster.statefulSet().replicas();
     OptionalInt wanted =
         random.happens(0.3) || replicas < 1 || !mayScale.getAsBoolean()
             ? OptionalInt.empty()
             : OptionalInt.of((int) random.between(1, replicas));
-    cluster
-        .api()
-        .order(
-            wanted.isPresent()
-                ? "size annotation: " + wanted.getAsInt()
-                : "size annotation removed",
-            StatefulSetEdits.annotate(StatefulSetEdits.size(wanted)));
+    cluster.annotate(
+        wanted.isPresent() ? "size annotation: " + wanted.getAsInt() : "size annotation removed",
+        StatefulSetEdits.size(wanted));
   }
 
   void pause() {
-    cluster.api().order("paused", StatefulSetEdits.annotate(StatefulSetEdits.paused(true)));
+    cluster.annotate("paused", StatefulSetEdits.paused(true));
     context.later(
-        1_000,
-        40_000,
-        () ->
-            cluster
-                .api()
-                .order("unpaused", StatefulSetEdits.annotate(StatefulSetEdits.paused(false))));
+        1_000, 40_000, () -> cluster.annotate("unpaused", StatefulSetEdits.paused(false)));
   }
 
   void annotateMember(int ordinal) {
     int choice = (int) random.between(1, 4);
     MemberSpec settings =
         switch (choice == 2 && ordinal == 0 ? 1 : choice) {
-          case 1 -> settings(OptionalInt.empty(), OptionalDouble.of(5), Optional.empty(), Map.of());
-          case 2 ->
-              settings(OptionalInt.empty(), OptionalDouble.of(0), Optional.of(true), Map.of());
-          case 3 ->
-              settings(
-                  OptionalInt.empty(),
-                  OptionalDouble.empty(),
-                  Optional.empty(),
-                  new HashMap<>(Map.of("use", "report")));
+          case 1 -> settings(OptionalDouble.of(5), Optional.empty(), Map.of());
+          case 2 -> settings(OptionalDouble.of(0), Optional.of(true), Map.of());
+          case 3 -> settings(OptionalDouble.empty(), Optional.empty(), Map.of("use", "report"));
           default -> MemberSpec.NONE;
         };
-    cluster
-        .api()
-        .order(
-            "settings of mongo-%d: %s".formatted(ordinal, settings),
-            StatefulSetEdits.annotate(StatefulSetEdits.member(ordinal, settings)));
+    cluster.annotate(
+        "settings of mongo-%d: %s".formatted(ordinal, settings),
+        StatefulSetEdits.member(ordinal, settings));
   }
 
   private static MemberSpec settings(
-      OptionalInt votes,
-      OptionalDouble priority,
-      Optional<Boolean> hidden,
-      Map<String, String> tags) {
-    return new MemberSpec(votes, priority, hidden, OptionalLong.empty(), false, tags);
+      OptionalDouble priority, Optional<Boolean> hidden, Map<String, String> tags) {
+    return new MemberSpec(OptionalInt.empty(), priority, hidden, OptionalLong.empty(), false, tags);
   }
 
   void badAnnotation(int ordinal) {
@@ -153,19 +124,12 @@ final class UserChanges {
         random.happens(0.5)
             ? StatefulSetEdits.badSize()
             : new AnnotationSpec.Fault(Annotations.MEMBER + ordinal, "it is not a JSON object");
-    cluster
-        .api()
-        .order(
-            "invalid annotation " + fault,
-            StatefulSetEdits.annotate(StatefulSetEdits.faults(Optional.of(fault))));
+    cluster.annotate("invalid annotation " + fault, StatefulSetEdits.faults(Optional.of(fault)));
     context.later(
         2_000,
         30_000,
         () ->
-            cluster
-                .api()
-                .order(
-                    "invalid annotation removed",
-                    StatefulSetEdits.annotate(StatefulSetEdits.faults(Optional.empty()))));
+            cluster.annotate(
+                "invalid annotation removed", StatefulSetEdits.faults(Optional.empty())));
   }
 }

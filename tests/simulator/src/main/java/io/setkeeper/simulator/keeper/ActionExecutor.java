@@ -20,7 +20,12 @@ import java.util.function.Supplier;
  * The executor of a sidecar's actions. It performs an action once, as the production adapters do.
  * The answer may be lost on the way.
  */
-final class ActionExecutor {
+record ActionExecutor(
+    SimulationContext context,
+    String self,
+    RemoteCalls calls,
+    WatchCache cache,
+    Supplier<Instant> clock) {
   /** The time-out of the production adapters for the API server, in milliseconds. */
   private static final long API_TIMEOUT = 5_000;
 
@@ -29,25 +34,6 @@ final class ActionExecutor {
 
   /** The time-out of the production adapter for a command to a mongod, in milliseconds. */
   private static final long MONGOD_TIMEOUT = 15_000;
-
-  private final SimulationContext context;
-  private final String self;
-  private final RemoteCalls calls;
-  private final WatchCache cache;
-  private final Supplier<Instant> clock;
-
-  ActionExecutor(
-      SimulationContext context,
-      String self,
-      RemoteCalls calls,
-      WatchCache cache,
-      Supplier<Instant> clock) {
-    this.context = context;
-    this.self = self;
-    this.calls = calls;
-    this.cache = cache;
-    this.clock = clock;
-  }
 
   void perform(Action action, Consumer<Outcome> then) {
     switch (action) {

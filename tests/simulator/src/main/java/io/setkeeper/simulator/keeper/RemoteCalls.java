@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.keeper;
 
+import io.setkeeper.simulator.time.Network;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,20 +87,11 @@ final class RemoteCalls {
    */
   <T> void call(String to, long timeout, Service<T> service, Consumer<Optional<T>> then) {
     Pending pending = new Pending();
-    context
-        .network()
-        .send(
-            place,
-            to,
-            () ->
-                service.ask(
-                    answer ->
-                        context
-                            .network()
-                            .send(
-                                to,
-                                place,
-                                () -> take(() -> end(pending, Optional.of(answer), then)))));
+    Network network = context.network();
+    Consumer<T> reply =
+        answer ->
+            network.send(to, place, () -> take(() -> end(pending, Optional.of(answer), then)));
+    network.send(place, to, () -> service.ask(reply));
     after(timeout, () -> end(pending, Optional.empty(), then));
   }
 

@@ -248,21 +248,17 @@ public final class SimulatedSidecar implements Sidecar {
     if (context.trace().isRecording() && !decision.reason().toString().equals(lastReason)) {
       lastReason = decision.reason().toString();
       String kind = decision.getClass().getSimpleName();
-      context
-          .trace()
-          .add(
-              context.timeline().now(),
-              "sidecar/" + self,
-              Trace.Kind.DECISION,
-              kind + ": " + decision.reason());
+      trace(Trace.Kind.DECISION, kind + ": " + decision.reason());
     }
   }
 
   private void trace(Outcome outcome) {
     if (context.trace().isRecording()) {
-      context
-          .trace()
-          .add(context.timeline().now(), "sidecar/" + self, Trace.Kind.OUTCOME, outcome.toString());
+      trace(Trace.Kind.OUTCOME, outcome.toString());
     }
+  }
+
+  private void trace(Trace.Kind kind, String text) {
+    context.trace().add(context.timeline().now(), "sidecar/" + self, kind, text);
   }
 }

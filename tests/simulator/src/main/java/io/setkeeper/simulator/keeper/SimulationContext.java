@@ -24,9 +24,6 @@ public record SimulationContext(
     Policy policy,
     KeeperMutation mutation,
     List<SidecarObserver> observers) {
-  public SimulationContext {
-    observers = List.copyOf(observers);
-  }
 
   /** Returns whether the API server is up, and the pod and the API server reach each other. */
   boolean reachesApi(String pod) {

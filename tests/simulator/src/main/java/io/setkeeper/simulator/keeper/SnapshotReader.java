@@ -38,6 +38,8 @@ final class SnapshotReader {
    */
   private static final long TIMEOUT = 2_000;
 
+  private static final Mongod SILENT = new Mongod.Unknown("no answer in time", false);
+
   private final SimulationContext context;
   private final String self;
   private final RemoteCalls calls;
@@ -99,15 +101,8 @@ final class SnapshotReader {
       case CACHED ->
           askMongods(
               cache.cached().map(Seen::of).orElseGet(() -> Seen.nothing("not read yet")), then);
-      case FRESH -> readStatefulSet(then);
+      case FRESH -> readOrGiveUp(ClusterState::statefulSet, then, set -> readClaims(set, then));
     }
-  }
-
-  private void readStatefulSet(Consumer<Snapshot> then) {
-    read(
-        ClusterState::statefulSet,
-        set ->
-            set.ifPresentOrElse(known -> readClaims(known, then), () -> askMongods(away(), then)));
   }
 
   /** Reads only the StatefulSet again, before a reconfig that was decided on an old view. */
@@ -118,19 +113,18 @@ final class SnapshotReader {
   }
 
   private void readClaims(StatefulSetView.Known set, Consumer<Snapshot> then) {
-    read(
-        ClusterState::claims,
-        claims ->
-            claims.ifPresentOrElse(
-                known -> readPods(set, known, then), () -> askMongods(away(), then)));
+    readOrGiveUp(ClusterState::claims, then, claims -> readPods(set, claims, then));
   }
 
   private void readPods(StatefulSetView.Known set, List<Claim> claims, Consumer<Snapshot> then) {
-    read(
-        ClusterState::pods,
-        pods ->
-            pods.ifPresentOrElse(
-                known -> readRecord(set, claims, known, then), () -> askMongods(away(), then)));
+    readOrGiveUp(ClusterState::pods, then, pods -> readRecord(set, claims, pods, then));
+  }
+
+  /** Reads one part. Without an answer, the snapshot knows nothing of the cluster. */
+  private <T> void readOrGiveUp(
+      Function<ClusterState, T> part, Consumer<Snapshot> then, Consumer<T> next) {
+    Seen away = Seen.nothing("the API server does not answer");
+    read(part, got -> got.ifPresentOrElse(next, () -> askMongods(away, then)));
   }
 
   private void readRecord(
@@ -155,10 +149,6 @@ final class SnapshotReader {
                 }));
   }
 
-  private static Seen away() {
-    return Seen.nothing("the API server does not answer");
-  }
-
   /**
    * Sends one request. The result is empty if the API server is down or does not answer in time.
    */
@@ -176,7 +166,8 @@ final class SnapshotReader {
 
   private void askMongods(Seen shown, Consumer<Snapshot> then) {
     Seen seen = shown.with(ending.apply(shown.pods()));
-    askOwn(
+    askAt(
+        self,
         own -> {
           ProbeTargets whom =
               new ProbeTargets(self, seen.statefulSet(), seen.pods(), this::connectionBroke);
@@ -209,28 +200,20 @@ final class SnapshotReader {
     return pod.address().map(Names::at);
   }
 
-  private void askOwn(Consumer<Mongod> then) {
-    calls.<Mongod>call(
-        self,
-        TIMEOUT,
-        answer -> answer(self, answer),
-        got -> then.accept(got.orElseGet(SnapshotReader::silent)));
-  }
-
   private void ask(Pod pod, Consumer<Mongod> then) {
     Optional<String> place = address(pod).flatMap(context.mongods()::resolve);
     if (pod.address().isEmpty()) {
       calls.after(0, () -> then.accept(new Mongod.Unknown("its pod has no address yet", false)));
     } else if (place.isEmpty()) {
-      calls.after(TIMEOUT, () -> then.accept(silent())); // no pod has this address any more
+      calls.after(TIMEOUT, () -> then.accept(SILENT)); // no pod has this address any more
     } else {
-      String there = place.get();
-      calls.<Mongod>call(
-          there,
-          TIMEOUT,
-          answer -> answer(there, answer),
-          got -> then.accept(got.orElseGet(SnapshotReader::silent)));
+      askAt(place.get(), then);
     }
+  }
+
+  private void askAt(String place, Consumer<Mongod> then) {
+    calls.<Mongod>call(
+        place, TIMEOUT, answer -> answer(place, answer), got -> then.accept(got.orElse(SILENT)));
   }
 
   private void answer(String place, Consumer<Mongod> answer) {
@@ -244,10 +227,6 @@ final class SnapshotReader {
         .filter(mongod -> !mongod.frozen())
         .map(SimulatedMongod::ask)
         .ifPresent(answer);
-  }
-
-  private static Mongod silent() {
-    return new Mongod.Unknown("no answer in time", false);
   }
 
   private Snapshot snapshot(Seen seen, Map<String, Mongod> answers) {

@@ -63,7 +63,6 @@ public final class Nodes {
   private final Set<Integer> badTemplates = new HashSet<>();
   private final List<PodEvents> observers = new ArrayList<>();
   private MongoVersion release = Mongods.FIRST_RELEASE;
-  private RollOuts rollOuts = RollOuts.UNSEEN;
   private int template;
 
   /** The template of the last rolling update that has ended: {@code status.currentRevision}. */
@@ -145,7 +144,7 @@ public final class Nodes {
 
   void create(int ordinal) {
     Volume volume = volumes.containsKey(ordinal) ? volumes.get(ordinal) : claim(ordinal);
-    PodRun pod = new PodRun(ordinal, "pod-" + uids++, volume, template, release, Optional.empty());
+    PodRun pod = new PodRun(ordinal, "pod-" + uids++, volume, template, release);
     pods.put(ordinal, pod);
     // This pod was missing, so the lower pods had to be ready until now.
     pods.headMap(ordinal).values().forEach(lower -> lower.uselessSince = -1);
@@ -162,7 +161,7 @@ public final class Nodes {
         .ifPresent(
             pod -> {
               pod.grace = Optional.of(settings.grace());
-              pod.graceBegan = timeline.now();
+
               trace(pod, " is terminating");
               api.change(api.state().with(pod.asObject()));
               timeline.after(random.between(10, 300), () -> end(pod, settings.grace().toMillis()));
@@ -301,11 +300,6 @@ public final class Nodes {
     return badTemplates.contains(pod.template());
   }
 
-  /** Sets the observer of the rolling updates. */
-  public void observe(RollOuts observer) {
-    rollOuts = observer;
-  }
-
   /** Adds an observer of the pods. */
   public void observe(PodEvents observer) {
     observers.add(observer);
@@ -316,7 +310,7 @@ public final class Nodes {
     long since = timeline.now() - (PROBE_FAILURES + 2) * PROBE_PERIOD;
     pods.tailMap(Names.ordinal(name), false).values().stream()
         .filter(pod -> pod.uselessSince >= 0 && pod.uselessSince < since)
-        .forEach(rollOuts::goesOnPast);
+        .forEach(pod -> observers.forEach(observer -> observer.goesOnPast(pod)));
     delete(name);
   }
 
@@ -398,7 +392,7 @@ public final class Nodes {
     boolean isUseless = isBad(pod) && couldKnow(pod);
     pod.uselessSince = !isUseless ? -1 : pod.uselessSince < 0 ? timeline.now() : pod.uselessSince;
     if (isUseless && !ready) {
-      rollOuts.stopsAt(pod);
+      observers.forEach(observer -> observer.stopsAt(pod));
     }
     if (ready != pod.ready) {
       trace(pod, ready ? " is Ready" : " is not Ready");

@@ -7,4 +7,13 @@ public interface PodEvents {
 
   /** The pod is gone, and nothing uses its volume any more. */
   default void ended(PodRun pod) {}
+
+  /** A rolling update waits, because this pod's member can't join the set and it is not ready. */
+  default void stopsAt(PodRun pod) {}
+
+  /**
+   * A rolling update replaces the next pod, although this pod's member can't join the set and its
+   * sidecar had enough time to notice.
+   */
+  default void goesOnPast(PodRun pod) {}
 }

@@ -17,12 +17,10 @@ public final class PodRun {
   private final Volume volume;
   private final int template;
   private final MongoVersion release;
-  private final Optional<String> zone;
   Optional<String> ip = Optional.empty();
   Optional<Duration> grace = Optional.empty();
   Optional<SimulatedMongod> mongod = Optional.empty();
   Optional<Sidecar> sidecar = Optional.empty();
-  long graceBegan;
   int restarts;
 
   /** The number of readiness probes that failed in a row. */
@@ -55,20 +53,13 @@ public final class PodRun {
   /** Whether it no longer exists. */
   boolean gone;
 
-  PodRun(
-      int ordinal,
-      String uid,
-      Volume volume,
-      int template,
-      MongoVersion release,
-      Optional<String> zone) {
+  PodRun(int ordinal, String uid, Volume volume, int template, MongoVersion release) {
     this.ordinal = ordinal;
     this.name = Names.pod(ordinal);
     this.uid = uid;
     this.volume = volume;
     this.template = template;
     this.release = release;
-    this.zone = zone;
   }
 
   public int ordinal() {
@@ -108,11 +99,6 @@ public final class PodRun {
     return lost;
   }
 
-  /** When it was deleted, in milliseconds since the start of the run. */
-  public long graceBegan() {
-    return graceBegan;
-  }
-
   /** The number of the pod template that it was made from. */
   public int template() {
     return template;
@@ -133,7 +119,7 @@ public final class PodRun {
         ip,
         mongod().isPresent(),
         grace,
-        zone,
+        Optional.empty(),
         ready && isPrimary,
         mongod().map(running -> new MongodContainer("mongo:" + release, since)));
   }

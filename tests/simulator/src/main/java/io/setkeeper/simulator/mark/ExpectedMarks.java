@@ -73,19 +73,11 @@ public final class ExpectedMarks {
     return "rule " + name;
   }
 
-  /** Returns the mark of a run in which a rule caused an action. */
-  static String acted(String name) {
-    return "rule " + name + " acts";
-  }
-
   /** Returns all expected marks. */
   public static List<String> marks() {
     List<String> marks = new ArrayList<>();
     RULES.forEach(rule -> marks.add(rule(rule)));
-    marks.add(ELECTION_HELD_AGAIN);
-    marks.add(LEFT_OUT_IS_BACK);
-    marks.add(ROLLOUT_STOPS);
-    marks.add(OLD_VIEW);
+    marks.addAll(List.of(ELECTION_HELD_AGAIN, LEFT_OUT_IS_BACK, ROLLOUT_STOPS, OLD_VIEW));
     marks.addAll(
         List.of(FEATURES_RAISED, FORMER_KEY_REMOVED, CA_CHANGED, TLS_USED, VOLUME_RENEWED));
     LegacyFailure.ofDecisions().forEach(failure -> marks.add(failure.mark()));

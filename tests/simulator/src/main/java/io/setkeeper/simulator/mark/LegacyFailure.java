@@ -76,11 +76,6 @@ public enum LegacyFailure {
     return title;
   }
 
-  /** The module that tests it. */
-  public Where where() {
-    return where;
-  }
-
   /**
    * The name of its scenario, a test in the class ScenariosTest. Empty if another module tests the
    * failure.

@@ -125,9 +125,7 @@ final class CommitPoint {
     while (!writes.isEmpty()
         && writes.element().entry().at().compareTo(self.volume.committed) <= 0) {
       Pending done = writes.remove();
-      for (Observer observer : self.all.observers) {
-        observer.acknowledged(self.mongod, done.entry());
-      }
+      self.all.observers.forEach(o -> o.acknowledged(self.mongod, done.entry()));
       done.then().accept(Ack.ACKNOWLEDGED);
     }
   }

@@ -87,9 +87,7 @@ final class Commitment {
     }
     if (!reported.equals(self.configs.version()) && self.config != null && isCommitted(true)) {
       reported = self.configs.version();
-      for (Observer observer : self.all.observers) {
-        observer.configCommitted(self.mongod, self.config);
-      }
+      self.all.observers.forEach(o -> o.configCommitted(self.mongod, self.config));
     }
   }
 

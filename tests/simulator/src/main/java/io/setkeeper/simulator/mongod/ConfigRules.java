@@ -71,7 +71,7 @@ final class ConfigRules {
         : new Reply(Reply.NODE_NOT_ELECTABLE, "This node is not electable under the new config");
   }
 
-  private static boolean electable(Member member) {
+  static boolean electable(Member member) {
     return member.voting() && !member.arbiterOnly() && member.priority() > 0;
   }
 
@@ -131,15 +131,8 @@ final class ConfigRules {
 
   /** Returns whether {@code w: 1} is the implicit default write concern (manual: since 5.0). */
   static boolean impliesOne(ReplicaSetConfig config) {
-    int arbiters = 0;
-    int voters = 0;
-    int data = 0;
-    for (Member m : config.members()) {
-      arbiters += m.arbiterOnly() ? 1 : 0;
-      voters += m.voting() ? 1 : 0;
-      data += m.voting() && !m.arbiterOnly() ? 1 : 0;
-    }
-    return arbiters > 0 && data <= ReplicaSetConfig.majorityOf(voters);
+    return config.members().stream().anyMatch(Member::arbiterOnly)
+        && config.members().stream().filter(Configs::bearsData).count() <= config.majority();
   }
 
   private static @Nullable String incompatible(
@@ -174,26 +167,13 @@ final class ConfigRules {
    * Counts the voting changes by {@code _id}. If one config removes an _id and adds it again, that
    * is no change (facts: Reconfig).
    */
-  private static int votingChanges(ReplicaSetConfig old, ReplicaSetConfig next) {
-    Set<Integer> before = voters(old);
-    Set<Integer> after = voters(next);
-    int changes = 0;
-    for (int id : before) {
-      changes += after.contains(id) ? 0 : 1;
-    }
-    for (int id : after) {
-      changes += before.contains(id) ? 0 : 1;
-    }
-    return changes;
+  private static long votingChanges(ReplicaSetConfig old, ReplicaSetConfig next) {
+    return votersOnlyIn(old, next) + votersOnlyIn(next, old);
   }
 
-  private static Set<Integer> voters(ReplicaSetConfig config) {
-    Set<Integer> voters = new HashSet<>();
-    for (Member m : config.members()) {
-      if (m.voting()) {
-        voters.add(m.id());
-      }
-    }
-    return voters;
+  private static long votersOnlyIn(ReplicaSetConfig one, ReplicaSetConfig other) {
+    return one.voters().stream()
+        .filter(voter -> other.member(voter.id()).filter(Member::voting).isEmpty())
+        .count();
   }
 }

@@ -9,12 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The config that a mongod has installed, and the mongod's own place in it. */
-final class Configs {
-  private final MongodContext self;
-
-  Configs(MongodContext self) {
-    this.self = self;
-  }
+record Configs(MongodContext self) {
 
   /** Returns the version of the config, or {@link Peer#NO_CONFIG}. */
   ConfigVersion version() {
@@ -101,9 +96,7 @@ final class Configs {
       if (self.isTracing()) {
         self.trace(Trace.Kind.INSTALLED, config.version().toString());
       }
-      for (Observer observer : self.all.observers) {
-        observer.configInstalled(self.mongod, config);
-      }
+      self.all.observers.forEach(o -> o.configInstalled(self.mongod, config));
     }
     settle();
   }

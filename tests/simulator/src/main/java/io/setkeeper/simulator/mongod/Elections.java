@@ -87,9 +87,7 @@ final class Elections {
   boolean electable() {
     Member own = self.member;
     return own != null
-        && own.voting()
-        && !own.arbiterOnly()
-        && own.priority() > 0
+        && ConfigRules.electable(own)
         && self.state == MemberState.SECONDARY
         && self.now() >= notBefore
         && seesMajority();

@@ -79,9 +79,7 @@ final class InitialSync {
     if (self.isTracing()) {
       self.trace(Trace.Kind.WRITE, "initial sync up to " + self.volume.oplog);
     }
-    for (Observer observer : self.all.observers) {
-      observer.initialSynced(self.mongod, self.volume.oplog);
-    }
+    self.all.observers.forEach(o -> o.initialSynced(self.mongod, self.volume.oplog));
     self.configs.recover();
   }
 }

@@ -220,9 +220,7 @@ final class MongodContext {
         removedUntil = now();
       }
       trace(Trace.Kind.STATE, next.name());
-      for (Observer observer : all.observers) {
-        observer.stateChanged(mongod, before, next);
-      }
+      all.observers.forEach(o -> o.stateChanged(mongod, before, next));
     }
   }
 

@@ -32,9 +32,7 @@ final class PrimaryRole {
     if (self.isTracing()) {
       self.trace(Trace.Kind.ELECTION, "is elected in term " + self.term);
     }
-    for (Observer observer : self.all.observers) {
-      observer.becamePrimary(self.mongod, self.term);
-    }
+    self.all.observers.forEach(o -> o.becamePrimary(self.mongod, self.term));
     self.replication.dropSource();
     for (Peer peer : self.peers) {
       peer.knownSinceElection = false;
@@ -115,9 +113,7 @@ final class PrimaryRole {
               config.replicaSetId()),
           false);
     }
-    for (Observer observer : self.all.observers) {
-      observer.becameWritable(self.mongod, self.term);
-    }
+    self.all.observers.forEach(o -> o.becameWritable(self.mongod, self.term));
     self.stepDown.check();
   }
 

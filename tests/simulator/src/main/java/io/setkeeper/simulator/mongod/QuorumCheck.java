@@ -92,7 +92,7 @@ final class QuorumCheck {
   private void count(Member member) {
     answered++;
     voters += member.voting() ? 1 : 0;
-    electable |= member.voting() && !member.arbiterOnly() && member.priority() > 0;
+    electable |= ConfigRules.electable(member);
   }
 
   private void check() {

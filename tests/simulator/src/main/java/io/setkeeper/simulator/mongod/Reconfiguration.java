@@ -70,9 +70,7 @@ final class Reconfiguration {
     if (self.isTracing()) {
       self.trace(Trace.Kind.CONFIG, "initiated: " + ConfigText.of(config));
     }
-    for (Observer observer : self.all.observers) {
-      observer.initiated(self.mongod, config);
-    }
+    self.all.observers.forEach(o -> o.initiated(self.mongod, config));
     self.configs.install(config);
   }
 
@@ -239,9 +237,7 @@ final class Reconfiguration {
       self.trace(Trace.Kind.CONFIG, (forced ? "forced " : "") + ConfigText.of(to));
     }
     self.commitment.nextConfig();
-    for (Observer observer : self.all.observers) {
-      observer.configWritten(self.mongod, from, to, forced);
-    }
+    self.all.observers.forEach(o -> o.configWritten(self.mongod, from, to, forced));
     self.configs.install(to);
   }
 

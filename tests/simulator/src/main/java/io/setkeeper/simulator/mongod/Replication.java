@@ -69,9 +69,7 @@ final class Replication {
 
   private Entry append(Entry entry) {
     self.volume.oplog = entry;
-    List<Request> asked = List.copyOf(waiting);
-    waiting.clear();
-    asked.forEach(this::send);
+    passOn();
     commitPoint.advance();
     return entry;
   }
@@ -313,9 +311,7 @@ final class Replication {
           if (self.isTracing()) {
             self.trace(Trace.Kind.WRITE, "rolls back from " + from + " to " + to);
           }
-          for (Observer observer : self.all.observers) {
-            observer.rolledBack(self.mongod, from, to);
-          }
+          self.all.observers.forEach(o -> o.rolledBack(self.mongod, from, to));
           if (to == Entry.NONE) {
             self.initialSync.start();
           } else {

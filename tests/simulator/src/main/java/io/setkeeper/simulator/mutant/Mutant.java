@@ -8,7 +8,6 @@ import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.core.reconcile.Action;
 import io.setkeeper.core.reconcile.Decision;
-import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -69,19 +68,13 @@ public enum Mutant implements KeeperMutation {
   REMOVES_AT_ZERO(
       "treats a StatefulSet with 0 replicas as if it had 1",
       "removed-on-request",
-      s ->
-          SnapshotChanges.statefulSet(
-              s, set -> set.replicas() == 0 ? StatefulSetEdits.scaleTo(1).apply(set) : set)),
+      s -> SnapshotChanges.statefulSet(s, set -> set.replicas() == 0 ? set.scaledTo(1) : set)),
   ACTS_WHILE_PAUSED(
       "ignores the pause",
       "paused-touches-nothing",
       s ->
           SnapshotChanges.statefulSet(
-              s,
-              set ->
-                  StatefulSetEdits.annotate(
-                          (AnnotationSpec w) -> StatefulSetEdits.paused(false).apply(w))
-                      .apply(set))),
+              s, StatefulSetEdits.annotate(StatefulSetEdits.paused(false)))),
   SKIPS_THE_RECORD(
       "does not keep the highest _id in the record",
       "ids-used-once",

@@ -3,7 +3,6 @@ package io.setkeeper.simulator.plan;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.simulator.run.SimulatedCluster;
 import io.setkeeper.simulator.time.SeededRandom;
-import io.setkeeper.simulator.trace.Trace;
 
 /**
  * A simulated command such as {@code setkeeper upgrade}. It reads the set, and carries out the
@@ -47,7 +46,7 @@ public final class Command {
           case RENEW_VOLUMES -> new VolumeChange(cluster);
         };
     Command command = new Command(cluster, random, mutation, task);
-    cluster.timeline().after(random.between(15_000, 60_000), command::run);
+    cluster.after(random.between(15_000, 60_000), command::run);
     return command;
   }
 
@@ -73,7 +72,7 @@ public final class Command {
       proceed(task.called());
     }
     boolean killed = random.happens(0.05);
-    cluster.timeline().after(killed ? random.between(5_000, 40_000) : EVERY, this::run);
+    cluster.after(killed ? random.between(5_000, 40_000) : EVERY, this::run);
   }
 
   /** The user of a command that has halted or refused calls it again. */
@@ -81,19 +80,15 @@ public final class Command {
     switch (mutation.next(planned, new SetReader(cluster).read())) {
       case Next.Do<S>(S step) -> {
         if (!over || planned.isCleanUp(step)) {
-          trace("step " + step);
+          cluster.traceOrder("step " + step);
           planned.begin(step);
         }
       }
       case Next.DeletePod<S>(String pod) -> {
-        trace("the stuck pod %s is deleted".formatted(pod));
+        cluster.traceOrder("the stuck pod %s is deleted".formatted(pod));
         cluster.nodes().delete(pod);
       }
       case Next.Wait<S> _, Next.Halt<S> _, Next.Refuse<S> _, Next.Finished<S> _ -> {}
     }
-  }
-
-  private void trace(String what) {
-    cluster.trace().add(cluster.timeline().now(), "api", Trace.Kind.ORDER, what);
   }
 }

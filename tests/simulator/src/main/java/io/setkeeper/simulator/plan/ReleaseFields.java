@@ -2,22 +2,19 @@ package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.state.CompatibilityOrder;
 import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.run.SimulatedCluster;
-import io.setkeeper.simulator.trace.Trace;
 import java.util.Optional;
 
 /** The fields of the StatefulSet that an upgrade changes: the image, and the order for the FCV. */
 record ReleaseFields(SimulatedCluster cluster) {
   void replacePods(MongoVersion by) {
-    String what = "the pods are replaced by those of " + by;
-    cluster.trace().add(cluster.timeline().now(), "api", Trace.Kind.ORDER, what);
+    cluster.traceOrder("the pods are replaced by those of " + by);
     cluster.nodes().rollOut(by);
   }
 
   /** The text of the order; empty if there is none. */
   Optional<String> order() {
-    return switch (cluster.api().state().statefulSet().annotations().compatibility()) {
+    return switch (cluster.statefulSet().annotations().compatibility()) {
       case CompatibilityOrder.Unasked _ -> Optional.empty();
       case CompatibilityOrder.Exactly(var version) -> Optional.of(version.toString());
       case CompatibilityOrder.After after -> Optional.of(after.toString());
@@ -25,10 +22,6 @@ record ReleaseFields(SimulatedCluster cluster) {
   }
 
   void order(CompatibilityOrder order) {
-    cluster
-        .api()
-        .order(
-            "feature compatibility version: " + order,
-            StatefulSetEdits.annotate(asked -> asked.with(order)));
+    cluster.annotate("feature compatibility version: " + order, asked -> asked.with(order));
   }
 }

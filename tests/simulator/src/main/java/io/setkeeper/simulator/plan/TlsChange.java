@@ -29,7 +29,7 @@ final class TlsChange implements Task<TlsUse> {
     this.cluster = cluster;
     this.access = access;
     if (random.happens(0.5)) {
-      cluster.timeline().after(random.between(40_000, 140_000), () -> target = TlsMode.DISABLED);
+      cluster.after(random.between(40_000, 140_000), () -> target = TlsMode.DISABLED);
     }
   }
 

@@ -110,7 +110,7 @@ final class VolumeChange implements Task<ResizeStep>, PodEvents {
   }
 
   private void takeVote(int ordinal) {
-    MemberSpec former = cluster.api().state().statefulSet().annotations().member(ordinal);
+    MemberSpec former = cluster.statefulSet().annotations().member(ordinal);
     formerSettings.put(ordinal, former);
     annotate(
         ordinal,
@@ -124,11 +124,9 @@ final class VolumeChange implements Task<ResizeStep>, PodEvents {
   }
 
   private void annotate(int ordinal, MemberSpec settings) {
-    cluster
-        .api()
-        .order(
-            "settings of %s: %s".formatted(Names.pod(ordinal), settings),
-            StatefulSetEdits.annotate(StatefulSetEdits.member(ordinal, settings)));
+    cluster.annotate(
+        "settings of %s: %s".formatted(Names.pod(ordinal), settings),
+        StatefulSetEdits.member(ordinal, settings));
   }
 
   private Optional<Member> member(int ordinal) {

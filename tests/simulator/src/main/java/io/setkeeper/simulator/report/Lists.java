@@ -10,8 +10,8 @@ final class Lists {
   /** Returns the table of the configs that were written. */
   static String configs(Story story) {
     String rows =
-        story.moments().stream()
-            .filter(moment -> moment.is(Trace.Kind.CONFIG))
+        story
+            .all(Trace.Kind.CONFIG)
             .map(
                 moment ->
                     "<tr><td><a href=\"#%s\">%s</a><td>%s<td>%s\n"

@@ -37,19 +37,12 @@ final class Overview {
           .text("time link", x, 11, "%d:%02d".formatted(from / 60_000, from / 1_000 % 60), "")
           .endLink();
     }
-    story.moments().stream()
-        .filter(moment -> moment.is(Trace.Kind.VIOLATION))
-        .forEach(
-            moment ->
-                svg.link(moment.anchor())
-                    .rect(
-                        "violation",
-                        scale.x(moment.event().at()) - 1.5,
-                        0,
-                        3,
-                        bottom,
-                        moment.event().text())
-                    .endLink());
+    for (Moment moment : story.all(Trace.Kind.VIOLATION).toList()) {
+      double x = scale.x(moment.event().at());
+      svg.link(moment.anchor())
+          .rect("violation", x - 1.5, 0, 3, bottom, moment.event().text())
+          .endLink();
+    }
     return svg.drawing(Scale.WIDTH, bottom, "The whole run");
   }
 

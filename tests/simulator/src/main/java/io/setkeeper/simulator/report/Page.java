@@ -66,8 +66,8 @@ public final class Page {
   }
 
   private static String violations(Story story) {
-    return story.moments().stream()
-        .filter(moment -> moment.is(Trace.Kind.VIOLATION))
+    return story
+        .all(Trace.Kind.VIOLATION)
         .map(
             moment ->
                 "<p class=\"banner\"><a href=\"#%s\">✖ %s: %s</a>\n"

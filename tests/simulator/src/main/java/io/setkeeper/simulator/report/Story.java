@@ -38,6 +38,10 @@ record Story(
         end);
   }
 
+  Stream<Moment> all(Trace.Kind kind) {
+    return moments.stream().filter(moment -> moment.is(kind));
+  }
+
   /** Returns the events in a lane between two moments. */
   Stream<Moment> in(String lane, long begin, long end) {
     return between(begin, end).filter(moment -> moment.event().lane().equals(lane));

@@ -19,51 +19,23 @@ final class Svg {
 
   /** Adds a rectangle. */
   Svg rect(String type, double x, double y, double width, double height, String title) {
-    out.append(
-            String.format(
-                Locale.ROOT,
-                "<rect class=\"%s\" x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\"",
-                type,
-                x,
-                y,
-                width,
-                height))
-        .append(ended("rect", title));
-    return this;
+    String tag = "<rect class=\"%s\" x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\"%s";
+    return append(tag, type, x, y, width, height, ended("rect", title));
   }
 
   Svg line(String type, double x1, double y1, double x2, double y2) {
-    out.append(
-        String.format(
-            Locale.ROOT,
-            "<line class=\"%s\" x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"/>",
-            type,
-            x1,
-            y1,
-            x2,
-            y2));
-    return this;
+    String tag = "<line class=\"%s\" x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"/>";
+    return append(tag, type, x1, y1, x2, y2);
   }
 
   Svg circle(String type, double x, double y, double radius, String title) {
-    out.append(
-            String.format(
-                Locale.ROOT,
-                "<circle class=\"%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"%.1f\"",
-                type,
-                x,
-                y,
-                radius))
-        .append(ended("circle", title));
-    return this;
+    String tag = "<circle class=\"%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"%.1f\"%s";
+    return append(tag, type, x, y, radius, ended("circle", title));
   }
 
   Svg text(String type, double x, double y, String text, String title) {
-    out.append(String.format(Locale.ROOT, "<text class=\"%s\" x=\"%.1f\" y=\"%.1f\">", type, x, y))
-        .append(escape(text))
-        .append(title(title))
-        .append("</text>");
-    return this;
+    String tag = "<text class=\"%s\" x=\"%.1f\" y=\"%.1f\">%s%s</text>";
+    return append(tag, type, x, y, escape(text), title(title));
   }
 
   /** Starts a link to an anchor of the page. */
@@ -92,6 +64,12 @@ final class Svg {
             escape(label))
         + out
         + "</svg>\n";
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
+  private Svg append(String format, Object... values) {
+    out.append(String.format(Locale.ROOT, format, values));
+    return this;
   }
 
   private static String ended(String element, String title) {

@@ -28,8 +28,8 @@ import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.keeper.SidecarObserver;
 import io.setkeeper.simulator.kubernetes.ApiServer;
 import io.setkeeper.simulator.kubernetes.Names;
+import io.setkeeper.simulator.kubernetes.PodEvents;
 import io.setkeeper.simulator.kubernetes.PodRun;
-import io.setkeeper.simulator.kubernetes.RollOuts;
 import io.setkeeper.simulator.mark.ExpectedMarks;
 import io.setkeeper.simulator.mark.Marks;
 import io.setkeeper.simulator.mongod.Entry;
@@ -124,6 +124,10 @@ final class InvariantChecker implements Observer, SidecarObserver {
     }
   }
 
+  private void found(String invariant, String what) {
+    found(Optional.of(new Violation(invariant, what)));
+  }
+
   /** Checks that a command may delete a pod's volume now. */
   void deletesVolumeOf(String pod) {
     found(configs.deletesVolumeOf(pod));
@@ -144,8 +148,8 @@ final class InvariantChecker implements Observer, SidecarObserver {
   /**
    * Returns the observer that checks that a rolling update stops at a pod whose member can't join.
    */
-  RollOuts rollOuts(Marks marks) {
-    return new RollOuts() {
+  PodEvents rollOuts(Marks marks) {
+    return new PodEvents() {
       @Override
       public void stopsAt(PodRun pod) {
         marks.reached(ExpectedMarks.ROLLOUT_STOPS);
@@ -154,11 +158,9 @@ final class InvariantChecker implements Observer, SidecarObserver {
       @Override
       public void goesOnPast(PodRun pod) {
         found(
-            Optional.of(
-                new Violation(
-                    "rollouts-stop",
-                    "the rolling update continues although the other members reject the mongod of "
-                        + pod.name())));
+            "rollouts-stop",
+            "the rolling update continues although the other members reject the mongod of "
+                + pod.name());
       }
     };
   }
@@ -252,11 +254,9 @@ final class InvariantChecker implements Observer, SidecarObserver {
         .ifPresent(
             p ->
                 found(
-                    Optional.of(
-                        new Violation(
-                            "acknowledged-writes",
-                            "%s acknowledges %s, which the primary %s does not have"
-                                .formatted(primary.place(), entry, p.place())))));
+                    "acknowledged-writes",
+                    "%s acknowledges %s, which the primary %s does not have"
+                        .formatted(primary.place(), entry, p.place())));
   }
 
   @Override

@@ -2,15 +2,12 @@ package io.setkeeper.simulator.run;
 
 import io.setkeeper.core.invariant.ConvergedState;
 import io.setkeeper.core.invariant.Violation;
-import io.setkeeper.core.reconcile.Action;
-import io.setkeeper.core.reconcile.Decision;
-import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.reconcile.Policy;
+import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.SetRecord;
-import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.keeper.SidecarObserver;
 import io.setkeeper.simulator.keeper.SimulatedSidecars;
@@ -35,6 +32,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The simulated cluster: a replica set with its pods, sidecars, nodes, API server and network, in
@@ -51,7 +49,7 @@ public final class SimulatedCluster {
   private final Nodes nodes;
   private final InvariantChecker checker;
   private final Marks marks = new Marks();
-  private final List<SidecarObserver> listeners = new ArrayList<>();
+  private final List<SidecarObserver> observers = new ArrayList<>();
 
   /** Creates a cluster whose StatefulSet has just been created. */
   public SimulatedCluster(SimulationSettings settings, SeededRandom random, Trace trace) {
@@ -76,9 +74,10 @@ public final class SimulatedCluster {
         new InvariantChecker(
             timeline, trace, api, mongods, this::volumes, pod -> guards().hadTime(pod));
     MarkRecorder reached =
-        new MarkRecorder(marks, mongods, this::isSomewhereWritable, timeline::now);
+        new MarkRecorder(marks, mongods, () -> primary().isPresent(), timeline::now);
     mongods.observe(checker);
     mongods.observe(reached);
+    observers.addAll(List.of(checker, reached));
     this.sidecars =
         new SimulatedSidecars(
             new SimulationContext(
@@ -90,7 +89,7 @@ public final class SimulatedCluster {
                 trace,
                 Policy.of(Names.SET),
                 settings.mutation(),
-                List.of(checker, reached, new Listeners(listeners))),
+                observers),
             settings.mostSkew());
     mongods.observe(sidecars);
     this.nodes =
@@ -136,6 +135,28 @@ public final class SimulatedCluster {
     return marks;
   }
 
+  /** The StatefulSet as the API server has it now. */
+  public StatefulSetView.Known statefulSet() {
+    return api.state().statefulSet();
+  }
+
+  /** Changes the annotations of the StatefulSet, as a user does. */
+  public void annotate(String what, UnaryOperator<AnnotationSpec> change) {
+    api.order(what, set -> set.withAnnotations(change.apply(set.annotations())));
+  }
+
+  public void after(long millis, Runnable what) {
+    timeline.after(millis, what);
+  }
+
+  public void traceFault(String what) {
+    trace.add(timeline.now(), "cluster", Trace.Kind.FAULT, what);
+  }
+
+  public void traceOrder(String what) {
+    trace.add(timeline.now(), "api", Trace.Kind.ORDER, what);
+  }
+
   Guards guards() {
     return new Guards(timeline, network, api, mongods, sidecars);
   }
@@ -146,7 +167,7 @@ public final class SimulatedCluster {
 
   /** Adds an observer of the sidecars. */
   public void observe(SidecarObserver listener) {
-    listeners.add(listener);
+    observers.add(listener);
   }
 
   /**
@@ -184,7 +205,7 @@ public final class SimulatedCluster {
       return Optional.of("there is no writable primary");
     }
     return primary.get().ask() instanceof Mongod.InSet in
-        ? ConvergedState.lacks(api.state().statefulSet(), in, Names::host)
+        ? ConvergedState.lacks(statefulSet(), in, Names::host)
         : Optional.of(primary.get().place() + " does not answer");
   }
 
@@ -234,29 +255,7 @@ public final class SimulatedCluster {
     checker.forgiven();
   }
 
-  private boolean isSomewhereWritable() {
-    return primary().isPresent();
-  }
-
   private Collection<Volume> volumes() {
     return nodes.volumes();
-  }
-
-  /** The observers that are added later. */
-  private record Listeners(List<SidecarObserver> all) implements SidecarObserver {
-    @Override
-    public void decided(Snapshot snapshot, Decision decision) {
-      all.forEach(o -> o.decided(snapshot, decision));
-    }
-
-    @Override
-    public void acts(Snapshot snapshot, Action action, long readStart) {
-      all.forEach(o -> o.acts(snapshot, action, readStart));
-    }
-
-    @Override
-    public void done(Snapshot snapshot, Action action, Outcome outcome) {
-      all.forEach(o -> o.done(snapshot, action, outcome));
-    }
   }
 }

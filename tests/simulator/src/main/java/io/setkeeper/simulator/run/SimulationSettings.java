@@ -84,8 +84,4 @@ public record SimulationSettings(
   public SimulationSettings annotated(AnnotationSpec asked) {
     return new SimulationSettings(replicas, ordered, asked, nodes, timing, mostSkew, mutation);
   }
-
-  public SimulationSettings mutated(KeeperMutation how) {
-    return new SimulationSettings(replicas, ordered, annotations, nodes, timing, mostSkew, how);
-  }
 }

@@ -2,6 +2,7 @@ package io.setkeeper.simulator.time;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -42,6 +43,25 @@ public final class Network {
     Direction direction = new Direction(from, to);
     if (cut.remove(direction)) {
       healed.put(direction, timeline.now());
+    }
+  }
+
+  /** Cuts both directions between every place of one side and every place of the other. */
+  public void partition(List<String> one, List<String> other) {
+    bothWays(one, other, this::cut);
+  }
+
+  public void endPartition(List<String> one, List<String> other) {
+    bothWays(one, other, this::heal);
+  }
+
+  private static void bothWays(
+      List<String> one, List<String> other, BiConsumer<String, String> change) {
+    for (String here : one) {
+      for (String there : other) {
+        change.accept(here, there);
+        change.accept(there, here);
+      }
     }
   }
 
