@@ -6,14 +6,13 @@ import de.bwaldvogel.mongo.bson.ObjectId;
 import de.bwaldvogel.mongo.exception.MongoServerException;
 import io.setkeeper.standin.member.Member;
 import io.setkeeper.standin.member.ReplicaSetAdmin;
+import io.setkeeper.standin.replset.MongoError;
 import io.setkeeper.standin.replset.Replies;
 import io.setkeeper.standin.store.Failures;
 import io.setkeeper.standin.store.Fields;
 import io.setkeeper.standin.wire.Commands;
 import io.setkeeper.standin.wire.Request;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 
@@ -48,7 +47,7 @@ public final class CommandTable implements Commands {
     } catch (MongoServerException e) {
       reply = Failures.reply(e);
     } catch (ClassCastException | IllegalArgumentException e) {
-      reply = Failures.reply(2, "BadValue", String.valueOf(e.getMessage()));
+      reply = MongoError.BAD_VALUE.reply(String.valueOf(e.getMessage()));
     }
     return withTimes(reply);
   }
@@ -130,7 +129,7 @@ public final class CommandTable implements Commands {
           "mapreduce",
           "fsync" ->
           throw Unsupported.error("the command '" + request.name() + "'");
-      default -> Failures.reply(59, "CommandNotFound", "no such command: '" + request.name() + "'");
+      default -> MongoError.COMMAND_NOT_FOUND.reply("no such command: '" + request.name() + "'");
     };
   }
 
@@ -140,7 +139,7 @@ public final class CommandTable implements Commands {
     if (quiesces.isPresent()) {
       return Replies.quiescing(member.state().node(), quiesces.get());
     }
-    var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    var now = Member.now();
     var reply =
         name.equals("hello")
             ? Replies.hello(member.state(), now, request.connectionId())

@@ -6,9 +6,7 @@ import io.setkeeper.standin.member.Member;
 import io.setkeeper.standin.raft.RaftInterrupted;
 import io.setkeeper.standin.replset.MongoError;
 import io.setkeeper.standin.replset.Refusal;
-import io.setkeeper.standin.replset.Replies;
 import io.setkeeper.standin.replset.ServerReplies;
-import io.setkeeper.standin.store.Failures;
 import io.setkeeper.standin.store.Fields;
 import io.setkeeper.standin.store.LogEntry;
 import io.setkeeper.standin.wire.Request;
@@ -20,17 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The commands that only read. They use this member's own data. */
-final class Reads {
+record Reads(Member member) {
   /** MongoDB's default size of a cursor's first batch. mongo-java-server has no default. */
   private static final int FIRST_BATCH = 101;
 
   private static final int NEXT_BATCH = 1_000;
-
-  private final Member member;
-
-  Reads(Member member) {
-    this.member = member;
-  }
 
   Document run(String name, Request request) throws InterruptedException {
     var command = request.body();
@@ -39,7 +31,7 @@ final class Reads {
     }
     var refusal = refusal(request);
     if (refusal.isPresent()) {
-      return Replies.refused(member.state(), refusal.get());
+      return member.refuse(refusal.get());
     }
     var tooLate = waitFor(command);
     if (tooLate.isPresent()) {
@@ -78,7 +70,7 @@ final class Reads {
     if (after.isPresent()
         && !member.await(
             () -> member.store().applied().opTime().ts().compareTo(after.get()) >= 0, most)) {
-      return Optional.of(Failures.reply(50, "MaxTimeMSExpired", "operation exceeded time limit"));
+      return Optional.of(MongoError.MAX_TIME_MS_EXPIRED.reply("operation exceeded time limit"));
     }
     return switch (Args.readConcern(command)) {
       case "linearizable" -> linearizable(command);
@@ -97,11 +89,10 @@ final class Reads {
       member.submit(noop).get(Args.maxTime(command).toMillis(), TimeUnit.MILLISECONDS);
       return Optional.empty();
     } catch (TimeoutException _) {
-      return Optional.of(Failures.reply(50, "MaxTimeMSExpired", "operation exceeded time limit"));
+      return Optional.of(MongoError.MAX_TIME_MS_EXPIRED.reply("operation exceeded time limit"));
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RaftInterrupted) {
-        var refusal = new Refusal(MongoError.NOT_WRITABLE_PRIMARY, "not master");
-        return Optional.of(Replies.refused(member.state(), refusal));
+        return Optional.of(member.refuse(ServerReplies.NOT_WRITABLE));
       }
       throw new MongoServerError(1, "InternalError", String.valueOf(e.getCause()));
     }

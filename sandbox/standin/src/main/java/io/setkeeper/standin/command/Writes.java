@@ -2,7 +2,6 @@ package io.setkeeper.standin.command;
 
 import de.bwaldvogel.mongo.bson.BsonTimestamp;
 import de.bwaldvogel.mongo.bson.Document;
-import de.bwaldvogel.mongo.bson.ObjectId;
 import io.setkeeper.standin.command.Preparation.Part;
 import io.setkeeper.standin.member.Member;
 import io.setkeeper.standin.raft.RaftInterrupted;
@@ -11,14 +10,11 @@ import io.setkeeper.standin.replset.Refusal;
 import io.setkeeper.standin.replset.ReplicaSetState;
 import io.setkeeper.standin.replset.Replies;
 import io.setkeeper.standin.replset.ServerReplies;
-import io.setkeeper.standin.store.Failures;
 import io.setkeeper.standin.store.Fields;
 import io.setkeeper.standin.store.LogEntry;
 import io.setkeeper.standin.store.LogEntry.RetryKey;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,18 +26,12 @@ import java.util.concurrent.TimeoutException;
  * The commands that change data. They go through the log, so a write is acknowledged only after a
  * majority of the voters has it on disk, even if the write concern asks for less.
  */
-final class Writes {
+record Writes(Member member) {
   private static final Duration FOR_EVER = Duration.ofDays(1);
-
-  private final Member member;
-
-  Writes(Member member) {
-    this.member = member;
-  }
 
   Document run(String name, String database, Document command) throws InterruptedException {
     if (!member.isWritable()) {
-      return retryable(command, Replies.refused(member.state(), notPrimary()));
+      return retryable(command, member.refuse(notPrimary()));
     }
     if (database.equals("local")) {
       throw Unsupported.error("writes into the database 'local'");
@@ -49,7 +39,7 @@ final class Writes {
     var own = Args.own(command);
     Unsupported.check(name, own);
     var concern = WriteConcern.of(command, member.store().defaults());
-    var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    var now = Member.now();
     var parts = Preparation.parts(name, own, now);
     boolean ordered = !Boolean.FALSE.equals(own.get("ordered"));
     try {
@@ -65,10 +55,7 @@ final class Writes {
     } catch (ExecutionException e) {
       return retryable(command, interrupted(e));
     } catch (TimeoutException _) {
-      return Failures.reply(
-          MongoError.WRITE_CONCERN_FAILED.code(),
-          MongoError.WRITE_CONCERN_FAILED.codeName(),
-          "waiting for replication timed out");
+      return MongoError.WRITE_CONCERN_FAILED.reply("waiting for replication timed out");
     }
   }
 
@@ -90,15 +77,10 @@ final class Writes {
 
   private Document interrupted(ExecutionException e) {
     if (!(e.getCause() instanceof RaftInterrupted)) {
-      return Failures.reply(1, "InternalError", String.valueOf(e.getCause()));
+      return MongoError.INTERNAL_ERROR.reply(String.valueOf(e.getCause()));
     }
-    return Replies.refused(
-        member.state(),
-        member.departure().isClosing()
-            ? ServerReplies.AT_SHUTDOWN
-            : new Refusal(
-                MongoError.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE,
-                "operation was interrupted because the primary stepped down"));
+    return member.refuse(
+        member.departure().isClosing() ? ServerReplies.AT_SHUTDOWN : ServerReplies.STEPPED_DOWN);
   }
 
   private static Document retryable(Document command, Document refusal) {
@@ -151,13 +133,9 @@ final class Writes {
     }
     var ok = reply.remove("ok");
     reply.remove("operationTime");
-    reply.put("electionId", electionId(state.term()));
+    reply.put("electionId", Replies.electionId(state.term()));
     reply.put("opTime", new Document("ts", at).append("t", state.term()));
     failure.ifPresent(error -> reply.append("writeConcernError", error));
     return reply.append("ok", ok).append("operationTime", at);
-  }
-
-  private static ObjectId electionId(long term) {
-    return new ObjectId(ByteBuffer.allocate(12).putInt(0x7fffffff).putLong(term).array());
   }
 }

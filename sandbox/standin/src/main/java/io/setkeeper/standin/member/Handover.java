@@ -5,7 +5,6 @@ import io.setkeeper.standin.raft.RaftNode;
 import io.setkeeper.standin.replset.MemberConfig;
 import io.setkeeper.standin.replset.MemberState;
 import io.setkeeper.standin.replset.MongoError;
-import io.setkeeper.standin.replset.Refusal;
 import io.setkeeper.standin.replset.ReplicaSetState;
 import io.setkeeper.standin.replset.Replies;
 import io.setkeeper.standin.replset.StepDown;
@@ -23,27 +22,21 @@ import org.slf4j.LoggerFactory;
  * The handover of the primary role to another member: replSetStepDown, replSetStepUp,
  * replSetFreeze, and the step-down at shutdown.
  */
-final class Handover {
+record Handover(Member member) {
   private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
   private static final Duration ELECTION = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofMillis(20);
 
-  private final Member member;
-
-  Handover(Member member) {
-    this.member = member;
-  }
-
   Document stepDown(Document command) throws InterruptedException {
     return switch (StepDown.of(member.state(), command)) {
-      case StepDown.Refused(var refusal) -> Replies.refused(member.state(), refusal);
+      case StepDown.Refused(var refusal) -> member.refuse(refusal);
       case StepDown.Begin begin -> stepDown(begin);
     };
   }
 
   private Document stepDown(StepDown.Begin begin) throws InterruptedException {
     if (!member.handover().tryLock()) {
-      return refuse(
+      return member.refuse(
           MongoError.CONFLICTING_OPERATION_IN_PROGRESS,
           "This node is already in the process of stepping down");
     }
@@ -58,7 +51,7 @@ final class Handover {
         var _ = member.await(() -> !member.isWritable(), ELECTION);
         return Replies.ok();
       }
-      return Replies.refused(member.state(), StepDown.noneCaughtUp(Instant.now()));
+      return member.refuse(StepDown.noneCaughtUp(Instant.now()));
     } finally {
       member.handover().unlock();
     }
@@ -189,7 +182,7 @@ final class Handover {
   }
 
   private Document failed() {
-    return refuse(MongoError.COMMAND_FAILED, "Election failed.");
+    return member.refuse(MongoError.COMMAND_FAILED, "Election failed.");
   }
 
   Document freeze(Document command) {
@@ -201,15 +194,11 @@ final class Handover {
     if (member.isWritable()) {
       return seconds == 0
           ? Replies.ok()
-          : refuse(
+          : member.refuse(
               MongoError.NOT_SECONDARY,
               "cannot freeze node when primary or running for" + " election. state: Primary");
     }
     member.participation().standing().restUntil(Instant.now().plusSeconds(seconds));
     return Replies.ok();
-  }
-
-  private Document refuse(MongoError error, String message) {
-    return Replies.refused(member.state(), new Refusal(error, message));
   }
 }

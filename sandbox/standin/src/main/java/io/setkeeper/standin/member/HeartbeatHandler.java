@@ -3,12 +3,12 @@ package io.setkeeper.standin.member;
 import de.bwaldvogel.mongo.bson.Document;
 import de.bwaldvogel.mongo.exception.MongoServerException;
 import io.setkeeper.standin.member.Dbpath.Saved;
+import io.setkeeper.standin.replset.MongoError;
 import io.setkeeper.standin.replset.ReplicaSetConfig;
 import io.setkeeper.standin.replset.Replies;
 import io.setkeeper.standin.store.Failures;
 import io.setkeeper.standin.store.Fields;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -16,16 +16,8 @@ import java.util.Optional;
  * state. The member with the newer config passes it to the other one, which is how a new member
  * gets its first config.
  */
-final class HeartbeatHandler implements Heartbeats.Exchange {
+record HeartbeatHandler(Member member, Peers peers) implements Heartbeats.Exchange {
   private static final Duration BEFORE_CONFIG = Duration.ofSeconds(2);
-
-  private final Member member;
-  private final Peers peers;
-
-  HeartbeatHandler(Member member, Peers peers) {
-    this.member = member;
-    this.peers = peers;
-  }
 
   @Override
   public Document ask(String host) {
@@ -75,7 +67,7 @@ final class HeartbeatHandler implements Heartbeats.Exchange {
     var report = Fields.find(command, "report", Document.class).map(Report::fromDocument);
     var reply =
         removed
-            ? Failures.reply(93, "InvalidReplicaSetConfig", Replies.REMOVED_HEARTBEAT_MESSAGE)
+            ? MongoError.INVALID_REPLICA_SET_CONFIG.reply(Replies.REMOVED_HEARTBEAT_MESSAGE)
             : new Document("ok", 1.0);
     reply.append("report", new View(member, peers).report().toDocument());
     member
@@ -87,7 +79,7 @@ final class HeartbeatHandler implements Heartbeats.Exchange {
 
   private void hear(Document document) {
     var report = Report.fromDocument(document);
-    if (!report.host().isEmpty() && peers.heard(report.host(), report, now())) {
+    if (!report.host().isEmpty() && peers.heard(report.host(), report, Member.now())) {
       member.heartbeats().send(report.host());
     }
     member.wake();
@@ -102,9 +94,7 @@ final class HeartbeatHandler implements Heartbeats.Exchange {
     var mine = member.saved().flatMap(saved -> saved.config().settings().replicaSetId());
     if (mine.isPresent() && !mine.equals(config.settings().replicaSetId())) {
       return Optional.of(
-          Failures.reply(
-              103,
-              "NewReplicaSetConfigurationIncompatible",
+          MongoError.NEW_CONFIG_INCOMPATIBLE.reply(
               "replica set IDs do not match, ours: %s; remote node's: %s"
                   .formatted(mine.get(), config.settings().replicaSetId().orElse(null))));
     }
@@ -117,7 +107,7 @@ final class HeartbeatHandler implements Heartbeats.Exchange {
   public void answered(String host, Document reply, long millis) {
     if (reply.get("report") instanceof Document report) {
       if (Fields.isTrue(reply, "ok")) {
-        peers.answered(host, Report.fromDocument(report), now(), millis);
+        peers.answered(host, Report.fromDocument(report), Member.now(), millis);
       } else {
         peers.failed(host, Fields.text(reply, "errmsg"));
       }
@@ -160,9 +150,5 @@ final class HeartbeatHandler implements Heartbeats.Exchange {
         .saved()
         .map(saved -> Duration.ofSeconds(saved.config().settings().heartbeatTimeoutSecs()))
         .orElse(BEFORE_CONFIG);
-  }
-
-  private static Instant now() {
-    return Instant.now().truncatedTo(java.time.temporal.ChronoUnit.MILLIS);
   }
 }

@@ -20,14 +20,8 @@ import java.util.Optional;
  * The command replSetInitiate. It installs the first config after every member that it names has
  * answered and is empty.
  */
-final class Initiation {
+record Initiation(Member member) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-  private final Member member;
-
-  Initiation(Member member) {
-    this.member = member;
-  }
 
   Document run(Document command) throws InterruptedException {
     var given =
@@ -37,7 +31,7 @@ final class Initiation {
     var request =
         new InitiateRequest(given, setup.defaultHost(), member::isSelf, ObjectIds.create());
     return switch (ConfigRules.initiate(member.state(), request)) {
-      case ConfigVerdict.Refused(var refusal) -> Replies.refused(member.state(), refusal);
+      case ConfigVerdict.Refused(var refusal) -> member.refuse(refusal);
       case ConfigVerdict.Accepted(var config) -> {
         var refused = found(config);
         yield refused.orElseGet(
@@ -59,7 +53,7 @@ final class Initiation {
     }
     var refusal = ConfigRules.quorum(failures);
     if (refusal.isPresent()) {
-      return Optional.of(Replies.refused(member.state(), refusal.get()));
+      return Optional.of(member.refuse(refusal.get()));
     }
     var group = Group.first(config, Grouping.founders(config, nodes));
     member.known().install(config, group, true);

@@ -10,7 +10,6 @@ import io.setkeeper.standin.replset.ReplicaSetConfig;
 import io.setkeeper.standin.store.LogEntry;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +30,7 @@ final class Leadership {
 
   private final RaftNode raft;
   private final long term;
-  private final Instant began = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+  private final Instant began = Member.now();
   private final String reason;
   private final OpTime seen;
   private final ReplicaSetConfig electedIn;
@@ -71,7 +70,7 @@ final class Leadership {
         first.whenComplete(
             (_, failure) -> {
               if (failure == null) {
-                ready = Optional.of(Instant.now().truncatedTo(ChronoUnit.MILLIS));
+                ready = Optional.of(Member.now());
                 changed.run();
               }
             });

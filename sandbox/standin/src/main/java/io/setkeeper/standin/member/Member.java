@@ -6,9 +6,12 @@ import io.setkeeper.standin.member.Dbpath.Saved;
 import io.setkeeper.standin.raft.RaftInterrupted;
 import io.setkeeper.standin.raft.RaftNode;
 import io.setkeeper.standin.replset.MemberConfig;
+import io.setkeeper.standin.replset.MongoError;
 import io.setkeeper.standin.replset.Node;
+import io.setkeeper.standin.replset.Refusal;
 import io.setkeeper.standin.replset.ReplicaSetConfig;
 import io.setkeeper.standin.replset.ReplicaSetState;
+import io.setkeeper.standin.replset.Replies;
 import io.setkeeper.standin.store.LogEntry;
 import io.setkeeper.standin.store.ObjectIds;
 import io.setkeeper.standin.store.Store;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -94,11 +98,25 @@ public final class Member implements AutoCloseable {
     wake();
   }
 
+  /** The time, as exact as a BSON date. */
+  public static Instant now() {
+    return Instant.now().truncatedTo(ChronoUnit.MILLIS);
+  }
+
   // --- state for other classes ---
 
   /** The current state of the set, as this member knows it. */
   public ReplicaSetState state() {
     return view.state();
+  }
+
+  /** The reply of this member to a command that it refuses. */
+  public Document refuse(Refusal refusal) {
+    return Replies.refused(state(), refusal);
+  }
+
+  public Document refuse(MongoError error, String message) {
+    return refuse(new Refusal(error, message));
   }
 
   /** The settings from the command line. */

@@ -7,7 +7,6 @@ import io.setkeeper.standin.replset.ConfigVerdict;
 import io.setkeeper.standin.replset.ConfigVersion;
 import io.setkeeper.standin.replset.MongoError;
 import io.setkeeper.standin.replset.ReconfigRequest;
-import io.setkeeper.standin.replset.Refusal;
 import io.setkeeper.standin.replset.ReplicaSetConfig;
 import io.setkeeper.standin.replset.ReplicaSetState;
 import io.setkeeper.standin.replset.Replies;
@@ -44,10 +43,10 @@ final class Reconfiguration {
     boolean force = Fields.isTrue(command, "force");
     var refusal = ConfigRules.mayReconfigure(member.state(), force);
     if (refusal.isPresent()) {
-      return Replies.refused(member.state(), refusal.get());
+      return member.refuse(refusal.get());
     }
     if (!running.compareAndSet(false, true)) {
-      return refuse(
+      return member.refuse(
           MongoError.CONFIGURATION_IN_PROGRESS,
           "replSetReconfig is not allowed while another reconfiguration is in progress");
     }
@@ -66,7 +65,7 @@ final class Reconfiguration {
   private Document reconfigure(Document command, boolean force, Instant deadline)
       throws InterruptedException {
     if (!force && !member.await(() -> settled(), left(deadline))) {
-      return Replies.refused(member.state(), ConfigRules.notCommitted(current()));
+      return member.refuse(ConfigRules.notCommitted(current()));
     }
     ReplicaSetState state = member.state();
     var request =
@@ -89,20 +88,20 @@ final class Reconfiguration {
    */
   private Document force(ReplicaSetConfig config) throws InterruptedException {
     if (config.members().stream().noneMatch(m -> m.electable() && member.isSelf(m.host()))) {
-      return refuse(
+      return member.refuse(
           MongoError.COMMAND_FAILED,
           "The stand-in mongod can only force a config in which the member that runs the command is"
               + " electable; run it on such a member");
     }
     try {
       if (!member.force(config).get()) {
-        return refuse(
+        return member.refuse(
             MongoError.COMMAND_FAILED, "This member has not joined its set yet; try again");
       }
       var _ = member.await(() -> member.raft().isPresent(), NEW_GROUP);
       return Replies.ok();
     } catch (ExecutionException e) {
-      return refuse(MongoError.COMMAND_FAILED, String.valueOf(e.getCause()));
+      return member.refuse(MongoError.COMMAND_FAILED, String.valueOf(e.getCause()));
     }
   }
 
@@ -116,14 +115,15 @@ final class Reconfiguration {
     try {
       var applied = written.get(left(deadline).toMillis(), TimeUnit.MILLISECONDS);
       if (!Fields.isTrue(applied, "ok")) {
-        return refuse(MongoError.CONFIGURATION_IN_PROGRESS, String.valueOf(applied.get("errmsg")));
+        return member.refuse(
+            MongoError.CONFIGURATION_IN_PROGRESS, String.valueOf(applied.get("errmsg")));
       }
     } catch (TimeoutException _) {
       return timedOut();
     } catch (ExecutionException e) {
       return e.getCause() instanceof RaftInterrupted
           ? steppedDown()
-          : refuse(MongoError.COMMAND_FAILED, String.valueOf(e.getCause()));
+          : member.refuse(MongoError.COMMAND_FAILED, String.valueOf(e.getCause()));
     }
     member.wake();
     boolean done = member.await(() -> isCommitted(config.version()), left(deadline));
@@ -189,16 +189,12 @@ final class Reconfiguration {
   }
 
   private Document timedOut() {
-    return refuse(MongoError.MAX_TIME_MS_EXPIRED, "operation exceeded time limit");
+    return member.refuse(MongoError.MAX_TIME_MS_EXPIRED, "operation exceeded time limit");
   }
 
   private Document steppedDown() {
-    return refuse(
+    return member.refuse(
         MongoError.PRIMARY_STEPPED_DOWN, "primary stepped down while the config was written");
-  }
-
-  private Document refuse(MongoError error, String message) {
-    return Replies.refused(member.state(), new Refusal(error, message));
   }
 
   private static Instant soon(Instant deadline) {

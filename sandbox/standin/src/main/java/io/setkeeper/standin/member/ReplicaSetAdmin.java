@@ -1,11 +1,9 @@
 package io.setkeeper.standin.member;
 
 import de.bwaldvogel.mongo.bson.Document;
+import io.setkeeper.standin.replset.MongoError;
 import io.setkeeper.standin.replset.Replies;
-import io.setkeeper.standin.store.Failures;
 import io.setkeeper.standin.store.Fields;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /** The replSet* commands. */
@@ -33,12 +31,11 @@ public final class ReplicaSetAdmin {
     }
     if (!database.equals("admin")) {
       return Optional.of(
-          Failures.reply(
-              13, "Unauthorized", name + " may only be run against the admin database."));
+          MongoError.UNAUTHORIZED.reply(name + " may only be run against the admin database."));
     }
     return Optional.ofNullable(
         switch (name) {
-          case "replsetgetstatus" -> Replies.status(member.state(), now());
+          case "replsetgetstatus" -> Replies.status(member.state(), Member.now());
           case "replsetgetconfig" ->
               Replies.config(member.state(), Fields.isTrue(command, "commitmentStatus"));
           case "replsetheartbeat" -> beats.answer(command);
@@ -49,9 +46,5 @@ public final class ReplicaSetAdmin {
           case "replsetfreeze" -> handover.freeze(command);
           default -> null;
         });
-  }
-
-  private static Instant now() {
-    return Instant.now().truncatedTo(ChronoUnit.MILLIS);
   }
 }

@@ -7,6 +7,7 @@ import io.setkeeper.standin.replset.MemberState;
 import io.setkeeper.standin.replset.OpTime;
 import io.setkeeper.standin.store.Fields;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -95,11 +96,9 @@ record Report(
   }
 
   private static MemberState state(int number) {
-    for (var state : MemberState.values()) {
-      if (state.number() == number) {
-        return state;
-      }
-    }
-    return MemberState.UNKNOWN;
+    return Arrays.stream(MemberState.values())
+        .filter(state -> state.number() == number)
+        .findFirst()
+        .orElse(MemberState.UNKNOWN);
   }
 }

@@ -13,14 +13,7 @@ import java.util.stream.Stream;
  * The member that this one follows, as a "name:port". Finding it sends no requests, because every
  * reply contains this information.
  */
-final class SyncSource {
-  private final Member member;
-  private final Peers peers;
-
-  SyncSource(Member member, Peers peers) {
-    this.member = member;
-    this.peers = peers;
-  }
+record SyncSource(Member member, Peers peers) {
 
   /**
    * The member that this one reports as primary. Like mongod, it only reports a member that calls

@@ -17,7 +17,7 @@ public final class LogTail {
   static List<Placed> from(RaftLog log, long first) {
     var entries = new ArrayList<Placed>();
     try {
-      long last = lastIndex(log);
+      long last = end(log).index();
       for (long index = first; index <= last; index++) {
         var entry = log.get(index);
         if (entry != null && entry.hasStateMachineLogEntry()) {
@@ -30,11 +30,6 @@ public final class LogTail {
       // the log has changed meanwhile or was closed: the entries read so far are still valid
     }
     return entries;
-  }
-
-  /** The index of the log's last entry; -1 if there is none. */
-  static long lastIndex(RaftLog log) {
-    return end(log).index();
   }
 
   /** The position of the log's last entry. */

@@ -210,7 +210,7 @@ public final class RaftNode implements AutoCloseable {
 
   /** The index of the log's last entry, committed or not; -1 if there is none. */
   public long lastIndex() {
-    return LogTail.lastIndex(division.getRaftLog());
+    return LogTail.end(division.getRaftLog()).index();
   }
 
   /** The end of the log, or of the snapshot if the log has nothing after it. */

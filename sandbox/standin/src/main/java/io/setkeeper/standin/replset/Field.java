@@ -17,10 +17,7 @@ import org.jspecify.annotations.Nullable;
 record Field(String struct, String name, @Nullable Object value) {
 
   String asString() throws InvalidConfigException {
-    if (value instanceof String text) {
-      return text;
-    }
-    throw wrongType("string");
+    return as(String.class, "string");
   }
 
   /** Reads a boolean. Numbers are accepted too, as everywhere in mongod's configs. */
@@ -71,24 +68,24 @@ record Field(String struct, String name, @Nullable Object value) {
   }
 
   Document asDocument() throws InvalidConfigException {
-    if (value instanceof Document document) {
-      return document;
-    }
-    throw wrongType("object");
+    return as(Document.class, "object");
   }
 
   List<?> asList() throws InvalidConfigException {
-    if (value instanceof List<?> list) {
-      return list;
-    }
-    throw wrongType("array");
+    return as(List.class, "array");
   }
 
   ObjectId asObjectId() throws InvalidConfigException {
-    if (value instanceof ObjectId id) {
-      return id;
+    return as(ObjectId.class, "objectId");
+  }
+
+  private <T> T as(Class<T> type, String expected) throws InvalidConfigException {
+    if (value == null || !type.isInstance(value)) {
+      throw invalid(
+          "BSON field '%s.%s' is the wrong type '%s', expected type '%s'"
+              .formatted(struct, name, typeName(), expected));
     }
-    throw wrongType("objectId");
+    return type.cast(value);
   }
 
   InvalidConfigException unknown() {
@@ -114,12 +111,6 @@ record Field(String struct, String name, @Nullable Object value) {
   private static String trimmed(double number) {
     boolean whole = number == Math.rint(number) && Math.abs(number) < 1e15;
     return whole ? Long.toString((long) number) : Double.toString(number);
-  }
-
-  private InvalidConfigException wrongType(String expected) {
-    return invalid(
-        "BSON field '%s.%s' is the wrong type '%s', expected type '%s'"
-            .formatted(struct, name, typeName(), expected));
   }
 
   private InvalidConfigException wrongTypes(String expected) {

@@ -1,8 +1,6 @@
 package io.setkeeper.standin.replset;
 
 import de.bwaldvogel.mongo.bson.Document;
-import de.bwaldvogel.mongo.bson.ObjectId;
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
@@ -10,7 +8,6 @@ import java.util.function.Predicate;
 /** The replies to hello and isMaster. */
 final class Hello {
   private static final int MAX_WIRE_VERSION = 13;
-  private static final int ELECTION_ID_PREFIX = 0x7fffffff;
 
   private Hello() {}
 
@@ -55,7 +52,7 @@ final class Hello {
     appendKind(reply, self);
     reply.append("me", self.host());
     if (role.state() == MemberState.PRIMARY) {
-      reply.append("electionId", electionId(member.term()));
+      reply.append("electionId", Replies.electionId(member.term()));
     }
     reply.append("lastWrite", lastWrite(member.progress()));
   }
@@ -96,14 +93,6 @@ final class Hello {
     if (!hosts.isEmpty()) {
       reply.append(name, hosts);
     }
-  }
-
-  /**
-   * The id of an election: 7fffffff, followed by the term. The id of a later primary is always
-   * greater.
-   */
-  static ObjectId electionId(long term) {
-    return new ObjectId(ByteBuffer.allocate(12).putInt(ELECTION_ID_PREFIX).putLong(term).array());
   }
 
   private static Document lastWrite(Progress progress) {

@@ -25,7 +25,7 @@ final class InitialConfig {
   static ReplicaSetConfig check(ReplicaSetConfig parsed, String setName, InitiateRequest request)
       throws InvalidConfigException {
     if (!parsed.setName().equals(setName)) {
-      throw invalid(
+      throw Field.invalid(
           "Rejecting initiate with a set name that differs from command line set name, initiate"
               + " set name: "
               + parsed.setName()
@@ -33,17 +33,17 @@ final class InitialConfig {
               + setName);
     }
     if (parsed.settings().replicaSetId().isPresent()) {
-      throw invalid(
+      throw Field.invalid(
           "replica set configuration cannot contain 'replicaSetId' field when called from"
               + " replSetInitiate: "
               + ShellText.of(request.config()));
     }
     if (parsed.members().stream().anyMatch(MemberConfig::newlyAdded)) {
-      throw invalid("Initial config cannot contain members with the 'newlyAdded' field");
+      throw Field.invalid("Initial config cannot contain members with the 'newlyAdded' field");
     }
     int version = parsed.version().version();
     if (version != 1) {
-      throw invalid(
+      throw Field.invalid(
           "Configuration used to initiate a replica set must have version 1, but found " + version);
     }
     ReplicaSetConfig config =
@@ -53,9 +53,5 @@ final class InitialConfig {
     WholeConfigRules.check(config, INVALID_REPLICA_SET_CONFIG);
     SelfInConfig.findElectable(config, request.isSelf(), INVALID_REPLICA_SET_CONFIG);
     return config;
-  }
-
-  private static InvalidConfigException invalid(String message) {
-    return new InvalidConfigException(INVALID_REPLICA_SET_CONFIG, message);
   }
 }

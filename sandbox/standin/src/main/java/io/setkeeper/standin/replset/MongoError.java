@@ -1,16 +1,17 @@
 package io.setkeeper.standin.replset;
 
+import de.bwaldvogel.mongo.bson.Document;
+
 /** mongod's errors in replies to replica-set commands, with their codes. */
 public enum MongoError {
+  INTERNAL_ERROR(1, "InternalError"),
   BAD_VALUE(2, "BadValue"),
   UNAUTHORIZED(13, "Unauthorized"),
-  TYPE_MISMATCH(14, "TypeMismatch"),
   ALREADY_INITIALIZED(23, "AlreadyInitialized"),
   MAX_TIME_MS_EXPIRED(50, "MaxTimeMSExpired"),
   COMMAND_NOT_FOUND(59, "CommandNotFound"),
   WRITE_CONCERN_FAILED(64, "WriteConcernFailed"),
   NODE_NOT_FOUND(74, "NodeNotFound"),
-  NO_REPLICATION_ENABLED(76, "NoReplicationEnabled"),
   SHUTDOWN_IN_PROGRESS(91, "ShutdownInProgress"),
   INVALID_REPLICA_SET_CONFIG(93, "InvalidReplicaSetConfig"),
   NOT_YET_INITIALIZED(94, "NotYetInitialized"),
@@ -19,7 +20,6 @@ public enum MongoError {
   NEW_CONFIG_INCOMPATIBLE(103, "NewReplicaSetConfigurationIncompatible"),
   NODE_NOT_ELECTABLE(104, "NodeNotElectable"),
   CONFIGURATION_IN_PROGRESS(109, "ConfigurationInProgress"),
-  CANNOT_INITIALIZE_NODE_WITH_DATA(110, "CannotInitializeNodeWithData"),
   CONFLICTING_OPERATION_IN_PROGRESS(117, "ConflictingOperationInProgress"),
   COMMAND_FAILED(125, "CommandFailed"),
   PRIMARY_STEPPED_DOWN(189, "PrimarySteppedDown"),
@@ -48,5 +48,10 @@ public enum MongoError {
   /** mongod's name for the code. */
   public String codeName() {
     return codeName;
+  }
+
+  /** The reply of a command that fails with this error. */
+  public Document reply(String message) {
+    return new Refusal(this, message).toDocument();
   }
 }

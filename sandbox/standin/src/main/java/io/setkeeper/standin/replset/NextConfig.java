@@ -33,7 +33,7 @@ final class NextConfig {
     }
     ReplicaSetConfig next = withIdentity(withOldId(parsed, old), old, term, request);
     if (!request.force()) {
-      next = next.withMembers(NewlyAdded.mark(old, next.members()));
+      next = next.withMembers(markNewlyAdded(old, next.members()));
       checkImplicitWriteConcern(old, next, request);
     }
     WholeConfigRules.check(next, NEW_CONFIG_INCOMPATIBLE);
@@ -84,12 +84,8 @@ final class NextConfig {
     if (next.version().compareTo(old.version()) <= 0) {
       throw new InvalidConfigException(
           NEW_CONFIG_INCOMPATIBLE,
-          "New replica set configuration version and term must be greater than old, but "
-              + next.version()
-              + " is not greater than "
-              + old.version()
-              + " for replica set "
-              + next.setName());
+          "New replica set configuration version and term must be greater than old, but %s is not greater than %s for replica set %s"
+              .formatted(next.version(), old.version(), next.setName()));
     }
   }
 
@@ -102,19 +98,19 @@ final class NextConfig {
     }
   }
 
-  /** The rule of MongoDB 5.0 for which members of a new config are newly added. */
-  private static final class NewlyAdded {
-    /**
-     * Marks each voter that the old config does not have, and each one that still waits for its
-     * vote. Arbiters are never marked.
-     */
-    static List<MemberConfig> mark(ReplicaSetConfig old, List<MemberConfig> members) {
-      return members.stream().map(m -> m.withNewlyAdded(isNewlyAdded(old, m))).toList();
-    }
+  /**
+   * The rule of MongoDB 5.0 for which members of a new config are newly added.
+   *
+   * <p>It marks each voter that the old config does not have, and each one that still waits for its
+   * vote. Arbiters are never marked.
+   */
+  private static List<MemberConfig> markNewlyAdded(
+      ReplicaSetConfig old, List<MemberConfig> members) {
+    return members.stream().map(m -> m.withNewlyAdded(isNewlyAdded(old, m))).toList();
+  }
 
-    private static boolean isNewlyAdded(ReplicaSetConfig old, MemberConfig member) {
-      boolean votes = member.votes() > 0 && !member.arbiterOnly();
-      return votes && old.member(member.id()).map(MemberConfig::newlyAdded).orElse(true);
-    }
+  private static boolean isNewlyAdded(ReplicaSetConfig old, MemberConfig member) {
+    boolean votes = member.votes() > 0 && !member.arbiterOnly();
+    return votes && old.member(member.id()).map(MemberConfig::newlyAdded).orElse(true);
   }
 }

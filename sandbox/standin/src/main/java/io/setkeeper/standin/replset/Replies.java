@@ -5,6 +5,8 @@ import static io.setkeeper.standin.replset.MongoError.NOT_WRITABLE_PRIMARY;
 import de.bwaldvogel.mongo.bson.BinData;
 import de.bwaldvogel.mongo.bson.BsonTimestamp;
 import de.bwaldvogel.mongo.bson.Document;
+import de.bwaldvogel.mongo.bson.ObjectId;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -28,6 +30,8 @@ public final class Replies {
   /** A removed member's answer to a heartbeat. The other members show it in their status. */
   public static final String REMOVED_HEARTBEAT_MESSAGE =
       "Our replica set configuration is invalid or does not include us";
+
+  private static final int ELECTION_ID_PREFIX = 0x7fffffff;
 
   private Replies() {}
 
@@ -147,5 +151,13 @@ public final class Replies {
         .append(
             "$clusterTime", new Document("clusterTime", clusterTime).append("signature", signature))
         .append("operationTime", operationTime);
+  }
+
+  /**
+   * The id of an election: 7fffffff, followed by the term. The id of a later primary is always
+   * greater.
+   */
+  public static ObjectId electionId(long term) {
+    return new ObjectId(ByteBuffer.allocate(12).putInt(ELECTION_ID_PREFIX).putLong(term).array());
   }
 }

@@ -24,22 +24,13 @@ final class SelfInConfig {
         config.members().stream().filter(m -> isSelf.test(m.host())).toList();
     if (selves.isEmpty()) {
       throw new InvalidConfigException(
-          ifMissing,
-          "No host described in new configuration with "
-              + config.version()
-              + " for replica set "
-              + config.setName()
-              + " maps to this node");
+          ifMissing, "No host described in " + describe(config) + " maps to this node");
     }
     if (selves.size() > 1) {
+      String hosts = selves.stream().map(MemberConfig::host).collect(Collectors.joining(" and "));
       throw new InvalidConfigException(
           MongoError.INVALID_REPLICA_SET_CONFIG,
-          "The hosts "
-              + selves.stream().map(MemberConfig::host).collect(Collectors.joining(" and "))
-              + " all map to this node in new configuration with "
-              + config.version()
-              + " for replica set "
-              + config.setName());
+          "The hosts " + hosts + " all map to this node in " + describe(config));
     }
     return selves.getFirst();
   }
@@ -52,15 +43,13 @@ final class SelfInConfig {
     if (!self.electable()) {
       throw new InvalidConfigException(
           NODE_NOT_ELECTABLE,
-          "This node, "
-              + self.host()
-              + ", with _id MemberId("
-              + self.id()
-              + ") is not electable under the new configuration with "
-              + config.version()
-              + " for replica set "
-              + config.setName());
+          "This node, %s, with _id MemberId(%s) is not electable under the %s"
+              .formatted(self.host(), self.id(), describe(config)));
     }
     return self;
+  }
+
+  private static String describe(ReplicaSetConfig config) {
+    return "new configuration with " + config.version() + " for replica set " + config.setName();
   }
 }

@@ -31,6 +31,12 @@ public final class ServerReplies {
           MongoError.UNKNOWN_FEATURE_COMPATIBILITY_VERSION,
           "featureCompatibilityVersion is not yet known.");
 
+  /** The reply to a write whose primary has stepped down meanwhile. */
+  public static final Refusal STEPPED_DOWN =
+      new Refusal(
+          MongoError.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE,
+          "operation was interrupted because the primary stepped down");
+
   private ServerReplies() {}
 
   /**

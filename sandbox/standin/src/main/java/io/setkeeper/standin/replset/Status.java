@@ -1,5 +1,6 @@
 package io.setkeeper.standin.replset;
 
+import de.bwaldvogel.mongo.bson.BsonTimestamp;
 import de.bwaldvogel.mongo.bson.Document;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,7 +85,7 @@ final class Status {
     document.append("infoMessage", role.infoMessage());
     role.electionTime()
         .filter(_ -> role.state() == MemberState.PRIMARY)
-        .ifPresent(time -> MemberDocument.appendElection(document, time));
+        .ifPresent(time -> appendElection(document, time));
     ConfigVersion version = state.config().version();
     return document
         .append("configVersion", version.version())
@@ -96,7 +97,14 @@ final class Status {
   private Document peer(MemberConfig member, PeerView view) {
     Document document = head(member, view.health(), view.state(), view.upSince());
     if (!member.arbiterOnly()) {
-      MemberDocument.appendPosition(document, view.position());
+      Position position = view.position();
+      document
+          .append("optime", position.applied().toDocument())
+          .append("optimeDurable", position.durable().toDocument())
+          .append("optimeDate", position.applied().date())
+          .append("optimeDurableDate", position.durable().date())
+          .append("lastAppliedWallTime", position.appliedWall())
+          .append("lastDurableWallTime", position.durableWall());
     }
     document
         .append("lastHeartbeat", view.lastHeartbeat())
@@ -107,7 +115,7 @@ final class Status {
     document.append("infoMessage", "");
     view.electionTime()
         .filter(_ -> view.state() == MemberState.PRIMARY)
-        .ifPresent(time -> MemberDocument.appendElection(document, time));
+        .ifPresent(time -> appendElection(document, time));
     return document
         .append("configVersion", view.configVersion())
         .append("configTerm", Math.toIntExact(view.configTerm()));
@@ -128,5 +136,11 @@ final class Status {
   private void appendSyncSource(Document document, String host) {
     int id = state.config().memberAt(host).map(MemberConfig::id).orElse(-1);
     document.append("syncSourceHost", host).append("syncSourceId", id);
+  }
+
+  private static void appendElection(Document document, BsonTimestamp time) {
+    document
+        .append("electionTime", time)
+        .append("electionDate", Instant.ofEpochSecond(Integer.toUnsignedLong(time.getTime())));
   }
 }

@@ -1,11 +1,11 @@
 package io.setkeeper.standin.store;
 
 import de.bwaldvogel.mongo.bson.ObjectId;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 
 /** Creates ObjectIds as mongod and the drivers do. */
 public final class ObjectIds {
-  private static final int TIME_BYTES = 4;
 
   private ObjectIds() {}
 
@@ -16,9 +16,7 @@ public final class ObjectIds {
   public static ObjectId create() {
     byte[] bytes = new ObjectId().toByteArray().clone();
     int seconds = (int) Instant.now().getEpochSecond();
-    for (int i = 0; i < TIME_BYTES; i++) {
-      bytes[i] = (byte) (seconds >> (Byte.SIZE * (TIME_BYTES - 1 - i)));
-    }
+    ByteBuffer.wrap(bytes).putInt(seconds);
     return new ObjectId(bytes);
   }
 }

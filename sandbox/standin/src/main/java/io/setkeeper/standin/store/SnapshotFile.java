@@ -8,6 +8,8 @@ import java.io.DataInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +45,7 @@ final class SnapshotFile {
 
   private static void writeCollection(
       OutputStream out, StoreBackend backend, String database, String name) throws IOException {
-    var indexes = batch(run(backend, database, new Document("listIndexes", name)));
+    var indexes = Fields.firstBatch(run(backend, database, new Document("listIndexes", name)));
     put(out, new Document("db", database).append("collection", name).append("indexes", indexes));
     var collection = backend.resolveDatabase(database).resolveCollection(name, true);
     for (var document : collection.queryAll()) {
@@ -86,7 +88,7 @@ final class SnapshotFile {
   }
 
   static List<String> collections(StoreBackend backend, String database) {
-    return batch(run(backend, database, new Document("listCollections", 1))).stream()
+    return Fields.firstBatch(run(backend, database, new Document("listCollections", 1))).stream()
         .map(collection -> Fields.text(collection, "name"))
         .filter(name -> !name.startsWith("system."))
         .toList();
@@ -103,21 +105,14 @@ final class SnapshotFile {
             de.bwaldvogel.mongo.oplog.NoopOplog.get());
   }
 
-  private static List<Document> batch(Document reply) {
-    return Fields.firstBatch(reply);
-  }
-
   private static void put(OutputStream out, Document document) throws IOException {
     out.write(Bson.encode(document));
   }
 
   private static Document get(DataInputStream in) throws IOException {
     int length = Integer.reverseBytes(in.readInt());
-    byte[] bytes = new byte[length];
-    bytes[0] = (byte) length;
-    bytes[1] = (byte) (length >> 8);
-    bytes[2] = (byte) (length >> 16);
-    bytes[3] = (byte) (length >> 24);
+    byte[] bytes =
+        ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN).putInt(length).array();
     in.readFully(bytes, 4, length - 4);
     return Bson.decode(bytes);
   }

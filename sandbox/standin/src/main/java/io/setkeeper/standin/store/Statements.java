@@ -16,14 +16,8 @@ import org.jspecify.annotations.Nullable;
  * at its first error, {@code n} counts the completed statements, and an upserted document gets the
  * id from the log.
  */
-final class Statements {
+record Statements(StoreBackend backend) {
   private static final Channel NOBODY = new LocalChannel();
-
-  private final StoreBackend backend;
-
-  Statements(StoreBackend backend) {
-    this.backend = backend;
-  }
 
   /**
    * Executes a command and returns its reply.
@@ -125,9 +119,19 @@ final class Statements {
       result.append("lastErrorObject", last).append("value", found);
     }
     if (projection instanceof Document fields && result.get("value") instanceof Document value) {
-      result.put("value", Projections.project(value, fields));
+      result.put("value", project(value, fields));
     }
     return result.append("ok", 1.0);
+  }
+
+  /** The document as {@code find} with this projection returns it. */
+  private static Document project(Document document, Document fields) {
+    var scratch = new StoreBackend();
+    var collection = scratch.resolveDatabase("scratch").createCollectionOrThrowIfExists("one");
+    collection.insertDocuments(List.of(document.cloneDeeply()));
+    var find = new Document("find", "one").append("projection", fields);
+    var reply = scratch.handleCommand(NOBODY, "scratch", "find", find);
+    return Fields.firstBatch(reply).getFirst();
   }
 
   private @Nullable Document firstMatch(String database, String collection, Document command) {
@@ -156,7 +160,7 @@ final class Statements {
       return;
     }
     var collection = backend.resolveDatabase(database).resolveCollection(name, true);
-    for (var document : List.copyOf(list(collection.handleQuery(new Document("_id", made))))) {
+    for (var document : list(collection.handleQuery(new Document("_id", made)))) {
       collection.removeDocument(document);
       var fixed = document.cloneDeeply();
       fixed.put("_id", id);
@@ -214,8 +218,8 @@ final class Statements {
         errors.add(error(index, e));
         return;
       }
-      n += number(reply.get("n"));
-      modified += number(reply.get("nModified"));
+      n += (int) Fields.number(reply, "n", 0);
+      modified += (int) Fields.number(reply, "nModified", 0);
       if (reply.get("upserted") instanceof Iterable<?> upserts) {
         for (var upsert : upserts) {
           upserted.add(new Document("index", index).append("_id", ((Document) upsert).get("_id")));
@@ -229,17 +233,10 @@ final class Statements {
     }
 
     private static Document error(int index, MongoServerException e) {
-      var error = new Document("index", index);
-      if (e instanceof MongoServerError coded) {
-        error.append("code", coded.getCode());
-      } else {
-        error.append("code", 8);
-      }
-      return error.append("errmsg", e.getMessageWithoutErrorCode());
-    }
-
-    private static int number(@Nullable Object value) {
-      return value instanceof Number number ? number.intValue() : 0;
+      int code = e instanceof MongoServerError coded ? coded.getCode() : 8;
+      return new Document("index", index)
+          .append("code", code)
+          .append("errmsg", e.getMessageWithoutErrorCode());
     }
 
     Document reply() {

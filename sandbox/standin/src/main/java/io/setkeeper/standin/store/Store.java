@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,9 +77,7 @@ public final class Store {
    */
   private Document applyConfig(ReplicaSetConfig next) {
     if (config.filter(there -> there.version().compareTo(next.version()) >= 0).isPresent()) {
-      return Failures.reply(
-          MongoError.CONFIGURATION_IN_PROGRESS.code(),
-          MongoError.CONFIGURATION_IN_PROGRESS.codeName(),
+      return MongoError.CONFIGURATION_IN_PROGRESS.reply(
           "another reconfiguration came first: the config is now %s"
               .formatted(config.orElseThrow().version()));
     }
@@ -109,12 +109,7 @@ public final class Store {
    * @throws MongoServerException if the command is refused
    */
   public Document read(Channel channel, String database, String name, Document command) {
-    lock.readLock().lock();
-    try {
-      return backend.handleCommand(channel, database, name, command).cloneDeeply();
-    } finally {
-      lock.readLock().unlock();
-    }
+    return reading(() -> backend.handleCommand(channel, database, name, command).cloneDeeply());
   }
 
   /** How far this member has applied the log. */
@@ -134,33 +129,30 @@ public final class Store {
 
   /** Whether there is user data, that is, any database other than admin, config and local. */
   public boolean hasUserData() {
-    lock.readLock().lock();
-    try {
-      return backend.databaseNames().stream()
-          .anyMatch(name -> !List.of("admin", "config", "local").contains(name));
-    } finally {
-      lock.readLock().unlock();
-    }
+    return reading(() -> userDatabases().findAny().isPresent());
   }
 
   /** The number of user collections, that is, those outside admin, config and local. */
   public int userCollections() {
-    lock.readLock().lock();
-    try {
-      return backend.databaseNames().stream()
-          .filter(name -> !List.of("admin", "config", "local").contains(name))
-          .mapToInt(name -> SnapshotFile.collections(backend, name).size())
-          .sum();
-    } finally {
-      lock.readLock().unlock();
-    }
+    return reading(
+        () ->
+            userDatabases().mapToInt(name -> SnapshotFile.collections(backend, name).size()).sum());
   }
 
   /** The databases that have collections, sorted. */
   public List<String> databaseNames() {
+    return reading(() -> backend.databaseNames());
+  }
+
+  private Stream<String> userDatabases() {
+    return backend.databaseNames().stream()
+        .filter(name -> !List.of("admin", "config", "local").contains(name));
+  }
+
+  private <T> T reading(Supplier<T> read) {
     lock.readLock().lock();
     try {
-      return backend.databaseNames();
+      return read.get();
     } finally {
       lock.readLock().unlock();
     }

@@ -9,7 +9,4 @@ public interface Commands {
    * maxAwaitTimeMS}. Called on the connection's own thread.
    */
   Document answer(Request request) throws InterruptedException;
-
-  /** Called when a connection has ended. */
-  default void closed(int connectionId) {}
 }

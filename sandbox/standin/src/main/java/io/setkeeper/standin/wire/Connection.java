@@ -8,7 +8,7 @@ import de.bwaldvogel.mongo.wire.message.MongoReply;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.setkeeper.standin.store.Failures;
+import io.setkeeper.standin.replset.MongoError;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -44,7 +44,7 @@ final class Connection extends SimpleChannelInboundHandler<ClientRequest> {
     if (serving != null) {
       serving.interrupt();
     }
-    commands.closed(id);
+
     super.channelInactive(context);
   }
 
@@ -132,7 +132,7 @@ final class Connection extends SimpleChannelInboundHandler<ClientRequest> {
       return commands.answer(request);
     } catch (RuntimeException e) {
       LOG.error("cannot answer {}", request.body().keySet(), e);
-      return Failures.reply(1, "InternalError", String.valueOf(e));
+      return MongoError.INTERNAL_ERROR.reply(String.valueOf(e));
     }
   }
 }

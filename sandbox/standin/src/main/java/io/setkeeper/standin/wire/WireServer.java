@@ -86,24 +86,9 @@ public final class WireServer implements AutoCloseable {
         .addLast(new Connection(connections.incrementAndGet(), commands));
   }
 
-  /** The number of clients that are connected. */
-  public int connected() {
-    return clients.size();
-  }
-
-  /** The number of connections since the start. */
-  public int created() {
-    return connections.get();
-  }
-
-  /** Stops accepting clients. Those that are connected stay connected. */
-  public void stopListening() {
-    listeners.close().awaitUninterruptibly();
-  }
-
   @Override
   public void close() {
-    stopListening();
+    listeners.close().awaitUninterruptibly();
     clients.close().awaitUninterruptibly();
     loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
   }
