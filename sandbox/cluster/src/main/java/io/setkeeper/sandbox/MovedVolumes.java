@@ -5,7 +5,6 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.Part;
-import io.setkeeper.sandbox.store.Selector;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -30,15 +29,14 @@ final class MovedVolumes {
    * @param root the folder that contains the volumes' folders
    */
   static void relocate(ObjectStore store, Path root) {
-    for (ObjectNode volume : store.list(Kinds.PERSISTENT_VOLUME, "", Selector.ALL).items()) {
+    for (ObjectNode volume : store.all(Kinds.PERSISTENT_VOLUME, "")) {
       moved(volume, root)
           .ifPresent(
               path -> {
                 LOG.info("{} is now in {}", Json.name(volume), path);
                 store.change(
                     Kinds.PERSISTENT_VOLUME,
-                    "",
-                    Json.name(volume),
+                    volume,
                     Part.MAIN,
                     stored -> Json.with(stored, "spec", "hostPath").put("path", path.toString()));
               });

@@ -3,6 +3,7 @@ package io.setkeeper.sandbox.api;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.Reason;
+import io.setkeeper.sandbox.store.ResourceType;
 import io.setkeeper.sandbox.store.StatusException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,29 +28,23 @@ final class ApiHandler extends Handler.Abstract {
   private static final List<String> OPEN = List.of("version", "healthz", "readyz", "livez");
 
   private final Tokens tokens;
+  private final List<ResourceType> types;
   private final OpenApi openApi;
   private final Discovery discovery;
   private final Resources resources;
   private final String address;
 
-  private ApiHandler(Tokens tokens, Discovery discovery, Resources resources, String address) {
-    this.tokens = tokens;
-    this.discovery = discovery;
-    this.openApi = new OpenApi(resources.types());
-    this.resources = resources;
-    this.address = address;
-  }
-
-  static ApiHandler of(
+  ApiHandler(
       ObjectStore store,
       Tokens tokens,
       ApiServerSettings settings,
       ServerWebSocketContainer sockets) {
-    return new ApiHandler(
-        tokens,
-        new Discovery(store.types()),
-        new Resources(store, settings, new PortForwards(store, sockets)),
-        settings.address().getHostAddress() + ":" + settings.port());
+    this.tokens = tokens;
+    this.types = store.types();
+    this.discovery = new Discovery(types);
+    this.openApi = new OpenApi(types);
+    this.resources = new Resources(store, settings, new PortForwards(store, sockets));
+    this.address = settings.address().getHostAddress() + ":" + settings.port();
   }
 
   @Override
@@ -88,7 +83,7 @@ final class ApiHandler extends Handler.Abstract {
       case "version" -> exchange.send(Discovery.version());
       case "api", "apis" -> api(exchange, path);
       case "openapi" -> openApi.serve(exchange, path);
-      default -> throw unknown();
+      default -> throw StatusException.unknownPath();
     }
   }
 
@@ -114,12 +109,8 @@ final class ApiHandler extends Handler.Abstract {
     } else if (Reviews.isOne(path)) {
       exchange.send(201, Reviews.answer(exchange.object().orElseGet(Json::object)));
     } else {
-      Target target = Target.parse(path, resources.types()).orElseThrow(ApiHandler::unknown);
+      Target target = Target.parse(path, types).orElseThrow(StatusException::unknownPath);
       resources.serve(exchange, target);
     }
-  }
-
-  private static StatusException unknown() {
-    return StatusException.of(Reason.NOT_FOUND, "the server could not find the requested resource");
   }
 }

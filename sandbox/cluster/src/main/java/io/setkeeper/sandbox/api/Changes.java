@@ -12,32 +12,22 @@ import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.StatusException;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The requests that write objects: create, update, patch and delete. */
-final class Changes {
+record Changes(ObjectStore store, Clock clock) {
   private static final int CREATED = 201;
-  private static final int OK = 200;
 
   /** The maximum number of attempts for a patch that other writes overtake, as in Kubernetes. */
   private static final int ATTEMPTS = 5;
 
-  private final ObjectStore store;
-
-  private final Clock clock;
-
-  Changes(ObjectStore store, Clock clock) {
-    this.store = store;
-    this.clock = clock;
-  }
-
   void create(Exchange exchange, Target target) throws IOException {
     ObjectNode sent = required(exchange);
     if (target.type().namespaced() && target.namespace().isEmpty()) {
-      throw StatusException.of(
-          Reason.BAD_REQUEST, "an empty namespace may not be set during creation");
+      throw StatusException.badRequest("an empty namespace may not be set during creation");
     }
     Strictness.check(exchange, target, sent);
     ObjectNode object = Codec.decode(target, sent);
@@ -57,8 +47,7 @@ final class Changes {
     Patch patch = Patch.parse(exchange.contentType(), exchange.body());
     Mode mode = Queries.mode(exchange);
     if (patch instanceof Patch.Apply && exchange.query("fieldManager").isEmpty()) {
-      throw StatusException.of(
-          Reason.BAD_REQUEST,
+      throw StatusException.badRequest(
           "PatchOptions.meta.k8s.io \"\" is invalid: fieldManager: Required value: is required for apply patch");
     }
     for (int attempt = 1; ; attempt++) {
@@ -77,7 +66,7 @@ final class Changes {
       try {
         ObjectNode updated =
             store.replace(target.type(), Codec.decode(target, patched), part(target), mode);
-        exchange.send(OK, Codec.encode(target.served(), updated));
+        exchange.send(Codec.encode(target.served(), updated));
         return;
       } catch (StatusException e) {
         boolean overtaken =
@@ -122,11 +111,8 @@ final class Changes {
     ObjectNode body = exchange.object().orElseGet(Json::object);
     DeleteOptions options = Queries.delete(exchange, body);
     Mode mode = Queries.mode(exchange, body);
-    ObjectNode list = Json.object();
-    list.put("kind", target.type().kind() + "List");
-    list.put("apiVersion", target.served().apiVersion());
-    list.putObject("metadata").put("resourceVersion", Long.toString(store.version()));
-    ArrayNode items = list.putArray("items");
+    long version = store.version();
+    List<ObjectNode> items = new ArrayList<>();
     var found = store.list(target.type(), target.namespace(), Selectors.of(exchange, target));
     for (ObjectNode object : found.items()) {
       try {
@@ -139,7 +125,7 @@ final class Changes {
         }
       }
     }
-    exchange.send(list);
+    exchange.send(Codec.list(target, version, items));
   }
 
   private static Part part(Target target) {
@@ -154,6 +140,6 @@ final class Changes {
   static ObjectNode required(Exchange exchange) throws IOException {
     return exchange
         .object()
-        .orElseThrow(() -> StatusException.of(Reason.BAD_REQUEST, "the request has no body"));
+        .orElseThrow(() -> StatusException.badRequest("the request has no body"));
   }
 }

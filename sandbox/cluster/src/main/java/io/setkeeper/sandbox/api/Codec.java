@@ -1,9 +1,9 @@
 package io.setkeeper.sandbox.api;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.Served;
 import io.setkeeper.sandbox.store.StatusException;
+import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The conversion of objects between the API version that a client uses and the stored one. */
@@ -13,9 +13,17 @@ final class Codec {
   /** Converts a stored object to the client's version. */
   static ObjectNode encode(Served served, ObjectNode stored) {
     ObjectNode object = stored.deepCopy();
-    served.fromStorage().accept(object);
-    object.put("apiVersion", served.apiVersion());
-    return object;
+    return object.put("apiVersion", served.apiVersion());
+  }
+
+  /** A list of objects that are encoded already. */
+  static ObjectNode list(Target target, long version, List<ObjectNode> items) {
+    ObjectNode list = Json.object();
+    list.put("kind", target.type().kind() + "List");
+    list.put("apiVersion", target.served().apiVersion());
+    list.putObject("metadata").put("resourceVersion", Long.toString(version));
+    list.putArray("items").addAll(items);
+    return list;
   }
 
   /**
@@ -40,12 +48,12 @@ final class Codec {
     String kind = Json.text(object, "kind");
     String apiVersion = Json.text(object, "apiVersion");
     if (!apiVersion.isEmpty() && !apiVersion.equals(served.apiVersion())) {
-      throw bad(
+      throw StatusException.badRequest(
           "the API version in the data (%s) does not match the expected API version (%s)"
               .formatted(apiVersion, served.apiVersion()));
     }
     if (!kind.isEmpty() && !kind.equals(wanted)) {
-      throw bad(
+      throw StatusException.badRequest(
           "%s in version \"%s\" cannot be handled as a %s"
               .formatted(kind, served.version(), wanted));
     }
@@ -59,7 +67,7 @@ final class Codec {
     String namespace = Json.text(metadata, "namespace");
     if (target.type().namespaced()) {
       if (!namespace.isEmpty() && !namespace.equals(target.namespace())) {
-        throw bad(
+        throw StatusException.badRequest(
             "the namespace of the provided object does not match the namespace sent on the"
                 + " request");
       }
@@ -70,15 +78,11 @@ final class Codec {
     String name = Json.text(metadata, "name");
     if (!target.isCollection()) {
       if (!name.isEmpty() && !name.equals(target.name())) {
-        throw bad(
+        throw StatusException.badRequest(
             "the name of the object (%s) does not match the name on the URL (%s)"
                 .formatted(name, target.name()));
       }
       metadata.put("name", target.name());
     }
-  }
-
-  private static StatusException bad(String message) {
-    return StatusException.of(Reason.BAD_REQUEST, message);
   }
 }

@@ -4,7 +4,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.store.ResourceType;
 import io.setkeeper.sandbox.store.Served;
 import io.setkeeper.sandbox.store.Subresource;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +13,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** API discovery: the documents at {@code /api}, {@code /apis} and {@code /version}. */
-final class Discovery {
+record Discovery(List<ResourceType> types) {
   /** The kinds that the server answers but does not store. */
   static final List<Review> REVIEWS =
       List.of(
@@ -26,13 +25,7 @@ final class Discovery {
   private static final List<String> VERBS =
       List.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
 
-  private final List<ResourceType> types;
-
   record Review(String kind, String plural) {}
-
-  Discovery(List<ResourceType> types) {
-    this.types = types;
-  }
 
   static ObjectNode version() {
     return Json.object()
@@ -117,23 +110,15 @@ final class Discovery {
     }
     ObjectNode group = Json.object().put("name", name);
     ArrayNode list = group.putArray("versions");
-    List<ObjectNode> described = new ArrayList<>();
     for (String version : versions) {
-      described.add(
-          Json.object().put("groupVersion", name + "/" + version).put("version", version));
+      list.addObject().put("groupVersion", name + "/" + version).put("version", version);
     }
-    described.forEach(list::add);
-    group.set("preferredVersion", described.getFirst().deepCopy());
+    group.set("preferredVersion", list.path(0).deepCopy());
     return group;
   }
 
   private static ObjectNode resource(ResourceType type) {
-    ObjectNode resource =
-        Json.object()
-            .put("name", type.plural())
-            .put("singularName", type.singular())
-            .put("namespaced", type.namespaced())
-            .put("kind", type.kind());
+    ObjectNode resource = entry(type.plural(), type.singular(), type.namespaced(), type.kind());
     ArrayNode verbs = resource.putArray("verbs");
     VERBS.forEach(verbs::add);
     if (!type.shortNames().isEmpty()) {
@@ -146,12 +131,8 @@ final class Discovery {
   }
 
   private static ObjectNode subresource(ResourceType type, Subresource subresource) {
-    ObjectNode resource =
-        Json.object()
-            .put("name", type.plural() + "/" + subresource.name().toLowerCase(Locale.ROOT))
-            .put("singularName", "")
-            .put("namespaced", type.namespaced())
-            .put("kind", type.kind());
+    String name = type.plural() + "/" + subresource.name().toLowerCase(Locale.ROOT);
+    ObjectNode resource = entry(name, "", type.namespaced(), type.kind());
     if (subresource == Subresource.SCALE) {
       resource.put("group", "autoscaling").put("version", "v1").put("kind", "Scale");
     }
@@ -172,13 +153,16 @@ final class Discovery {
   }
 
   private static ObjectNode review(Review review) {
-    ObjectNode resource =
-        Json.object()
-            .put("name", review.plural())
-            .put("singularName", "")
-            .put("namespaced", false)
-            .put("kind", review.kind());
+    ObjectNode resource = entry(review.plural(), "", false, review.kind());
     resource.putArray("verbs").add("create");
     return resource;
+  }
+
+  private static ObjectNode entry(String name, String singular, boolean namespaced, String kind) {
+    return Json.object()
+        .put("name", name)
+        .put("singularName", singular)
+        .put("namespaced", namespaced)
+        .put("kind", kind);
   }
 }

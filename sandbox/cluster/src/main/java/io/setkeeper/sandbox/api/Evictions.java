@@ -9,7 +9,6 @@ import io.setkeeper.sandbox.store.Mode;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.ResourceType;
-import io.setkeeper.sandbox.store.Selector;
 import io.setkeeper.sandbox.store.Served;
 import io.setkeeper.sandbox.store.StatusException;
 import java.io.IOException;
@@ -18,17 +17,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code eviction} subresource: a deletion that the pod's disruption budget must allow. */
-final class Evictions {
+record Evictions(ObjectStore store) {
   private static final int CREATED = 201;
   private static final String KIND = "Eviction";
   private static final Served V1 = Served.of("policy", "v1");
   private static final Served V1BETA1 = Served.of("policy", "v1beta1");
-
-  private final ObjectStore store;
-
-  Evictions(ObjectStore store) {
-    this.store = store;
-  }
 
   void create(Exchange exchange, Target target) throws IOException {
     ObjectNode sent = Changes.required(exchange);
@@ -84,6 +77,6 @@ final class Evictions {
   }
 
   private List<ObjectNode> beside(ObjectNode pod, ResourceType type) {
-    return store.list(type, Json.namespace(pod), Selector.ALL).items();
+    return store.all(type, Json.namespace(pod));
   }
 }

@@ -7,7 +7,7 @@ import io.setkeeper.sandbox.store.StatusException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpHeader;
@@ -47,13 +47,9 @@ final class Exchange {
 
   /** The segments of the path, without empty ones. */
   List<String> path() {
-    List<String> parts = new ArrayList<>();
-    for (String part : Request.getPathInContext(request).split("/", -1)) {
-      if (!part.isEmpty()) {
-        parts.add(part);
-      }
-    }
-    return parts;
+    return Arrays.stream(Request.getPathInContext(request).split("/", -1))
+        .filter(part -> !part.isEmpty())
+        .toList();
   }
 
   /** The value of a query parameter; empty if it is not given. */
@@ -100,8 +96,7 @@ final class Exchange {
           ? new YAMLMapper().readTree(bytes)
           : Json.MAPPER.readTree(bytes);
     } catch (JacksonException e) {
-      throw StatusException.of(
-          Reason.BAD_REQUEST,
+      throw StatusException.badRequest(
           "the object provided is unrecognized (must be of type Object): "
               + e.getOriginalMessage());
     }
@@ -113,16 +108,15 @@ final class Exchange {
       case ObjectNode object -> Optional.of(object);
       case JsonNode other when other.isMissingNode() || other.isNull() -> Optional.empty();
       default ->
-          throw StatusException.of(
-              Reason.BAD_REQUEST, "the object provided is unrecognized (must be of type Object)");
+          throw StatusException.badRequest(
+              "the object provided is unrecognized (must be of type Object)");
     };
   }
 
   private byte[] bytes() throws IOException {
     byte[] bytes = Content.Source.asInputStream(request).readNBytes(LARGEST_BODY + 1);
     if (bytes.length > LARGEST_BODY) {
-      throw StatusException.of(
-          Reason.BAD_REQUEST, "Request entity too large: limit is " + LARGEST_BODY);
+      throw StatusException.badRequest("Request entity too large: limit is " + LARGEST_BODY);
     }
     return bytes;
   }
@@ -159,7 +153,7 @@ final class Exchange {
   /** Upgrades the connection to a WebSocket. From then on the container owns the exchange. */
   void upgrade(ServerWebSocketContainer sockets, WebSocketCreator creator) {
     if (!sockets.upgrade(creator, request, response, callback)) {
-      throw StatusException.of(Reason.BAD_REQUEST, "the request does not ask for a WebSocket");
+      throw StatusException.badRequest("the request does not ask for a WebSocket");
     }
     upgraded = true;
   }
@@ -169,9 +163,5 @@ final class Exchange {
     if (!upgraded) {
       callback.succeeded();
     }
-  }
-
-  boolean isCommitted() {
-    return response.isCommitted();
   }
 }

@@ -10,14 +10,9 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** A log file. It grows line by line, and is replaced by an empty one now and then. */
-final class LogFile {
+record LogFile(Path file) {
   private static final int CHUNK = 16 * 1024;
   private static final Duration PAUSE = Duration.ofMillis(200);
-  private final Path file;
-
-  LogFile(Path file) {
-    this.file = file;
-  }
 
   /** The position at which the last {@code lines} lines begin. */
   long startOfLast(long lines) throws IOException {

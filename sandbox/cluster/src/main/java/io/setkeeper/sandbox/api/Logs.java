@@ -1,10 +1,10 @@
 package io.setkeeper.sandbox.api;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.ObjectStore;
-import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.StatusException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,21 +18,13 @@ import tools.jackson.databind.node.ObjectNode;
  * and {@code log.previous} for the previous run. The files have no timestamps, so {@code
  * sinceSeconds}, {@code sinceTime} and {@code timestamps} are refused.
  */
-final class Logs {
+record Logs(ObjectStore store, Path pods) {
   private static final List<String> NOT_HERE = List.of("sinceSeconds", "sinceTime", "timestamps");
-  private final ObjectStore store;
-  private final Path pods;
-
-  Logs(ObjectStore store, Path pods) {
-    this.store = store;
-    this.pods = pods;
-  }
 
   void serve(Exchange exchange, Target target) throws IOException {
     for (String option : NOT_HERE) {
       if (!List.of("", "false").contains(exchange.query(option))) {
-        throw StatusException.of(
-            Reason.BAD_REQUEST,
+        throw StatusException.badRequest(
             "the sandbox stores no timestamps of log lines: it does not support " + option);
       }
     }
@@ -45,7 +37,7 @@ final class Logs {
             .resolve(container)
             .resolve(previous ? "log.previous" : "log");
     if (!Files.exists(file)) {
-      throw StatusException.of(Reason.BAD_REQUEST, absent(pod, container, previous));
+      throw StatusException.badRequest(absent(pod, container, previous));
     }
     String tail = exchange.query("tailLines");
     String limit = exchange.query("limitBytes");
@@ -62,31 +54,25 @@ final class Logs {
   }
 
   private static String container(ObjectNode pod, String asked) {
-    List<String> names =
-        Json.at(pod, "spec", "containers")
-            .valueStream()
-            .map(container -> Json.text(container, "name"))
-            .toList();
-    List<String> initial =
-        Json.at(pod, "spec", "initContainers")
-            .valueStream()
-            .map(container -> Json.text(container, "name"))
-            .toList();
+    List<String> names = names(pod, "containers");
     String name = Json.name(pod);
     if (asked.isEmpty()) {
       if (names.size() == 1) {
         return names.getFirst();
       }
-      throw StatusException.of(
-          Reason.BAD_REQUEST,
+      throw StatusException.badRequest(
           "a container name must be specified for pod %s, choose one of: [%s]"
               .formatted(name, String.join(" ", names)));
     }
-    if (!names.contains(asked) && !initial.contains(asked)) {
-      throw StatusException.of(
-          Reason.BAD_REQUEST, "container %s is not valid for pod %s".formatted(asked, name));
+    if (!names.contains(asked) && !names(pod, "initContainers").contains(asked)) {
+      throw StatusException.badRequest(
+          "container %s is not valid for pod %s".formatted(asked, name));
     }
     return asked;
+  }
+
+  private static List<String> names(ObjectNode pod, String list) {
+    return Fields.objects(pod, "spec", list).stream().map(it -> Json.text(it, "name")).toList();
   }
 
   private static String absent(ObjectNode pod, String container, boolean previous) {

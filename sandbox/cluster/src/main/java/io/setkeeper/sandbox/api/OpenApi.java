@@ -2,7 +2,6 @@ package io.setkeeper.sandbox.api;
 
 import io.setkeeper.sandbox.api.schema.OpenApiV2;
 import io.setkeeper.sandbox.api.schema.OpenApiV3;
-import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.ResourceType;
 import io.setkeeper.sandbox.store.StatusException;
 import java.io.IOException;
@@ -22,10 +21,7 @@ record OpenApi(List<ResourceType> types) {
     } else {
       exchange.send(
           OpenApiV3.document(types, rest.replaceFirst("^v3/", ""))
-              .orElseThrow(
-                  () ->
-                      StatusException.of(
-                          Reason.NOT_FOUND, "the server could not find the requested resource")));
+              .orElseThrow(StatusException::unknownPath));
     }
   }
 }

@@ -1,12 +1,11 @@
 package io.setkeeper.sandbox.api;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.store.DeleteOptions;
 import io.setkeeper.sandbox.store.DeleteOptions.Propagation;
 import io.setkeeper.sandbox.store.Mode;
-import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.StatusException;
-import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 
@@ -30,8 +29,7 @@ final class Queries {
       case "" -> Mode.STORE;
       case "All" -> Mode.DRY_RUN;
       default ->
-          throw StatusException.of(
-              Reason.BAD_REQUEST,
+          throw StatusException.badRequest(
               "dryRun: Unsupported value: \"%s\": supported values: \"All\"".formatted(dryRun));
     };
   }
@@ -50,20 +48,14 @@ final class Queries {
           case "Background" -> Propagation.BACKGROUND;
           case "Foreground" -> Propagation.FOREGROUND;
           case "Orphan" -> Propagation.ORPHAN;
-          default ->
-              throw StatusException.of(
-                  Reason.BAD_REQUEST, "unknown propagationPolicy: " + propagation);
+          default -> throw StatusException.badRequest("unknown propagationPolicy: " + propagation);
         },
-        given(Json.text(body, "preconditions", "uid")),
-        given(Json.text(body, "preconditions", "resourceVersion")));
+        Fields.optional(body, "preconditions", "uid"),
+        Fields.optional(body, "preconditions", "resourceVersion"));
   }
 
   private static String either(String query, JsonNode body, String property) {
     return query.isEmpty() ? Json.text(body, property) : query;
-  }
-
-  private static Optional<String> given(String text) {
-    return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
   static long number(String text, String what) {
@@ -75,8 +67,7 @@ final class Queries {
     } catch (NumberFormatException e) {
       // Refused below.
     }
-    throw StatusException.of(
-        Reason.BAD_REQUEST,
+    throw StatusException.badRequest(
         "%s: Invalid value: \"%s\": must be a whole number, 0 or more".formatted(what, text));
   }
 }

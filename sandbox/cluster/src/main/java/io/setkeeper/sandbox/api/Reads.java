@@ -6,18 +6,10 @@ import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.Selector;
 import java.io.IOException;
 import java.util.List;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The requests that read objects: get, list and watch. */
-final class Reads {
-  private final ObjectStore store;
-  private final Tables tables;
-
-  Reads(ObjectStore store, Tables tables) {
-    this.store = store;
-    this.tables = tables;
-  }
+record Reads(ObjectStore store, Tables tables) {
 
   void get(Exchange exchange, Target target) throws IOException {
     ObjectNode object =
@@ -39,15 +31,9 @@ final class Reads {
     if (Tables.isWanted(exchange)) {
       String include = exchange.query("includeObject");
       exchange.send(tables.table(target.type(), items, listing.version(), true, include));
-      return;
+    } else {
+      exchange.send(Codec.list(target, listing.version(), items));
     }
-    ObjectNode list = Json.object();
-    list.put("kind", target.type().kind() + "List");
-    list.put("apiVersion", target.served().apiVersion());
-    list.putObject("metadata").put("resourceVersion", Long.toString(listing.version()));
-    ArrayNode array = list.putArray("items");
-    items.forEach(array::add);
-    exchange.send(list);
   }
 
   void watch(Exchange exchange, Target target) throws IOException {

@@ -2,16 +2,13 @@ package io.setkeeper.sandbox.api;
 
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.Reason;
-import io.setkeeper.sandbox.store.ResourceType;
 import io.setkeeper.sandbox.store.StatusException;
 import io.setkeeper.sandbox.store.Subresource;
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
 
 /** The router of requests for stored objects. */
 final class Resources {
-  private final List<ResourceType> types;
   private final Reads reads;
   private final Changes changes;
   private final Scales scales;
@@ -21,16 +18,12 @@ final class Resources {
 
   Resources(ObjectStore store, ApiServerSettings settings, PortForwards forwards) {
     this.forwards = forwards;
-    types = store.types();
+
     reads = new Reads(store, new Tables(settings.clock()));
     changes = new Changes(store, settings.clock());
     scales = new Scales(store);
     evictions = new Evictions(store);
     logs = new Logs(store, settings.state().resolve("pods"));
-  }
-
-  List<ResourceType> types() {
-    return types;
   }
 
   void serve(Exchange exchange, Target target) throws IOException {
@@ -47,7 +40,7 @@ final class Resources {
       case "eviction" -> {
         demand(target, Subresource.EVICTION);
         if (!exchange.method().equals("POST")) {
-          throw notAllowed();
+          throw StatusException.methodNotAllowed();
         }
         evictions.create(exchange, target);
       }
@@ -59,7 +52,7 @@ final class Resources {
         demand(target, Subresource.PORTFORWARD);
         forwards.serve(exchange, target);
       }
-      default -> throw unknown();
+      default -> throw StatusException.unknownPath();
     }
   }
 
@@ -79,7 +72,7 @@ final class Resources {
       case "PUT one" -> changes.update(exchange, target);
       case "PATCH one" -> changes.patch(exchange, target);
       case "DELETE one" -> changes.delete(exchange, target);
-      default -> throw notAllowed();
+      default -> throw StatusException.methodNotAllowed();
     }
   }
 
@@ -88,7 +81,7 @@ final class Resources {
       case "GET" -> reads.get(exchange, target);
       case "PUT" -> changes.update(exchange, target);
       case "PATCH" -> changes.patch(exchange, target);
-      default -> throw notAllowed();
+      default -> throw StatusException.methodNotAllowed();
     }
   }
 
@@ -98,15 +91,5 @@ final class Resources {
           Reason.NOT_FOUND,
           "%s have no %s".formatted(target.type(), subresource.name().toLowerCase(Locale.ROOT)));
     }
-  }
-
-  private static StatusException unknown() {
-    return StatusException.of(Reason.NOT_FOUND, "the server could not find the requested resource");
-  }
-
-  private static StatusException notAllowed() {
-    return StatusException.of(
-        Reason.METHOD_NOT_ALLOWED,
-        "the server does not allow this method on the requested resource");
   }
 }

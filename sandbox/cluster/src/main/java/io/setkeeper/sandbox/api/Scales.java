@@ -4,7 +4,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.api.patch.Patch;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.Part;
-import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.Served;
 import io.setkeeper.sandbox.store.StatusException;
 import java.io.IOException;
@@ -17,15 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The {@code scale} subresource: an object's {@code spec.replicas} as a Scale of autoscaling/v1.
  */
-final class Scales {
+record Scales(ObjectStore store) {
   private static final String KIND = "Scale";
   private static final Served SERVED = Served.of("autoscaling", "v1");
-
-  private final ObjectStore store;
-
-  Scales(ObjectStore store) {
-    this.store = store;
-  }
 
   void serve(Exchange exchange, Target target) throws IOException {
     switch (exchange.method()) {
@@ -39,10 +32,7 @@ final class Scales {
         Patch patch = Patch.parse(exchange.contentType(), exchange.body());
         exchange.send(write(exchange, target, scale -> checked(exchange, patch.applyTo(scale))));
       }
-      default ->
-          throw StatusException.of(
-              Reason.METHOD_NOT_ALLOWED,
-              "the server does not allow this method on the requested resource");
+      default -> throw StatusException.methodNotAllowed();
     }
   }
 

@@ -1,7 +1,6 @@
 package io.setkeeper.sandbox.api;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.ResourceType;
 import io.setkeeper.sandbox.store.Selector;
 import io.setkeeper.sandbox.store.StatusException;
@@ -53,8 +52,7 @@ final class Selectors {
     if (exists.matches()) {
       return Selector.hasLabel(exists.group(2), exists.group(1).isEmpty());
     }
-    throw StatusException.of(
-        Reason.BAD_REQUEST, "unable to parse requirement: found '%s'".formatted(part));
+    throw StatusException.badRequest("unable to parse requirement: found '%s'".formatted(part));
   }
 
   static Selector fields(ResourceType type, String text) {
@@ -70,14 +68,13 @@ final class Selectors {
   private static Selector field(ResourceType type, String part) {
     Matcher parsed = Pattern.compile("([A-Za-z.]+)(==|=|!=)(.*)").matcher(part);
     if (!parsed.matches()) {
-      throw StatusException.of(
-          Reason.BAD_REQUEST,
+      throw StatusException.badRequest(
           "invalid selector: '%s'; can't understand '%s'".formatted(part, part));
     }
     String field = parsed.group(1);
     if (!List.of("metadata.name", "metadata.namespace").contains(field)
         && !type.selectable().contains(field)) {
-      throw StatusException.of(Reason.BAD_REQUEST, "field label not supported: " + field);
+      throw StatusException.badRequest("field label not supported: " + field);
     }
     String[] path = field.split("\\.", -1);
     String value = parsed.group(3);

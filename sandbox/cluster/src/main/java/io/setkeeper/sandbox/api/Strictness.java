@@ -1,7 +1,6 @@
 package io.setkeeper.sandbox.api;
 
 import io.setkeeper.sandbox.api.schema.FieldCheck;
-import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.Served;
 import io.setkeeper.sandbox.store.StatusException;
 import java.util.List;
@@ -27,8 +26,7 @@ final class Strictness {
       case "Ignore" -> {}
       case "Strict" -> {
         if (!unknown.isEmpty()) {
-          throw StatusException.of(
-              Reason.BAD_REQUEST,
+          throw StatusException.badRequest(
               "%1$s in version \"%2$s\" cannot be handled as a %1$s: strict decoding error: %3$s"
                   .formatted(kind, served.version(), String.join(", ", unknown)));
         }

@@ -10,12 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The tables that kubectl prints: kind Table of meta.k8s.io. */
-final class Tables {
-  private final Clock clock;
-
-  Tables(Clock clock) {
-    this.clock = clock;
-  }
+record Tables(Clock clock) {
 
   /** Whether the client asks for a table. */
   static boolean isWanted(Exchange exchange) {

@@ -3,7 +3,6 @@ package io.setkeeper.sandbox.controller;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.OptionalInt;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -20,11 +19,8 @@ public sealed interface Change {
   /** Replaces the object's status if its resourceVersion has not changed. */
   record UpdateStatus(ObjectNode object) implements Change {}
 
-  /**
-   * Deletes the object if it still has the same uid, and then writes the Events. Without a given
-   * grace period, the object's own applies.
-   */
-  record Delete(ObjectNode object, OptionalInt graceSeconds, List<Note> notes) implements Change {}
+  /** Deletes the object if it still has the same uid, and then writes the Events. */
+  record Delete(ObjectNode object, List<Note> notes) implements Change {}
 
   /** Creates the folder of a volume if it is missing, in the storage of its provisioner. */
   record MakeFolder(Path folder, String provisioner) implements Change {}

@@ -5,7 +5,6 @@ import io.setkeeper.sandbox.VolumeStorage;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.ResourceType;
-import io.setkeeper.sandbox.store.Selector;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -77,7 +76,7 @@ public final class Controllers implements AutoCloseable {
         () ->
             List.of(
                 RootCertificates.decide(
-                    all.list(Kinds.NAMESPACE, ""), all.list(Kinds.CONFIG_MAP, ""), certificate)));
+                    store.all(Kinds.NAMESPACE, ""), store.all(Kinds.CONFIG_MAP, ""), certificate)));
     return all;
   }
 
@@ -87,19 +86,19 @@ public final class Controllers implements AutoCloseable {
 
   private List<List<Change>> statefulSets() {
     List<List<Change>> changes = new ArrayList<>();
-    for (ObjectNode set : list(Kinds.STATEFUL_SET, "")) {
+    for (ObjectNode set : store.all(Kinds.STATEFUL_SET, "")) {
       String namespace = Json.namespace(set);
       Map<String, ObjectNode> claims =
-          list(Kinds.PERSISTENT_VOLUME_CLAIM, namespace).stream()
+          store.all(Kinds.PERSISTENT_VOLUME_CLAIM, namespace).stream()
               .collect(Collectors.toMap(Json::name, Function.identity()));
       changes.add(
           StatefulSets.decide(
               new SetView(
                   set,
-                  list(Kinds.POD, namespace),
+                  store.all(Kinds.POD, namespace),
                   claims,
-                  list(Kinds.CONTROLLER_REVISION, namespace),
-                  list(Kinds.SERVICE, namespace).stream()
+                  store.all(Kinds.CONTROLLER_REVISION, namespace),
+                  store.all(Kinds.SERVICE, namespace).stream()
                       .map(Json::name)
                       .collect(Collectors.toSet()),
                   clock.instant())));
@@ -109,10 +108,10 @@ public final class Controllers implements AutoCloseable {
 
   private VolumeView volumes(Path root, String stored) {
     return new VolumeView(
-        list(Kinds.PERSISTENT_VOLUME_CLAIM, ""),
-        list(Kinds.PERSISTENT_VOLUME, ""),
-        list(Kinds.STORAGE_CLASS, ""),
-        list(Kinds.POD, ""),
+        store.all(Kinds.PERSISTENT_VOLUME_CLAIM, ""),
+        store.all(Kinds.PERSISTENT_VOLUME, ""),
+        store.all(Kinds.STORAGE_CLASS, ""),
+        store.all(Kinds.POD, ""),
         root,
         stored);
   }
@@ -120,25 +119,21 @@ public final class Controllers implements AutoCloseable {
   private List<Change> endpoints() {
     return EndpointLists.decide(
         new EndpointView(
-            list(Kinds.SERVICE, ""),
-            list(Kinds.POD, ""),
-            list(Kinds.ENDPOINTS, ""),
-            list(Kinds.ENDPOINT_SLICE, "")));
+            store.all(Kinds.SERVICE, ""),
+            store.all(Kinds.POD, ""),
+            store.all(Kinds.ENDPOINTS, ""),
+            store.all(Kinds.ENDPOINT_SLICE, "")));
   }
 
   private List<List<Change>> budgets() {
-    return list(Kinds.POD_DISRUPTION_BUDGET, "").stream()
+    return store.all(Kinds.POD_DISRUPTION_BUDGET, "").stream()
         .map(
             budget ->
                 BudgetStatus.decide(
                     budget,
-                    list(Kinds.POD, Json.namespace(budget)),
-                    list(Kinds.STATEFUL_SET, Json.namespace(budget))))
+                    store.all(Kinds.POD, Json.namespace(budget)),
+                    store.all(Kinds.STATEFUL_SET, Json.namespace(budget))))
         .toList();
-  }
-
-  private List<ObjectNode> list(ResourceType type, String namespace) {
-    return store.list(type, namespace, Selector.ALL).items();
   }
 
   /** Stops the controllers. No controller makes a change after this returns. */

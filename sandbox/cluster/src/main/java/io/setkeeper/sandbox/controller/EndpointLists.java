@@ -38,7 +38,7 @@ final class EndpointLists {
       boolean ours = Meta.labels(endpoints).containsKey(MANAGED);
       if (ours
           && view.services().stream().noneMatch(s -> Meta.key(s).equals(Meta.key(endpoints)))) {
-        changes.add(new Change.Delete(endpoints, OptionalInt.empty(), List.of()));
+        changes.add(new Change.Delete(endpoints, List.of()));
       }
     }
     return List.copyOf(changes);

@@ -60,33 +60,25 @@ public final class Loop implements AutoCloseable {
     for (ResourceType kind : kinds) {
       Watch watch = store.watch(kind, "", Selector.ALL, OptionalLong.of(store.version()));
       loop.watches.add(watch);
-      loop.threads.add(Thread.ofVirtual().name(name + "-" + kind).start(() -> loop.listen(watch)));
+      loop.threads.add(Threads.start(name + "-" + kind, () -> loop.listen(watch)));
     }
     loop.signal.raise();
-    loop.threads.add(Thread.ofVirtual().name(name).start(loop::run));
+    loop.threads.add(Threads.start(name, loop::run));
     return loop;
   }
 
-  private void listen(Watch watch) {
-    try {
-      while (true) {
-        watch.next();
-        signal.raise();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void listen(Watch watch) throws InterruptedException {
+    while (true) {
+      watch.next();
+      signal.raise();
     }
   }
 
-  private void run() {
+  private void run() throws InterruptedException {
     Optional<Instant> again = Optional.empty();
-    try {
-      while (true) {
-        signal.await(again);
-        again = pass();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    while (true) {
+      signal.await(again);
+      again = pass();
     }
   }
 
@@ -124,14 +116,10 @@ public final class Loop implements AutoCloseable {
   @Override
   public void close() {
     threads.forEach(Thread::interrupt);
-    for (Thread thread : threads) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return;
-      }
-    }
-    watches.forEach(Watch::close);
+    Threads.run(
+        () -> {
+          Threads.join(threads);
+          watches.forEach(Watch::close);
+        });
   }
 }

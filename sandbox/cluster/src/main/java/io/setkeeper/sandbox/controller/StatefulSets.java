@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -52,7 +51,7 @@ final class StatefulSets {
     revisions.orphans(view).forEach(this::adopt);
     List<ObjectNode> orphans = orphans();
     if (orphans.isEmpty()) {
-      retention();
+      changes.addAll(ClaimRetention.changes(view));
       if (replicate() && condemn() && view.rolling()) {
         roll();
       }
@@ -60,7 +59,7 @@ final class StatefulSets {
       orphans.forEach(this::adopt);
     }
     SetStatus.changed(view, revisions).ifPresent(s -> changes.add(new Change.UpdateStatus(s)));
-    revisions.outdated(view).forEach(r -> changes.add(delete(r, List.of())));
+    revisions.outdated(view).forEach(r -> changes.add(new Change.Delete(r, List.of())));
     return List.copyOf(changes);
   }
 
@@ -92,10 +91,6 @@ final class StatefulSets {
     changes.add(new Change.Update(owned));
   }
 
-  private void retention() {
-    ClaimRetention.changes(view).forEach(changes::add);
-  }
-
   /** Creates missing pods. Returns whether the next phase may start. */
   private boolean replicate() {
     for (int i = view.start(); i < view.start() + view.replicas(); i++) {
@@ -121,8 +116,9 @@ final class StatefulSets {
           note(
               Note.Type.Warning,
               "RecreatingFailedPod",
-              "StatefulSet %s is recreating failed Pod %s".formatted(key(), Json.name(pod)));
-      changes.add(delete(pod, List.of(note)));
+              "StatefulSet %s is recreating failed Pod %s"
+                  .formatted(Meta.key(view.set()), Json.name(pod)));
+      changes.add(new Change.Delete(pod, List.of(note)));
       return false;
     }
     if (new PodObject(pod).isRunningAndReady() && !SetStatus.available(view, pod)) {
@@ -188,7 +184,7 @@ final class StatefulSets {
       boolean held =
           !new PodObject(pod).isRunningAndReady() && !firstUnhealthy.equals(Optional.of(pod));
       if (!Json.terminating(pod) && !(view.ordered() && held)) {
-        changes.add(delete(pod, List.of(deleted(pod))));
+        changes.add(new Change.Delete(pod, List.of(deleted(pod))));
       }
       if (view.ordered()) {
         return false;
@@ -205,7 +201,7 @@ final class StatefulSets {
         return;
       }
       if (!Revisions.of(pod.get()).equals(revisions.update())) {
-        changes.add(delete(pod.get(), List.of(deleted(pod.get()))));
+        changes.add(new Change.Delete(pod.get(), List.of(deleted(pod.get()))));
         return;
       }
     }
@@ -233,15 +229,7 @@ final class StatefulSets {
         .formatted(verb, view.podName(ordinal), view.name());
   }
 
-  private String key() {
-    return Meta.key(view.set());
-  }
-
   private Note note(Note.Type type, String reason, String message) {
     return Note.happened(view.set(), COMPONENT, type, reason, message);
-  }
-
-  private static Change delete(ObjectNode object, List<Note> notes) {
-    return new Change.Delete(object, OptionalInt.empty(), notes);
   }
 }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -286,7 +285,7 @@ final class Volumes {
     Path folder = Path.of(folderOf(volume)).normalize();
     if (folder.startsWith(root) && !folder.equals(root)) {
       changes.add(new Change.DeleteFolder(folder, Meta.annotation(volume, PROVISIONED_BY)));
-      changes.add(new Change.Delete(volume, OptionalInt.empty(), List.of()));
+      changes.add(new Change.Delete(volume, List.of()));
     } else {
       phase(volume, "Failed");
     }

@@ -70,11 +70,7 @@ public final class Writer {
 
   private void delete(Change.Delete delete) {
     ObjectNode object = delete.object();
-    DeleteOptions options = DeleteOptions.DEFAULT.onlyUid(Json.uid(object));
-    if (delete.graceSeconds().isPresent()) {
-      options = options.withGrace(delete.graceSeconds().getAsInt());
-    }
-    store.delete(type(object), Json.namespace(object), Json.name(object), options);
+    store.delete(type(object), object, DeleteOptions.DEFAULT.onlyUid(Json.uid(object)));
   }
 
   private ResourceType type(ObjectNode object) {

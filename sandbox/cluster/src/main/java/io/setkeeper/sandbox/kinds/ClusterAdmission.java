@@ -6,7 +6,6 @@ import io.setkeeper.manifests.rule.ClaimClasses;
 import io.setkeeper.sandbox.store.Admission;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.ResourceType;
-import io.setkeeper.sandbox.store.Selector;
 import io.setkeeper.sandbox.store.StatusException;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -84,7 +83,7 @@ public record ClusterAdmission(String serviceAddresses) implements Admission {
       return;
     }
     Set<String> taken =
-        store.list(Kinds.SERVICE, "", Selector.ALL).items().stream()
+        store.all(Kinds.SERVICE, "").stream()
             .map(other -> Json.text(other, "spec", "clusterIP"))
             .collect(Collectors.toSet());
     String free =
@@ -106,7 +105,7 @@ public record ClusterAdmission(String serviceAddresses) implements Admission {
     boolean named =
         Json.has(claim, "spec", "storageClassName")
             || Json.has(claim, "metadata", "annotations", CLASS);
-    Stream<ObjectNode> classes = store.list(Kinds.STORAGE_CLASS, "", Selector.ALL).items().stream();
+    Stream<ObjectNode> classes = store.all(Kinds.STORAGE_CLASS, "").stream();
     if (!named) {
       classes
           .filter(c -> Json.text(c, "metadata", "annotations", DEFAULT_CLASS).equals("true"))

@@ -6,7 +6,9 @@ import io.setkeeper.sandbox.store.Rules;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The rules for the small kinds of the core group. */
@@ -57,18 +59,10 @@ final class CoreRules {
     public void defaults(ObjectNode secret) {
       Json.preset(secret, "type", "Opaque");
       if (secret.get("stringData") instanceof ObjectNode texts) {
-        texts
-            .propertyStream()
-            .forEach(
-                text ->
-                    Json.with(secret, "data")
-                        .put(
-                            text.getKey(),
-                            Base64.getEncoder()
-                                .encodeToString(
-                                    text.getValue()
-                                        .asString("")
-                                        .getBytes(StandardCharsets.UTF_8))));
+        for (Map.Entry<String, JsonNode> text : texts.properties()) {
+          byte[] bytes = text.getValue().asString("").getBytes(StandardCharsets.UTF_8);
+          Json.with(secret, "data").put(text.getKey(), Base64.getEncoder().encodeToString(bytes));
+        }
         secret.remove("stringData");
       }
     }

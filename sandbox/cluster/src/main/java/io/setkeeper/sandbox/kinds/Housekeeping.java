@@ -5,12 +5,12 @@ import io.setkeeper.sandbox.store.DeleteOptions;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.Part;
 import io.setkeeper.sandbox.store.ResourceType;
-import io.setkeeper.sandbox.store.Selector;
 import io.setkeeper.sandbox.store.StatusException;
 import io.setkeeper.sandbox.store.Watch;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -77,17 +77,13 @@ public final class Housekeeping implements AutoCloseable {
     if (!Json.text(namespace, "status", "phase").equals("Terminating")) {
       store.change(
           Kinds.NAMESPACE,
-          "",
-          name,
+          namespace,
           Part.STATUS,
           object -> Json.with(object, "status").put("phase", "Terminating"));
     }
     boolean empty = true;
     for (ResourceType type : store.types()) {
-      for (ObjectNode object :
-          type.namespaced()
-              ? store.list(type, name, Selector.ALL).items()
-              : java.util.List.<ObjectNode>of()) {
+      for (ObjectNode object : type.namespaced() ? store.all(type, name) : List.<ObjectNode>of()) {
         empty &=
             !Json.terminating(object)
                 && store.delete(type, name, Json.name(object), DeleteOptions.DEFAULT).gone();
@@ -96,19 +92,18 @@ public final class Housekeeping implements AutoCloseable {
     if (empty) {
       store.change(
           Kinds.NAMESPACE,
-          "",
-          name,
+          namespace,
           Part.MAIN,
           object -> Json.list(Json.with(object, "spec"), "finalizers").removeAll());
     }
   }
 
   private void forgetEvents(Instant before) {
-    for (ObjectNode event : store.list(Kinds.EVENT, "", Selector.ALL).items()) {
+    for (ObjectNode event : store.all(Kinds.EVENT, "")) {
       String seen = OtherColumns.lastSeen(event);
       if (!seen.isEmpty() && Instant.parse(seen).isBefore(before)) {
         try {
-          store.delete(Kinds.EVENT, Json.namespace(event), Json.name(event), DeleteOptions.DEFAULT);
+          store.delete(Kinds.EVENT, event, DeleteOptions.DEFAULT);
         } catch (StatusException e) {
           // The Event was deleted in the meantime.
         }

@@ -8,7 +8,9 @@ import static io.setkeeper.sandbox.kinds.Columns.orNone;
 import static io.setkeeper.sandbox.kinds.Columns.text;
 import static io.setkeeper.sandbox.kinds.Columns.wide;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.sandbox.store.Column;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,20 +149,13 @@ final class OtherColumns {
 
   /** The name of the StorageClass. The old annotation takes precedence over the field. */
   private static String storageClass(ObjectNode object) {
-    String old =
-        Json.text(object, "metadata", "annotations", "volume.beta.kubernetes.io/storage-class");
+    String old = Meta.annotation(object, "volume.beta.kubernetes.io/storage-class");
     return old.isEmpty() ? Json.text(object, "spec", "storageClassName") : old;
   }
 
   private static String nameOfClass(ObjectNode storageClass) {
-    boolean byDefault =
-        Json.text(
-                storageClass,
-                "metadata",
-                "annotations",
-                "storageclass.kubernetes.io/is-default-class")
-            .equals("true");
-    return Json.name(storageClass) + (byDefault ? " (default)" : "");
+    String mark = Meta.annotation(storageClass, "storageclass.kubernetes.io/is-default-class");
+    return Json.name(storageClass) + (mark.equals("true") ? " (default)" : "");
   }
 
   static String lastSeen(ObjectNode event) {
@@ -189,8 +184,7 @@ final class OtherColumns {
   private static String nodeStatus(ObjectNode node) {
     List<String> all = new ArrayList<>();
     all.add(
-        Json.at(node, "status", "conditions")
-            .valueStream()
+        Fields.objects(node, "status", "conditions").stream()
             .filter(condition -> Json.text(condition, "type").equals("Ready"))
             .map(c -> Json.text(c, "status").equals("True") ? "Ready" : "NotReady")
             .findFirst()
@@ -212,8 +206,7 @@ final class OtherColumns {
   }
 
   private static String address(ObjectNode node, String type) {
-    return Json.at(node, "status", "addresses")
-        .valueStream()
+    return Fields.objects(node, "status", "addresses").stream()
         .filter(address -> Json.text(address, "type").equals(type))
         .map(address -> Json.text(address, "address"))
         .findFirst()

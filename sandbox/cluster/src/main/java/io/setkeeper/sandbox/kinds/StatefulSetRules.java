@@ -16,8 +16,7 @@ final class StatefulSetRules implements Rules {
    * The API version apps/v1beta1, which the recipe's manifests use. Kubernetes 1.16 removed it. It
    * has its own defaults.
    */
-  static final Served V1BETA1 =
-      new Served("apps", "v1beta1", StatefulSetRules::fromBeta, object -> {});
+  static final Served V1BETA1 = new Served("apps", "v1beta1", StatefulSetRules::fromBeta);
 
   private static final List<String> CHANGEABLE =
       List.of(

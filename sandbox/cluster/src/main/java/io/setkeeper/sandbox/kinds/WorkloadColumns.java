@@ -11,9 +11,11 @@ import static io.setkeeper.sandbox.kinds.Columns.text;
 import static io.setkeeper.sandbox.kinds.Columns.wide;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.sandbox.store.Column;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -97,19 +99,14 @@ final class WorkloadColumns {
   }
 
   private static String controller(ObjectNode revision) {
-    return Json.at(revision, "metadata", "ownerReferences")
-        .valueStream()
-        .filter(owner -> owner.path("controller").asBoolean(false))
-        .map(WorkloadColumns::reference)
-        .findFirst()
-        .orElse("<none>");
+    return Meta.controller(revision).map(WorkloadColumns::reference).orElse("<none>");
   }
 
   private static String reference(JsonNode owner) {
     String apiVersion = Json.text(owner, "apiVersion");
     int slash = apiVersion.indexOf('/');
     String group = slash < 0 ? "" : "." + apiVersion.substring(0, slash);
-    return Json.text(owner, "kind").toLowerCase(java.util.Locale.ROOT)
+    return Json.text(owner, "kind").toLowerCase(Locale.ROOT)
         + group
         + "/"
         + Json.text(owner, "name");

@@ -38,13 +38,7 @@ final class ContainerProcess {
     }
     Programs.check(launch.command().getFirst());
     log.startAnew();
-    ProcessBuilder builder =
-        new ProcessBuilder(ProcessGroups.own(launch.command()))
-            .directory(folder.toFile())
-            .redirectErrorStream(true);
-    builder.environment().clear();
-    builder.environment().putAll(launch.environment());
-    Process process = builder.start();
+    Process process = ProcessGroups.start(launch, folder);
     table.add(process.toHandle());
     process.getOutputStream().close();
     // A platform thread: a blocking read from a pipe pins a virtual thread's carrier, and there are

@@ -1,11 +1,11 @@
 package io.setkeeper.sandbox.node;
 
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.sandbox.controller.Note;
 import io.setkeeper.sandbox.controller.Signal;
+import io.setkeeper.sandbox.controller.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -282,16 +282,7 @@ final class ContainerRunner {
         Note.Type.Normal,
         "Killing",
         "Container %s failed %s probe, will be restarted".formatted(name(), probe));
-    try {
-      end(grace(), true);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private Duration grace() {
-    return Duration.ofSeconds(
-        Fields.number(pod.pod(), 30, "spec", "terminationGracePeriodSeconds"));
+    Threads.run(() -> end(pod.grace(), true));
   }
 
   private synchronized Optional<ContainerProcess> current() {

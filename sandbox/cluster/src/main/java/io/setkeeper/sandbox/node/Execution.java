@@ -27,13 +27,7 @@ final class Execution {
               List.of());
       Launch launch = context.lookup().apply(plain, context.names().files());
       Programs.check(plain.command().getFirst());
-      ProcessBuilder builder =
-          new ProcessBuilder(ProcessGroups.own(launch.command()))
-              .directory(target.folder().toFile())
-              .redirectErrorStream(true);
-      builder.environment().clear();
-      builder.environment().putAll(launch.environment());
-      process = builder.start();
+      process = ProcessGroups.start(launch, target.folder());
     } catch (IOException | CannotRunException e) {
       return Optional.of(Optional.ofNullable(e.getMessage()).orElse(e.toString()));
     }

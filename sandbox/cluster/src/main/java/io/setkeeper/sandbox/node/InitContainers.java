@@ -2,6 +2,7 @@ package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.sandbox.controller.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,7 @@ final class InitContainers {
   boolean run() throws InterruptedException {
     for (One one : all) {
       if (one.sidecar) {
-        threads.add(Thread.ofVirtual().name(pod).start(() -> runSidecar(one)));
+        threads.add(Threads.start(pod, () -> runSidecar(one)));
         one.up.await();
         if (!one.runner.snapshot().started()) {
           return false;
@@ -97,11 +98,9 @@ final class InitContainers {
     all.forEach(one -> one.up.countDown());
   }
 
-  private void runSidecar(One one) {
+  private void runSidecar(One one) throws InterruptedException {
     try {
       one.runner.run();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       LOG.error("sidecar of pod {} failed", pod, e);
     } finally {
@@ -120,8 +119,6 @@ final class InitContainers {
         one.runner.stop(left.get(), true);
       }
     }
-    for (Thread thread : threads) {
-      thread.join();
-    }
+    Threads.join(threads);
   }
 }

@@ -2,7 +2,6 @@ package io.setkeeper.sandbox.node;
 
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.ObjectStore;
-import io.setkeeper.sandbox.store.Selector;
 
 /** The updater of the hosts files. Thread-safe. */
 final class Names {
@@ -26,11 +25,7 @@ final class Names {
   /** Writes the hosts files if the names have changed. */
   synchronized void refresh() {
     String content =
-        HostNames.file(
-            store.list(Kinds.POD, "", Selector.ALL).items(),
-            store.list(Kinds.SERVICE, "", Selector.ALL).items(),
-            machine,
-            apiServer);
+        HostNames.file(store.all(Kinds.POD, ""), store.all(Kinds.SERVICE, ""), machine, apiServer);
     if (!content.equals(written)) {
       files.write(content);
       written = content;

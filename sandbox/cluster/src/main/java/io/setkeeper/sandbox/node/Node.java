@@ -7,6 +7,7 @@ import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.controller.Change;
 import io.setkeeper.sandbox.controller.Loop;
 import io.setkeeper.sandbox.controller.Recorder;
+import io.setkeeper.sandbox.controller.Threads;
 import io.setkeeper.sandbox.controller.Writer;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.DeleteOptions;
@@ -85,11 +86,11 @@ public final class Node implements AutoCloseable {
    */
   public static void cleanUp(ObjectStore store, Path state) throws IOException {
     endLeftovers(state);
-    for (ObjectNode pod : store.list(Kinds.POD, "", Selector.ALL).items()) {
+    for (ObjectNode pod : store.all(Kinds.POD, "")) {
       if (Json.terminating(pod)) {
         PodData.of(state, pod).delete();
       }
-      store.delete(Kinds.POD, Json.namespace(pod), Json.name(pod), DeleteOptions.NOW);
+      store.delete(Kinds.POD, pod, DeleteOptions.NOW);
     }
   }
 
@@ -142,11 +143,11 @@ public final class Node implements AutoCloseable {
   private List<List<Change>> schedule() {
     ObjectStore store = context.store();
     Map<String, ObjectNode> claims =
-        store.list(Kinds.PERSISTENT_VOLUME_CLAIM, "", Selector.ALL).items().stream()
+        store.all(Kinds.PERSISTENT_VOLUME_CLAIM, "").stream()
             .collect(Collectors.toMap(Meta::key, Function.identity()));
     String name = context.settings().name();
     return Scheduler.decide(
-        store.list(Kinds.POD, "", Selector.ALL).items(),
+        store.all(Kinds.POD, ""),
         claims,
         name,
         store
@@ -159,21 +160,18 @@ public final class Node implements AutoCloseable {
   private void watch(ResourceType type, Consumer<WatchEvent> handler) {
     Watch watch = context.store().watch(type, "", Selector.ALL, OptionalLong.empty());
     watches.add(watch);
-    threads.add(Thread.ofVirtual().name("node-" + type).start(() -> listen(watch, handler)));
+    threads.add(Threads.start("node-" + type, () -> listen(watch, handler)));
   }
 
-  private static void listen(Watch watch, Consumer<WatchEvent> handler) {
-    try {
-      while (true) {
-        WatchEvent event = watch.next();
-        try {
-          handler.accept(event);
-        } catch (RuntimeException e) {
-          LOG.error("the node failed to handle {}", event, e);
-        }
+  private static void listen(Watch watch, Consumer<WatchEvent> handler)
+      throws InterruptedException {
+    while (true) {
+      WatchEvent event = watch.next();
+      try {
+        handler.accept(event);
+      } catch (RuntimeException e) {
+        LOG.error("the node failed to handle {}", event, e);
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -216,13 +214,7 @@ public final class Node implements AutoCloseable {
     }
     try {
       // The pod was never started, so there is nothing to wait for.
-      context
-          .store()
-          .delete(
-              Kinds.POD,
-              Json.namespace(pod),
-              Json.name(pod),
-              DeleteOptions.NOW.onlyUid(Json.uid(pod)));
+      context.store().delete(Kinds.POD, pod, DeleteOptions.NOW.onlyUid(Json.uid(pod)));
     } catch (StatusException e) {
       LOG.debug("{}", e.getMessage());
     }
@@ -250,14 +242,10 @@ public final class Node implements AutoCloseable {
     loops.forEach(Loop::close);
     List<Thread> closers =
         runners.values().stream().map(runner -> Thread.ofVirtual().start(runner::close)).toList();
-    for (Thread closer : closers) {
-      try {
-        closer.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return;
-      }
-    }
-    watches.forEach(Watch::close);
+    Threads.run(
+        () -> {
+          Threads.join(closers);
+          watches.forEach(Watch::close);
+        });
   }
 }

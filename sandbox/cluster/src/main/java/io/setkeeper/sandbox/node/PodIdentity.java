@@ -3,11 +3,12 @@ package io.setkeeper.sandbox.node;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.ResourceType;
-import io.setkeeper.sandbox.store.Selector;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,10 @@ record PodIdentity(ObjectNode pod, String address, Path folder, NodeContext cont
 
   String uid() {
     return Json.uid(pod);
+  }
+
+  Duration grace() {
+    return new PodObject(pod).specifiedGrace();
   }
 
   Path serviceAccount() {
@@ -97,7 +102,7 @@ record PodIdentity(ObjectNode pod, String address, Path folder, NodeContext cont
     boolean links =
         !Json.has(pod, "spec", "enableServiceLinks")
             || Fields.flag(pod, "spec", "enableServiceLinks");
-    return store().list(Kinds.SERVICE, "", Selector.ALL).items().stream()
+    return store().all(Kinds.SERVICE, "").stream()
         .filter(
             s ->
                 Meta.key(s).equals("default/kubernetes")

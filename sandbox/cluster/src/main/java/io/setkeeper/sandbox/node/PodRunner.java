@@ -3,6 +3,7 @@ package io.setkeeper.sandbox.node;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.controller.Note;
+import io.setkeeper.sandbox.controller.Threads;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.DeleteOptions;
 import io.setkeeper.sandbox.store.Part;
@@ -114,20 +115,13 @@ final class PodRunner {
   }
 
   private void runAll() throws InterruptedException {
-    List<Thread> threads = new ArrayList<>();
-    for (ContainerRunner one : containers) {
-      threads.add(Thread.ofVirtual().name(pod.key()).start(() -> runOne(one)));
-    }
-    for (Thread thread : threads) {
-      thread.join();
-    }
+    Threads.join(
+        containers.stream().map(one -> Threads.start(pod.key(), () -> runOne(one))).toList());
   }
 
-  private void runOne(ContainerRunner one) {
+  private void runOne(ContainerRunner one) throws InterruptedException {
     try {
       one.run();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       LOG.error("container of pod {} failed", pod.key(), e);
     }
@@ -139,14 +133,7 @@ final class PodRunner {
       return;
     }
     try {
-      context
-          .store()
-          .change(
-              Kinds.POD,
-              Json.namespace(pod.pod()),
-              Json.name(pod.pod()),
-              Part.STATUS,
-              this::status);
+      context.store().change(Kinds.POD, pod.pod(), Part.STATUS, this::status);
     } catch (StatusException e) {
       LOG.debug("status of {}: {}", pod.key(), e.getMessage());
     }
@@ -214,13 +201,7 @@ final class PodRunner {
 
   private void gone() {
     try {
-      context
-          .store()
-          .delete(
-              Kinds.POD,
-              Json.namespace(pod.pod()),
-              Json.name(pod.pod()),
-              DeleteOptions.NOW.onlyUid(pod.uid()));
+      context.store().delete(Kinds.POD, pod.pod(), DeleteOptions.NOW.onlyUid(pod.uid()));
     } catch (StatusException e) {
       LOG.debug("pod {} is gone already: {}", pod.key(), e.getMessage());
     }
@@ -251,9 +232,7 @@ final class PodRunner {
       quiet = true;
       terminating = true;
     }
-    stopAll(
-        Duration.ofSeconds(Fields.number(pod.pod(), 30, "spec", "terminationGracePeriodSeconds")),
-        false);
+    stopAll(pod.grace(), false);
   }
 
   /**
@@ -269,11 +248,9 @@ final class PodRunner {
     List<ContainerRunner> first =
         grace.isZero() ? all() : Stream.concat(init.plain().stream(), containers.stream()).toList();
     List<Thread> threads =
-        first.stream().map(one -> Thread.ofVirtual().start(() -> stop(one, grace, hooks))).toList();
+        first.stream().map(one -> Threads.start(pod.key(), () -> one.stop(grace, hooks))).toList();
     try {
-      for (Thread thread : threads) {
-        thread.join();
-      }
+      Threads.join(threads);
       ended.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -282,17 +259,8 @@ final class PodRunner {
 
   /** The part of the grace period that is left for native sidecars. */
   private synchronized Duration left() {
-    Duration whole =
-        Duration.ofSeconds(Fields.number(pod.pod(), 30, "spec", "terminationGracePeriodSeconds"));
-    Duration left = deadline.map(at -> Duration.between(Instant.now(), at)).orElse(whole);
-    return left.isNegative() ? Duration.ZERO : left;
-  }
 
-  private static void stop(ContainerRunner one, Duration grace, boolean hooks) {
-    try {
-      one.stop(grace, hooks);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Duration left = deadline.map(at -> Duration.between(Instant.now(), at)).orElse(pod.grace());
+    return left.isNegative() ? Duration.ZERO : left;
   }
 }

@@ -3,6 +3,7 @@ package io.setkeeper.sandbox.node;
 import io.setkeeper.manifests.json.Fields;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -42,20 +43,15 @@ record Probe(
     return Duration.ofSeconds(Fields.number(probe, otherwise, field));
   }
 
-  /** A listener for the results of a probe. */
-  interface Listener {
-    /** Called when the success threshold is reached, and at each further success. */
-    void succeeded();
-
-    /** Called for each failed attempt. */
-    void tried(String failure);
-
-    /** Called when the failure threshold is reached, and at each further failure. */
-    void failed(String failure);
-  }
-
-  /** Runs the probe until the thread is interrupted. */
-  void run(ActionTarget target, Listener listener) throws InterruptedException {
+  /**
+   * Runs the probe until the thread is interrupted.
+   *
+   * @param tried called for each failed attempt
+   * @param succeeded called when the success threshold is reached, and at each further success
+   * @param failed called when the failure threshold is reached, and at each further failure
+   */
+  void run(ActionTarget target, Consumer<String> tried, Runnable succeeded, Runnable failed)
+      throws InterruptedException {
     Thread.sleep(initialDelay);
     int good = 0;
     int bad = 0;
@@ -66,11 +62,11 @@ record Probe(
       }
       good = failure.isEmpty() ? good + 1 : 0;
       bad = failure.isEmpty() ? 0 : bad + 1;
-      failure.ifPresent(listener::tried);
+      failure.ifPresent(tried);
       if (good >= successes) {
-        listener.succeeded();
+        succeeded.run();
       } else if (bad >= failures) {
-        listener.failed(failure.orElse(""));
+        failed.run();
       }
       Thread.sleep(period);
     }

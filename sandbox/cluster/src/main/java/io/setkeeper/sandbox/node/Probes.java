@@ -2,6 +2,7 @@ package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.sandbox.controller.Note;
+import io.setkeeper.sandbox.controller.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,8 @@ final class Probes implements AutoCloseable {
     Probes probes = new Probes(container, target, observer, unhealthy);
     Optional<Probe> startup = Probe.of(container, "startupProbe");
     if (startup.isPresent()) {
-      probes.spawn("Startup", startup.get(), probes::begun, () -> unhealthy.accept("startup"));
+      probes.spawn(
+          "Startup", startup.get(), last(probes::begun), last(() -> unhealthy.accept("startup")));
     } else {
       probes.begun();
     }
@@ -63,78 +65,32 @@ final class Probes implements AutoCloseable {
                 () -> observer.observed(true, true),
                 () -> observer.observed(true, false)));
     Probe.of(container, "livenessProbe")
-        .ifPresent(p -> spawn("Liveness", p, () -> {}, () -> unhealthy.accept("liveness")));
+        .ifPresent(p -> spawn("Liveness", p, () -> {}, last(() -> unhealthy.accept("liveness"))));
+  }
+
+  /** A final result: it interrupts its own thread, which ends the probe. */
+  private static Runnable last(Runnable outcome) {
+    return () -> {
+      outcome.run();
+      Thread.currentThread().interrupt();
+    };
   }
 
   private synchronized void spawn(String kind, Probe probe, Runnable good, Runnable bad) {
     if (!closed) {
-      boolean once = !kind.equals("Readiness");
-      Listener listener = new Listener(kind, good, bad, once && !kind.equals("Liveness"), once);
-      threads.add(Thread.ofVirtual().name(kind).start(() -> probe(probe, listener)));
+      threads.add(Threads.start(kind, () -> probe.run(target, why -> warn(kind, why), good, bad)));
     }
   }
 
-  private void probe(Probe probe, Listener listener) {
-    try {
-      probe.run(target, listener);
-    } catch (InterruptedException e) {
-      // The probes were closed, or this probe has its final result.
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /**
-   * The listener of one probe. It interrupts its own thread when the probe has its final result.
-   */
-  private final class Listener implements Probe.Listener {
-    private final String kind;
-    private final Runnable good;
-    private final Runnable bad;
-    private final boolean endsGood;
-    private final boolean endsBad;
-
-    private Listener(String kind, Runnable good, Runnable bad, boolean endsGood, boolean endsBad) {
-      this.kind = kind;
-      this.good = good;
-      this.bad = bad;
-      this.endsGood = endsGood;
-      this.endsBad = endsBad;
-    }
-
-    @Override
-    public void succeeded() {
-      good.run();
-      if (endsGood) {
-        Thread.currentThread().interrupt();
-      }
-    }
-
-    @Override
-    public void tried(String failure) {
-      target
-          .context()
-          .say(
-              target.pod(),
-              Json.text(container, "name"),
-              Note.Type.Warning,
-              "Unhealthy",
-              "%s probe failed: %s".formatted(kind, failure));
-    }
-
-    @Override
-    public void failed(String failure) {
-      bad.run();
-      if (endsBad) {
-        Thread.currentThread().interrupt();
-      }
-    }
+  private void warn(String kind, String failure) {
+    String name = Json.text(container, "name");
+    String message = "%s probe failed: %s".formatted(kind, failure);
+    target.context().say(target.pod(), name, Note.Type.Warning, "Unhealthy", message);
   }
 
   @Override
-  public void close() {
-    synchronized (this) {
-      closed = true;
-      threads.forEach(Thread::interrupt);
-    }
+  public synchronized void close() {
+    closed = true;
+    threads.forEach(Thread::interrupt);
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.sandbox.node;
 
 import io.setkeeper.system.Signals;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,17 +18,20 @@ final class ProcessGroups {
 
   private ProcessGroups() {}
 
-  /** The command wrapped so that it runs in its own group. The process id stays the same. */
-  static List<String> own(List<String> command) {
-    List<String> all = new ArrayList<>();
+  /** Starts a process in its own group, with its errors in its output. */
+  static Process start(Launch launch, Path folder) throws IOException {
+    List<String> command = new ArrayList<>(launch.command());
     if (SETSID) {
-      all.add("/usr/bin/setsid");
+      command.addFirst("/usr/bin/setsid");
     }
-    all.addAll(command);
-    return all;
+    ProcessBuilder builder =
+        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+    builder.environment().clear();
+    builder.environment().putAll(launch.environment());
+    return builder.start();
   }
 
-  /** Sends SIGKILL to a process that was started with {@link #own}, and to all its children. */
+  /** Sends SIGKILL to a process that was started with {@link #start}, and to all its children. */
   static void kill(long pid) {
     List<ProcessHandle> tree =
         ProcessHandle.of(pid).stream()

@@ -11,49 +11,41 @@ public final class Causes {
 
   /** Adds an error for a required field that is missing. */
   public void required(String field, String why) {
-    causes.add(
-        new Cause(
-            "FieldValueRequired",
-            field,
-            why.isEmpty() ? "Required value" : "Required value: " + why));
+    add("FieldValueRequired", field, why.isEmpty() ? "Required value" : "Required value: " + why);
   }
 
   /** Adds an error for an invalid value. */
   public void invalid(String field, JsonNode value, String why) {
-    causes.add(
-        new Cause(
-            "FieldValueInvalid", field, "Invalid value: %s: %s".formatted(value.toString(), why)));
+    add("FieldValueInvalid", field, "Invalid value: %s: %s".formatted(value.toString(), why));
   }
 
   /** Adds an error for an invalid value. */
   public void invalid(String field, String value, String why) {
-    causes.add(
-        new Cause("FieldValueInvalid", field, "Invalid value: \"%s\": %s".formatted(value, why)));
+    add("FieldValueInvalid", field, "Invalid value: \"%s\": %s".formatted(value, why));
   }
 
   /** Adds an error for a value that is not in the list of supported ones. */
   public void notSupported(String field, String value, List<String> supported) {
     String values = String.join("\", \"", supported);
-    causes.add(
-        new Cause(
-            "FieldValueNotSupported",
-            field,
-            "Unsupported value: \"%s\": supported values: \"%s\"".formatted(value, values)));
+    add(
+        "FieldValueNotSupported",
+        field,
+        "Unsupported value: \"%s\": supported values: \"%s\"".formatted(value, values));
   }
 
   /** Adds an error for a duplicate value. */
   public void duplicate(String field, String value) {
-    causes.add(new Cause("FieldValueDuplicate", field, "Duplicate value: \"%s\"".formatted(value)));
+    add("FieldValueDuplicate", field, "Duplicate value: \"%s\"".formatted(value));
   }
 
   /** Adds an error for a reference to something that does not exist. */
   public void missing(String field, String value) {
-    causes.add(new Cause("FieldValueNotFound", field, "Not found: \"%s\"".formatted(value)));
+    add("FieldValueNotFound", field, "Not found: \"%s\"".formatted(value));
   }
 
   /** Adds an error for a field that must not be set or changed. */
   public void forbidden(String field, String why) {
-    causes.add(new Cause("FieldValueForbidden", field, "Forbidden: " + why));
+    add("FieldValueForbidden", field, "Forbidden: " + why);
   }
 
   /** Adds an error if an immutable field has changed. */
@@ -61,6 +53,10 @@ public final class Causes {
     if (!Json.same(now, before)) {
       invalid(field, now, "field is immutable");
     }
+  }
+
+  private void add(String reason, String field, String message) {
+    causes.add(new Cause(reason, field, message));
   }
 
   /** The errors in the order in which they were added. */

@@ -1,6 +1,7 @@
 package io.setkeeper.sandbox.store;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,14 +84,8 @@ public final class GarbageCollector implements AutoCloseable {
       return;
     }
     if (owners(object).isEmpty()) {
-      typeOf(object)
-          .ifPresent(
-              type ->
-                  store.delete(
-                      type,
-                      Json.namespace(object),
-                      Json.name(object),
-                      DeleteOptions.DEFAULT.onlyUid(Json.uid(object))));
+      DeleteOptions thisOne = DeleteOptions.DEFAULT.onlyUid(Json.uid(object));
+      typeOf(object).ifPresent(type -> store.delete(type, object, thisOne));
     }
   }
 
@@ -99,21 +94,16 @@ public final class GarbageCollector implements AutoCloseable {
     if (!Json.terminating(owner)) {
       return;
     }
-    if (hasFinalizer(owner, WriteRules.ORPHAN)) {
+    if (Meta.finalizers(owner).contains(WriteRules.ORPHAN)) {
       dependents(Json.uid(owner)).forEach(dependent -> unlink(dependent, Json.uid(owner)));
       removeFinalizer(owner, WriteRules.ORPHAN);
     }
-    if (hasFinalizer(owner, WriteRules.FOREGROUND)) {
-      List<Found> dependents = dependents(Json.uid(owner));
-      dependents.stream()
-          .filter(dependent -> !Json.terminating(dependent.object()))
-          .forEach(
-              dependent ->
-                  store.delete(
-                      dependent.type(),
-                      Json.namespace(dependent.object()),
-                      Json.name(dependent.object()),
-                      DeleteOptions.DEFAULT));
+    if (Meta.finalizers(owner).contains(WriteRules.FOREGROUND)) {
+      for (Found dependent : dependents(Json.uid(owner))) {
+        if (!Json.terminating(dependent.object())) {
+          store.delete(dependent.type(), dependent.object(), DeleteOptions.DEFAULT);
+        }
+      }
       if (dependents(Json.uid(owner)).isEmpty()) {
         removeFinalizer(owner, WriteRules.FOREGROUND);
       }
@@ -123,8 +113,7 @@ public final class GarbageCollector implements AutoCloseable {
   private void unlink(Found dependent, String owner) {
     store.change(
         dependent.type(),
-        Json.namespace(dependent.object()),
-        Json.name(dependent.object()),
+        dependent.object(),
         Part.MAIN,
         object ->
             Json.list(Json.with(object, "metadata"), "ownerReferences")
@@ -132,23 +121,11 @@ public final class GarbageCollector implements AutoCloseable {
   }
 
   private void removeFinalizer(ObjectNode owner, String finalizer) {
-    typeOf(owner)
-        .ifPresent(
-            type ->
-                store.change(
-                    type,
-                    Json.namespace(owner),
-                    Json.name(owner),
-                    Part.MAIN,
-                    object ->
-                        Json.list(Json.with(object, "metadata"), "finalizers")
-                            .removeIf(found -> found.asString("").equals(finalizer))));
-  }
-
-  private static boolean hasFinalizer(ObjectNode object, String finalizer) {
-    return Json.at(object, "metadata", "finalizers")
-        .valueStream()
-        .anyMatch(found -> found.asString("").equals(finalizer));
+    Consumer<ObjectNode> remove =
+        object ->
+            Json.list(Json.with(object, "metadata"), "finalizers")
+                .removeIf(found -> found.asString("").equals(finalizer));
+    typeOf(owner).ifPresent(type -> store.change(type, owner, Part.MAIN, remove));
   }
 
   /** The existing owners of an object. An owner is in the same namespace or cluster-scoped. */
@@ -170,10 +147,7 @@ public final class GarbageCollector implements AutoCloseable {
 
   private List<Found> dependents(String uid) {
     Selector owned =
-        object ->
-            Json.at(object, "metadata", "ownerReferences")
-                .valueStream()
-                .anyMatch(reference -> Json.text(reference, "uid").equals(uid));
+        object -> Meta.owners(object).stream().anyMatch(it -> Json.text(it, "uid").equals(uid));
     List<Found> all = new ArrayList<>();
     for (ResourceType type : store.types()) {
       store.list(type, "", owned).items().forEach(object -> all.add(new Found(type, object)));

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,7 +20,6 @@ import tools.jackson.databind.node.ObjectNode;
  * are executed one after the other, and are on disk when the method returns.
  */
 public final class ObjectStore implements AutoCloseable {
-  private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, ResourceTable> tables = new HashMap<>();
   private final List<ResourceType> types;
   private final Disk disk;
@@ -68,26 +66,23 @@ public final class ObjectStore implements AutoCloseable {
   }
 
   /** Creates an object, or only checks the request. */
-  public ObjectNode create(ResourceType type, ObjectNode object, Mode mode) {
+  public synchronized ObjectNode create(ResourceType type, ObjectNode object, Mode mode) {
     ObjectNode fresh = writes.identify(type, object);
-    return locked(
-        () -> {
-          writes.complete(type, fresh);
-          if (table(type).find(Json.namespace(fresh), Json.name(fresh)).isPresent()) {
-            throw StatusException.alreadyExists(type, Json.name(fresh));
-          }
-          admission.admit(this, type, fresh);
-          writes.validate(type, fresh);
-          if (mode == Mode.STORE) {
-            commit(type, Optional.empty(), fresh);
-          }
-          return fresh.deepCopy();
-        });
+    writes.complete(type, fresh);
+    if (table(type).find(Json.namespace(fresh), Json.name(fresh)).isPresent()) {
+      throw StatusException.alreadyExists(type, Json.name(fresh));
+    }
+    admission.admit(this, type, fresh);
+    writes.validate(type, fresh);
+    if (mode == Mode.STORE) {
+      commit(type, Optional.empty(), fresh);
+    }
+    return fresh.deepCopy();
   }
 
   /** The object, if there is one. */
-  public Optional<ObjectNode> find(ResourceType type, String namespace, String name) {
-    return locked(() -> table(type).find(namespace, name).map(ObjectNode::deepCopy));
+  public synchronized Optional<ObjectNode> find(ResourceType type, String namespace, String name) {
+    return table(type).find(namespace, name).map(ObjectNode::deepCopy);
   }
 
   /**
@@ -100,8 +95,13 @@ public final class ObjectStore implements AutoCloseable {
   }
 
   /** The objects of a namespace; those of all namespaces if it is empty. */
-  public Listing list(ResourceType type, String namespace, Selector selector) {
-    return locked(() -> new Listing(version, table(type).list(namespace, selector)));
+  public synchronized Listing list(ResourceType type, String namespace, Selector selector) {
+    return new Listing(version, table(type).list(namespace, selector));
+  }
+
+  /** All objects of a type in one namespace, or in every namespace if it is empty. */
+  public List<ObjectNode> all(ResourceType type, String namespace) {
+    return list(type, namespace, Selector.ALL).items();
   }
 
   /**
@@ -121,27 +121,21 @@ public final class ObjectStore implements AutoCloseable {
   }
 
   /** Replaces the given part of an object, or only checks the request. */
-  public ObjectNode replace(ResourceType type, ObjectNode object, Part part, Mode mode) {
-    String name = Json.name(object);
-    return locked(
-        () -> {
-          ObjectNode before =
-              table(type)
-                  .find(Json.namespace(object), name)
-                  .orElseThrow(() -> StatusException.notFound(type, name));
-          ObjectNode now = writes.merge(type, before, object, part);
-          if (Json.same(now, before)) {
-            return before.deepCopy();
-          }
-          writes.validate(type, now, before, part);
-          if (part == Part.MAIN) {
-            admission.admitUpdate(this, type, now, before);
-          }
-          if (mode == Mode.STORE) {
-            commit(type, Optional.of(before), now);
-          }
-          return now.deepCopy();
-        });
+  public synchronized ObjectNode replace(
+      ResourceType type, ObjectNode object, Part part, Mode mode) {
+    ObjectNode before = stored(type, Json.namespace(object), Json.name(object));
+    ObjectNode now = writes.merge(type, before, object, part);
+    if (Json.same(now, before)) {
+      return before.deepCopy();
+    }
+    writes.validate(type, now, before, part);
+    if (part == Part.MAIN) {
+      admission.admitUpdate(this, type, now, before);
+    }
+    if (mode == Mode.STORE) {
+      commit(type, Optional.of(before), now);
+    }
+    return now.deepCopy();
   }
 
   /**
@@ -155,20 +149,23 @@ public final class ObjectStore implements AutoCloseable {
     return change(type, namespace, name, part, Mode.STORE, change);
   }
 
-  /** Changes an object atomically, or only checks the request. */
+  /** Changes the object that has the namespace and name of this one. */
   public ObjectNode change(
+      ResourceType type, ObjectNode object, Part part, Consumer<ObjectNode> change) {
+    return change(type, Json.namespace(object), Json.name(object), part, change);
+  }
+
+  /** Changes an object atomically, or only checks the request. */
+  public synchronized ObjectNode change(
       ResourceType type,
       String namespace,
       String name,
       Part part,
       Mode mode,
       Consumer<ObjectNode> change) {
-    return locked(
-        () -> {
-          ObjectNode copy = get(type, namespace, name);
-          change.accept(copy);
-          return replace(type, copy, part, mode);
-        });
+    ObjectNode copy = get(type, namespace, name);
+    change.accept(copy);
+    return replace(type, copy, part, mode);
   }
 
   /** Deletes an object, or marks it for deletion. */
@@ -176,22 +173,21 @@ public final class ObjectStore implements AutoCloseable {
     return delete(type, namespace, name, options, Mode.STORE);
   }
 
+  /** Deletes the object that has the namespace and name of this one. */
+  public Deleted delete(ResourceType type, ObjectNode object, DeleteOptions options) {
+    return delete(type, Json.namespace(object), Json.name(object), options);
+  }
+
   /** Deletes an object, or only checks the request. */
-  public Deleted delete(
+  public synchronized Deleted delete(
       ResourceType type, String namespace, String name, DeleteOptions options, Mode mode) {
-    return locked(
-        () -> {
-          ObjectNode before =
-              table(type)
-                  .find(namespace, name)
-                  .orElseThrow(() -> StatusException.notFound(type, name));
-          ObjectNode marked = writes.mark(type, before, options);
-          boolean goes = WriteRules.isDue(type, marked);
-          if (mode == Mode.STORE && (goes || !Json.same(marked, before))) {
-            commit(type, Optional.of(before), marked);
-          }
-          return new Deleted(marked.deepCopy(), goes);
-        });
+    ObjectNode before = stored(type, namespace, name);
+    ObjectNode marked = writes.mark(type, before, options);
+    boolean goes = WriteRules.isDue(type, marked);
+    if (mode == Mode.STORE && (goes || !Json.same(marked, before))) {
+      commit(type, Optional.of(before), marked);
+    }
+    return new Deleted(marked.deepCopy(), goes);
   }
 
   /**
@@ -200,21 +196,19 @@ public final class ObjectStore implements AutoCloseable {
    * @param since the version after which the events start; if empty, the watch starts with an ADDED
    *     event for each existing object
    */
-  public Watch watch(ResourceType type, String namespace, Selector selector, OptionalLong since) {
-    Watch watch = new Watch(closed -> run(() -> table(type).forget(closed)));
-    run(
-        () -> {
-          if (since.isPresent() && since.getAsLong() > version) {
-            // The client got this version from another sandbox, such as one whose state folder was
-            // deleted.
-            throw StatusException.expired(since.getAsLong(), version);
-          }
-          if (since.isPresent()) {
-            table(type).watchSince(watch, namespace, selector, since.getAsLong());
-          } else {
-            table(type).watchFromScratch(watch, namespace, selector);
-          }
-        });
+  public synchronized Watch watch(
+      ResourceType type, String namespace, Selector selector, OptionalLong since) {
+    Watch watch = new Watch(this::forget);
+    if (since.isPresent() && since.getAsLong() > version) {
+      // The client got this version from another sandbox, such as one whose state folder was
+      // deleted.
+      throw StatusException.expired(since.getAsLong(), version);
+    }
+    if (since.isPresent()) {
+      table(type).watchSince(watch, namespace, selector, since.getAsLong());
+    } else {
+      table(type).watchFromScratch(watch, namespace, selector);
+    }
     return watch;
   }
 
@@ -222,26 +216,26 @@ public final class ObjectStore implements AutoCloseable {
    * Watches the objects of all kinds. The watch starts with an ADDED event for each existing
    * object.
    */
-  public Watch watchAll() {
-    Watch watch =
-        new Watch(closed -> run(() -> tables.values().forEach(table -> table.forget(closed))));
-    run(() -> tables.values().forEach(table -> table.watchFromScratch(watch, "", Selector.ALL)));
+  public synchronized Watch watchAll() {
+    Watch watch = new Watch(this::forget);
+    tables.values().forEach(table -> table.watchFromScratch(watch, "", Selector.ALL));
     return watch;
   }
 
+  private synchronized void forget(Watch watch) {
+    tables.values().forEach(table -> table.forget(watch));
+  }
+
   /** Adds a BOOKMARK event with the current version to the watch. */
-  public void bookmark(Watch watch) {
-    run(
-        () -> {
-          ObjectNode mark = Json.object();
-          Json.with(mark, "metadata").put("resourceVersion", Long.toString(version));
-          watch.offer(new WatchEvent(WatchEvent.Type.BOOKMARK, mark));
-        });
+  public synchronized void bookmark(Watch watch) {
+    ObjectNode mark = Json.object();
+    Json.with(mark, "metadata").put("resourceVersion", Long.toString(version));
+    watch.offer(new WatchEvent(WatchEvent.Type.BOOKMARK, mark));
   }
 
   /** The version of the last write. */
-  public long version() {
-    return locked(() -> version);
+  public synchronized long version() {
+    return version;
   }
 
   /**
@@ -260,6 +254,12 @@ public final class ObjectStore implements AutoCloseable {
     table(type).apply(new Change(version, before, now.deepCopy(), removed));
   }
 
+  private ObjectNode stored(ResourceType type, String namespace, String name) {
+    return table(type)
+        .find(namespace, name)
+        .orElseThrow(() -> StatusException.notFound(type, name));
+  }
+
   private ResourceTable table(ResourceType type) {
     ResourceTable table = tables.get(type.qualifiedPlural());
     if (table == null) {
@@ -268,26 +268,9 @@ public final class ObjectStore implements AutoCloseable {
     return table;
   }
 
-  private void run(Runnable action) {
-    locked(
-        () -> {
-          action.run();
-          return true;
-        });
-  }
-
-  private <T> T locked(java.util.function.Supplier<T> action) {
-    lock.lock();
-    try {
-      return action.get();
-    } finally {
-      lock.unlock();
-    }
-  }
-
   /** Ends all watches. */
   @Override
-  public void close() {
-    run(() -> tables.values().forEach(table -> table.watches().forEach(Watch::close)));
+  public synchronized void close() {
+    tables.values().forEach(table -> table.watches().forEach(Watch::close));
   }
 }

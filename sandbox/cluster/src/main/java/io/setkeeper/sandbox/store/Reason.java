@@ -10,7 +10,7 @@ public enum Reason {
   FORBIDDEN(403, "Forbidden"),
   NOT_FOUND(404, "NotFound"),
   METHOD_NOT_ALLOWED(405, "MethodNotAllowed"),
-  NOT_ACCEPTABLE(406, "NotAcceptable"),
+
   ALREADY_EXISTS(409, "AlreadyExists"),
   CONFLICT(409, "Conflict"),
   EXPIRED(410, "Expired"),

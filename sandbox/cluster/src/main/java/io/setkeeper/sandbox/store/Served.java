@@ -10,17 +10,12 @@ import tools.jackson.databind.node.ObjectNode;
  * @param version the version, such as {@code v1}
  * @param toStorage converts an object of this version to the stored one and applies this version's
  *     defaults; the caller sets the apiVersion
- * @param fromStorage converts a stored object to this version
  */
-public record Served(
-    String group,
-    String version,
-    Consumer<ObjectNode> toStorage,
-    Consumer<ObjectNode> fromStorage) {
+public record Served(String group, String version, Consumer<ObjectNode> toStorage) {
 
   /** A version that differs from the stored one only in its name. */
   public static Served of(String group, String version) {
-    return new Served(group, version, object -> {}, object -> {});
+    return new Served(group, version, object -> {});
   }
 
   /** The apiVersion of an object: {@code v1}, {@code apps/v1}. */

@@ -32,6 +32,21 @@ public final class StatusException extends RuntimeException {
     return new StatusException(reason, message, Details.NONE);
   }
 
+  public static StatusException badRequest(String message) {
+    return of(Reason.BAD_REQUEST, message);
+  }
+
+  /** The path names nothing that the server has. */
+  public static StatusException unknownPath() {
+    return of(Reason.NOT_FOUND, "the server could not find the requested resource");
+  }
+
+  public static StatusException methodNotAllowed() {
+    return of(
+        Reason.METHOD_NOT_ALLOWED,
+        "the server does not allow this method on the requested resource");
+  }
+
   /** The refusal of a request for an object that does not exist. */
   public static StatusException notFound(ResourceType type, String name) {
     return about(Reason.NOT_FOUND, type, name, type.qualifiedPlural() + " \"%s\" not found");

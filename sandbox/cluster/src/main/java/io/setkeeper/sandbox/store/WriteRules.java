@@ -4,8 +4,8 @@ import io.setkeeper.manifests.json.Json;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import tools.jackson.databind.JsonNode;
@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The rules for writes that apply to all kinds. */
-final class WriteRules {
+record WriteRules(Clock clock) {
   /**
    * The characters of generated names, as in Kubernetes. There are no vowels and no characters that
    * look alike.
@@ -40,19 +40,13 @@ final class WriteRules {
           "selfLink",
           "resourceVersion");
 
-  private final Clock clock;
-
-  WriteRules(Clock clock) {
-    this.clock = clock;
-  }
-
   /** Gives a new object its identity: name, uid and creation time. */
   ObjectNode identify(ResourceType type, ObjectNode given) {
     ObjectNode object = given.deepCopy();
     ObjectNode metadata = Json.with(object, "metadata");
     if (!Json.text(metadata, "resourceVersion").isEmpty()) {
-      throw StatusException.of(
-          Reason.BAD_REQUEST, "resourceVersion should not be set on objects to be created");
+      throw StatusException.badRequest(
+          "resourceVersion should not be set on objects to be created");
     }
     metadata.remove(OWN);
     if (!type.namespaced()) {
@@ -129,8 +123,8 @@ final class WriteRules {
   private static void checkPreconditions(ResourceType type, ObjectNode before, ObjectNode given) {
     String name = Json.name(given);
     String uid = Json.uid(given);
-    if (!uid.isEmpty() && !uid.equals(Json.uid(before))) {
-      throw preconditionFailed(type, name, "UID", uid, Json.uid(before));
+    if (!uid.isEmpty()) {
+      require(type, name, "UID", uid, Json.uid(before));
     }
     String version = Json.text(given, "metadata", "resourceVersion");
     if (!version.isEmpty() && !version.equals(Json.text(before, "metadata", "resourceVersion"))) {
@@ -138,13 +132,15 @@ final class WriteRules {
     }
   }
 
-  private static StatusException preconditionFailed(
+  private static void require(
       ResourceType type, String name, String what, String wanted, String found) {
-    return StatusException.conflict(
-        type,
-        name,
-        "Precondition failed: %1$s in precondition: %2$s, %1$s in object meta: %3$s"
-            .formatted(what, wanted, found));
+    if (!wanted.equals(found)) {
+      throw StatusException.conflict(
+          type,
+          name,
+          "Precondition failed: %1$s in precondition: %2$s, %1$s in object meta: %3$s"
+              .formatted(what, wanted, found));
+    }
   }
 
   /** The part of an object whose change makes a new generation. */
@@ -163,27 +159,13 @@ final class WriteRules {
   /** The object that results from a delete. */
   ObjectNode mark(ResourceType type, ObjectNode before, DeleteOptions options) {
     String name = Json.name(before);
-    type.rules()
-        .undeletable(before)
-        .ifPresent(
-            why -> {
-              throw StatusException.forbidden(type, name, why);
-            });
-    options
-        .uid()
-        .filter(uid -> !uid.equals(Json.uid(before)))
-        .ifPresent(
-            uid -> {
-              throw preconditionFailed(type, name, "UID", uid, Json.uid(before));
-            });
+    Optional<String> undeletable = type.rules().undeletable(before);
+    if (undeletable.isPresent()) {
+      throw StatusException.forbidden(type, name, undeletable.get());
+    }
+    options.uid().ifPresent(uid -> require(type, name, "UID", uid, Json.uid(before)));
     String found = Json.text(before, "metadata", "resourceVersion");
-    options
-        .resourceVersion()
-        .filter(version -> !version.equals(found))
-        .ifPresent(
-            version -> {
-              throw preconditionFailed(type, name, "ResourceVersion", version, found);
-            });
+    options.resourceVersion().ifPresent(it -> require(type, name, "ResourceVersion", it, found));
     ObjectNode marked = before.deepCopy();
     ObjectNode metadata = Json.with(marked, "metadata");
     long own = type.rules().graceSeconds(before);
@@ -224,11 +206,10 @@ final class WriteRules {
   }
 
   private static String suffix() {
-    List<String> letters = new ArrayList<>();
+    StringBuilder suffix = new StringBuilder();
     for (int i = 0; i < 5; i++) {
-      int letter = ThreadLocalRandom.current().nextInt(LETTERS.length());
-      letters.add(LETTERS.substring(letter, letter + 1));
+      suffix.append(LETTERS.charAt(ThreadLocalRandom.current().nextInt(LETTERS.length())));
     }
-    return String.join("", letters);
+    return suffix.toString();
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.sandbox.api.patch;
 
+import io.setkeeper.manifests.json.Json;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,14 +14,7 @@ final class MergePatch {
       String property = change.getKey();
       switch (change.getValue()) {
         case JsonNode value when value.isNull() -> target.remove(property);
-        case ObjectNode value ->
-            target.set(
-                property,
-                merge(
-                    value,
-                    target.get(property) instanceof ObjectNode inner
-                        ? inner
-                        : target.objectNode()));
+        case ObjectNode value -> merge(value, Json.with(target, property));
         case JsonNode value -> target.set(property, value.deepCopy());
       }
     }

@@ -53,7 +53,7 @@ public sealed interface Patch {
   }
 
   private static Patch refuse(String form) {
-    throw StatusException.of(Reason.BAD_REQUEST, "the patch must be " + form);
+    throw StatusException.badRequest("the patch must be " + form);
   }
 
   /** Returns the patched object. The given object does not change. */

@@ -1,7 +1,6 @@
 package io.setkeeper.sandbox.api.patch;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.StatusException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,12 +56,7 @@ final class StrategicMerge {
   private static void set(ObjectNode target, String property, JsonNode value) {
     switch (value) {
       case JsonNode gone when gone.isNull() -> target.remove(property);
-      case ObjectNode inner ->
-          target.set(
-              property,
-              merge(
-                  inner,
-                  target.get(property) instanceof ObjectNode found ? found : target.objectNode()));
+      case ObjectNode inner -> merge(inner, Json.with(target, property));
       case ArrayNode list -> target.set(property, list(property, list, target.get(property)));
       case JsonNode plain -> target.set(property, plain.deepCopy());
     }
@@ -159,6 +153,6 @@ final class StrategicMerge {
   }
 
   private static StatusException refuse(String why) {
-    return StatusException.of(Reason.BAD_REQUEST, "the strategic merge patch is invalid: " + why);
+    return StatusException.badRequest("the strategic merge patch is invalid: " + why);
   }
 }

@@ -5,7 +5,6 @@ import io.setkeeper.sandbox.api.patch.MergeKeys;
 import io.setkeeper.sandbox.store.ResourceType;
 import io.setkeeper.sandbox.store.Served;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -105,8 +104,6 @@ record Definitions(String prefix) {
 
   /** The versions of all kinds. */
   static List<Served> versions(List<ResourceType> types) {
-    List<Served> all = new ArrayList<>();
-    types.forEach(type -> all.addAll(type.served()));
-    return all;
+    return types.stream().flatMap(type -> type.served().stream()).toList();
   }
 }

@@ -1,6 +1,5 @@
 package io.setkeeper.sandbox.api.schema;
 
-import io.setkeeper.sandbox.store.Reason;
 import io.setkeeper.sandbox.store.Served;
 import io.setkeeper.sandbox.store.StatusException;
 import java.util.ArrayList;
@@ -97,8 +96,7 @@ public final class FieldCheck {
   private void demand(boolean fits, JsonNode value, String at, String type) {
     if (!fits) {
       String path = at.replaceAll("\\[[0-9]+]", "");
-      throw StatusException.of(
-          Reason.BAD_REQUEST,
+      throw StatusException.badRequest(
           ("%1$s in version \"%2$s\" cannot be handled as a %1$s: json: cannot unmarshal %3$s into"
                   + " Go struct field %1$s.%4$s of type %5$s")
               .formatted(kind, served.version(), word(value), path, type));

@@ -17,22 +17,25 @@ public final class OpenApiV2 {
 
   /** The document for these kinds. */
   public static byte[] document(List<ResourceType> types) {
-    Protobuf definitions = new Protobuf();
+
     ObjectNode schemas = new Definitions("#/definitions/").of(types, Definitions.versions(types));
-    schemas
-        .propertyStream()
-        .forEach(
-            schema -> definitions.message(1, named(schema.getKey(), schema(schema.getValue()))));
+
     return new Protobuf()
         .text(1, "2.0")
         .message(2, new Protobuf().text(1, "Kubernetes").text(2, "v1.34.0"))
         .message(8, paths(types))
-        .message(9, definitions)
+        .message(9, schemas(schemas))
         .toBytes();
   }
 
   private static Protobuf named(String name, Protobuf value) {
     return new Protobuf().text(1, name).message(2, value);
+  }
+
+  private static Protobuf schemas(JsonNode byName) {
+    Protobuf all = new Protobuf();
+    byName.forEachEntry((name, schema) -> all.message(1, named(name, schema(schema))));
+    return all;
   }
 
   private static Protobuf schema(JsonNode schema) {
@@ -46,14 +49,7 @@ public final class OpenApiV2 {
             message.message(21, new Protobuf().message(1, schema(value)));
         case "type" -> message.message(22, new Protobuf().text(1, value.asString()));
         case "items" -> message.message(23, new Protobuf().message(1, schema(value)));
-        case "properties" -> {
-          Protobuf properties = new Protobuf();
-          value
-              .propertyStream()
-              .forEach(
-                  inner -> properties.message(1, named(inner.getKey(), schema(inner.getValue()))));
-          message.message(25, properties);
-        }
+        case "properties" -> message.message(25, schemas(value));
         // The format wants YAML here, and JSON is valid YAML.
         default -> message.message(31, extension(property.getKey(), value));
       }

@@ -1,12 +1,11 @@
 package io.setkeeper.sandbox.api.schema;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,7 +13,6 @@ import java.util.TreeMap;
 
 /** The table of types, read on first use. */
 final class Schema {
-  private static final String TABLE = "types.txt";
   private final Map<String, Map<String, FieldType>> types;
 
   /** Delays reading the table until the first object is written. */
@@ -47,26 +45,27 @@ final class Schema {
 
   private static Map<String, Map<String, FieldType>> read() {
     Map<String, Map<String, FieldType>> types = new TreeMap<>();
-    try (InputStream in = Objects.requireNonNull(Schema.class.getResourceAsStream(TABLE), TABLE);
-        BufferedReader lines =
-            new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
-      lines
+    for (String[] words : table("types.txt")) {
+      Map<String, FieldType> fields = new LinkedHashMap<>();
+      for (int i = 1; i < words.length; i++) {
+        String[] parts = words[i].split(":", 2);
+        fields.put(parts[0], FieldType.parse(parts[1]));
+      }
+      types.put(words[0], fields);
+    }
+    return types;
+  }
+
+  /** The lines of a table in this package's resources, as words and without the comments. */
+  static List<String[]> table(String name) {
+    try (InputStream in = Objects.requireNonNull(Schema.class.getResourceAsStream(name), name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> !line.startsWith("#"))
-          .forEach(
-              line -> {
-                String[] words = line.split(" ", -1);
-                Map<String, FieldType> fields = new LinkedHashMap<>();
-                for (int i = 1; i < words.length; i++) {
-                  int colon = words[i].indexOf(':');
-                  fields.put(
-                      words[i].substring(0, colon), FieldType.parse(words[i].substring(colon + 1)));
-                }
-                types.put(words[0], fields);
-              });
+          .map(line -> line.split(" ", -1))
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return types;
   }
 }
