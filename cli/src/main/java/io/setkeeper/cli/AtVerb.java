@@ -19,10 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code setkeeper at}. */
 @Command(
@@ -42,8 +40,8 @@ import picocli.CommandLine.Spec;
       "2:failed; the message says why"
     })
 final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
-  private final PrintWriter out;
-  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Mixin private Streams streams = new Streams();
 
   @Parameters(
       index = "0",
@@ -64,10 +62,6 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
 
   private List<String> command = List.of();
 
-  AtVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public void runs(List<String> after) {
     command = after;
@@ -84,7 +78,7 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
 
   private int open(SetOption.Opened opened, Instant second) throws InterruptedException {
     // With a command, the standard output belongs to that command.
-    PrintWriter words = command.isEmpty() ? out : spec.commandLine().getErr();
+    PrintWriter words = command.isEmpty() ? streams.out() : streams.err();
     RestoreRun run = new RestoreRun(opened, new RestoreRequest(second, true, image.value()), words);
     MongoSet copy = run.run();
     try {

@@ -12,15 +12,13 @@ import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.SourceFile;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -38,8 +36,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
       "2:the files can't be read, or have no replica set"
     })
 final class CheckVerb implements Callable<Integer> {
-  private final PrintWriter out;
-  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Mixin private Streams streams = new Streams();
 
   @Parameters(
       arity = "1..*",
@@ -61,14 +59,10 @@ final class CheckVerb implements Callable<Integer> {
       description = "The cluster's version. By default, the newest.")
   private Optional<String> kubernetes = Optional.empty();
 
-  CheckVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() {
     List<SourceFile> files = SourceReader.read(paths);
-    files.forEach(file -> file.warning().ifPresent(spec.commandLine().getErr()::println));
+    files.forEach(file -> file.warning().ifPresent(streams.err()::println));
     Bundle objects =
         new Bundle(
             files.stream()
@@ -83,11 +77,11 @@ final class CheckVerb implements Callable<Integer> {
     if (format == OutputFormat.json) {
       ArrayNode all = JsonNodeFactory.instance.arrayNode();
       findings.forEach(finding -> all.add(FindingText.json(finding)));
-      out.println(all.toPrettyString());
+      streams.println(all.toPrettyString());
     } else if (findings.isEmpty()) {
-      out.println("No faults found");
+      streams.println("No faults found");
     } else {
-      findings.stream().flatMap(f -> FindingText.lines(f).stream()).forEach(out::println);
+      findings.stream().flatMap(f -> FindingText.lines(f).stream()).forEach(streams::println);
     }
     return findings.stream().anyMatch(Finding::isError) ? ExitCode.FAULTY : ExitCode.OK;
   }

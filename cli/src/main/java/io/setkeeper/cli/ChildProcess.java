@@ -2,6 +2,7 @@ package io.setkeeper.cli;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.ShutdownSignal;
 import io.setkeeper.system.SearchPath;
 import java.io.Console;
 import java.io.File;
@@ -21,11 +22,11 @@ public final class ChildProcess implements AutoCloseable {
   public static final String VARIABLE = "MONGODB_URI";
 
   private final Process process;
-  private final Thread shutdownHook;
+  private final ShutdownSignal.Action onSignal;
 
   private ChildProcess(Process process, Runnable afterwards) {
     this.process = process;
-    this.shutdownHook = Thread.ofPlatform().name("child").unstarted(() -> awaitCommand(afterwards));
+    this.onSignal = ShutdownSignal.then("child", () -> awaitCommand(afterwards));
   }
 
   /**
@@ -40,9 +41,7 @@ public final class ChildProcess implements AutoCloseable {
     try {
       ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
       builder.environment().putAll(environment);
-      ChildProcess child = new ChildProcess(builder.start(), afterwards);
-      Runtime.getRuntime().addShutdownHook(child.shutdownHook);
-      return child;
+      return new ChildProcess(builder.start(), afterwards);
     } catch (IOException e) {
       throw unusable(command, e.toString());
     }
@@ -81,11 +80,7 @@ public final class ChildProcess implements AutoCloseable {
   /** Ends the care for the command. Call it when nothing that the command needed is open. */
   @Override
   public void close() {
-    try {
-      Runtime.getRuntime().removeShutdownHook(shutdownHook);
-    } catch (IllegalStateException ending) {
-      // This process was asked to end too, and ends with the same code.
-    }
+    onSignal.close();
   }
 
   /**

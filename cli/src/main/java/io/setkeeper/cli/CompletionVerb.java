@@ -1,9 +1,9 @@
 package io.setkeeper.cli;
 
-import java.io.PrintWriter;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code setkeeper completion}. */
@@ -22,26 +22,21 @@ final class CompletionVerb implements Runnable {
     zsh
   }
 
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
 
   @Parameters(paramLabel = "bash|zsh", description = "The shell.")
   private Shell shell = Shell.bash;
 
-  CompletionVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public void run() {
-    CommandLine all = new CommandLine(new Setkeeper(), Main.factory(out));
+    CommandLine all = new CommandLine(new Setkeeper());
     Setkeeper.verbsForUsers().forEach(all::addSubcommand);
     String script = AutoComplete.bash("setkeeper", all);
-    out.print(
+    streams.print(
         switch (shell) {
           case bash -> script;
           case zsh -> forZsh(script);
         });
-    out.flush();
   }
 
   /**

@@ -14,9 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code setkeeper connect}. */
 @Command(
@@ -43,9 +41,8 @@ import picocli.CommandLine.Spec;
       "2:failed; the message says why"
     })
 final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private SetOption set = new SetOption();
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--port",
@@ -69,10 +66,6 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
   private OutputFormat format = OutputFormat.text;
 
   private List<String> command = List.of();
-
-  ConnectVerb(PrintWriter out) {
-    this.out = out;
-  }
 
   @Override
   public void runs(List<String> after) {
@@ -115,10 +108,10 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
   /** With a command, the standard output belongs to that command. */
   private ConnectReporter reporter() {
     PrintWriter words =
-        command.isEmpty() && format == OutputFormat.text ? out : spec.commandLine().getErr();
+        command.isEmpty() && format == OutputFormat.text ? streams.out() : streams.err();
     return new ConnectReporter(
         words,
-        format == OutputFormat.json ? Optional.of(out) : Optional.empty(),
+        format == OutputFormat.json ? Optional.of(streams.out()) : Optional.empty(),
         command.isEmpty());
   }
 }

@@ -7,7 +7,6 @@ import io.setkeeper.status.StatusReader;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
@@ -24,12 +23,8 @@ import picocli.CommandLine.Mixin;
     hidden = true,
     description = "Carries out a test's requests. Called by setkeeper-junit.")
 final class ControlVerb implements Callable<Integer> {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private SetOption option = new SetOption();
-
-  ControlVerb(PrintWriter out) {
-    this.out = out;
-  }
 
   @Override
   public Integer call() throws InterruptedException {
@@ -46,7 +41,7 @@ final class ControlVerb implements Callable<Integer> {
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       Control control = new Control(opened.kube(), opened.set(), observer, uri);
       for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-        out.println(answer(control, line));
+        streams.println(answer(control, line));
       }
       return ExitCode.OK;
     } catch (IOException e) {

@@ -2,7 +2,6 @@ package io.setkeeper.cli;
 
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Ref;
-import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,27 +16,22 @@ import picocli.CommandLine.Parameters;
     },
     mixinStandardHelpOptions = true)
 final class DeleteVerb implements Callable<Integer> {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private PlaceOption place = new PlaceOption();
 
   @Parameters(paramLabel = "pod/NAME", description = "For example pod/mongo-0.")
   private String target = "";
 
-  DeleteVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
-    place.with(ClusterRights.TO_DELETE, this::delete);
-    return ExitCode.OK;
+    return place.with(ClusterRights.TO_DELETE, this::delete);
   }
 
-  private Ref delete(PlaceOption.Opened opened) {
+  private int delete(PlaceOption.Opened opened) {
     Ref ref = ObjectArgument.parse(target, Kind.POD, opened.namespace());
     ObjectArgument.require(opened.kube(), ref);
     opened.kube().delete(ref);
-    out.println(ref + " deleted");
-    return ref;
+    streams.println(ref + " deleted");
+    return ExitCode.OK;
   }
 }

@@ -5,7 +5,6 @@ import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.SandboxFolder;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.StateFolder;
-import java.io.PrintWriter;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,17 +16,13 @@ import picocli.CommandLine.Option;
     description = "Stops the sandbox. Its volumes and objects stay for the next up.",
     mixinStandardHelpOptions = true)
 final class DownVerb implements Runnable {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private StateOption state = new StateOption();
 
   @Option(
       names = "--volumes",
       description = "Also deletes the volumes and all other data of the sandbox.")
   private boolean volumes;
-
-  DownVerb(PrintWriter out) {
-    this.out = out;
-  }
 
   @Override
   public void run() {
@@ -48,10 +43,10 @@ final class DownVerb implements Runnable {
     }
     if (volumes) {
       SandboxFolder.delete(folder);
-      out.println(
+      streams.println(
           "The sandbox in %s is stopped and its volumes are deleted.".formatted(folder.path()));
     } else {
-      out.println("The sandbox is stopped; its data stays in %s.".formatted(folder.path()));
+      streams.println("The sandbox is stopped; its data stays in %s.".formatted(folder.path()));
     }
   }
 }

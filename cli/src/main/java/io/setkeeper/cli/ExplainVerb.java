@@ -7,6 +7,7 @@ import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.FindingText;
 import io.setkeeper.manifests.check.Scope;
+import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
@@ -22,11 +23,10 @@ import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemJson;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.ProblemText;
-import java.io.PrintWriter;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,7 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:the set was explained, healthy or not", "2:failed; the message says why"})
 final class ExplainVerb implements Callable<Integer> {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private SetOption set = new SetOption();
 
   @Option(
@@ -58,10 +58,6 @@ final class ExplainVerb implements Callable<Integer> {
       paramLabel = "text|json",
       description = "The output format.")
   private OutputFormat format = OutputFormat.text;
-
-  ExplainVerb(PrintWriter out) {
-    this.out = out;
-  }
 
   @Override
   public Integer call() throws InterruptedException {
@@ -71,15 +67,15 @@ final class ExplainVerb implements Callable<Integer> {
       json.set("problems", ProblemJson.of(explained.problems()));
       ArrayNode findings = json.putArray("findings");
       explained.findings().forEach(finding -> findings.add(FindingText.json(finding)));
-      out.println(json.toPrettyString());
+      streams.println(json.toPrettyString());
     } else {
-      ExplainText.lines(explained.explanation()).forEach(out::println);
+      ExplainText.lines(explained.explanation()).forEach(streams::println);
       ProblemText.of(explained.problems()).stream()
           .flatMap(problem -> problem.lines().stream())
-          .forEach(out::println);
+          .forEach(streams::println);
       explained.findings().stream()
           .flatMap(finding -> FindingText.lines(finding).stream())
-          .forEach(out::println);
+          .forEach(streams::println);
     }
     return ExitCode.OK;
   }
@@ -94,15 +90,21 @@ final class ExplainVerb implements Callable<Integer> {
       SetExplanation explanation, List<Problem> problems, List<Finding> findings) {}
 
   private static Explained explained(SetOption.Opened opened) {
-    Reading reading = read(opened);
-    SetExplanation explanation = explain(opened, reading.snapshot());
-    return new Explained(
-        explanation,
-        Stream.concat(
-                reading.lacksLogin() ? Stream.of(LoginProblem.of(opened.set())) : Stream.empty(),
-                problems(opened, explanation).stream())
-            .toList(),
-        findings(opened));
+    MongoSet set = opened.set();
+    MongodAccess access = Access.at(opened.place(), set, Environment.ofProcess());
+    Snapshot snapshot;
+    List<Problem> problems = new ArrayList<>();
+    try (SetReader reader = SetReader.open(opened.kube(), opened.place(), set, access)) {
+      snapshot = reader.snapshot();
+      if (reader.lacksLogin()) {
+        problems.add(LoginProblem.of(set));
+      }
+    } catch (IllegalArgumentException e) {
+      throw Access.unusable(e);
+    }
+    SetExplanation explanation = explain(opened, snapshot);
+    problems.addAll(problems(opened, explanation));
+    return new Explained(explanation, problems, findings(opened));
   }
 
   private static List<Problem> problems(SetOption.Opened opened, SetExplanation explanation) {
@@ -136,26 +138,5 @@ final class ExplainVerb implements Callable<Integer> {
         set.name(),
         set.setName(),
         snapshot);
-  }
-
-  /**
-   * The state of a replica set.
-   *
-   * @param lacksLogin whether a mongod requires a login, and this command has none
-   */
-  private record Reading(Snapshot snapshot, boolean lacksLogin) {}
-
-  private static Reading read(SetOption.Opened opened) {
-    try (SetReader reader =
-        SetReader.open(
-            opened.kube(),
-            opened.place(),
-            opened.set(),
-            Access.at(opened.place(), opened.set(), Environment.ofProcess()))) {
-      Snapshot snapshot = reader.snapshot();
-      return new Reading(snapshot, reader.lacksLogin());
-    } catch (IllegalArgumentException e) {
-      throw Access.unusable(e);
-    }
   }
 }

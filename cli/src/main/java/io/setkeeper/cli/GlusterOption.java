@@ -7,6 +7,7 @@ import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.server.StateFolder;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The option {@code --glusterfs} of {@code up}, and what {@code up} says without it. */
@@ -29,12 +30,11 @@ final class GlusterOption {
     if (!wanted) {
       return false;
     }
-    GlusterProcesses.lack()
-        .ifPresent(
-            lack -> {
-              throw new Refusal(
-                  "--glusterfs " + lack, "Without it, the volumes are folders on this machine");
-            });
+    Optional<String> lack = GlusterProcesses.lack();
+    if (lack.isPresent()) {
+      throw new Refusal(
+          "--glusterfs " + lack.get(), "Without it, the volumes are folders on this machine");
+    }
     if (Files.exists(folder.objects()) && !Files.isDirectory(folder.gluster())) {
       throw new Refusal(
           "The sandbox in %s keeps its volumes in folders".formatted(folder.path()),

@@ -4,7 +4,6 @@ import io.setkeeper.cli.install.Installation;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.server.Dist;
 import java.io.File;
-import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,12 +18,8 @@ import picocli.CommandLine.Mixin;
     },
     mixinStandardHelpOptions = true)
 final class InstallVerb implements Runnable {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private PrefixOption prefix = new PrefixOption();
-
-  InstallVerb(PrintWriter out) {
-    this.out = out;
-  }
 
   @Override
   public void run() {
@@ -32,10 +27,10 @@ final class InstallVerb implements Runnable {
     Dist dist = Dist.ofProcess();
     installation.put(dist);
     String commands = installation.commands().toString();
-    out.printf("setkeeper %s is installed in %s%n", dist.version(), commands);
+    streams.out().printf("setkeeper %s is installed in %s%n", dist.version(), commands);
     String path = Environment.ofProcess().get("PATH").orElse("");
     if (!List.of(path.split(File.pathSeparator, -1)).contains(commands)) {
-      out.printf("Put it on the PATH: export PATH=\"%s:$PATH\"%n", commands);
+      streams.out().printf("Put it on the PATH: export PATH=\"%s:$PATH\"%n", commands);
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.server.ServerProcess;
-import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -12,15 +11,11 @@ import picocli.CommandLine.Mixin;
         "Prints the path of the sandbox's kubeconfig: export KUBECONFIG=$(setkeeper kubeconfig).",
     mixinStandardHelpOptions = true)
 final class KubeconfigVerb implements Runnable {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private StateOption state = new StateOption();
-
-  KubeconfigVerb(PrintWriter out) {
-    this.out = out;
-  }
 
   @Override
   public void run() {
-    out.println(ServerProcess.require(state.folder()).state().kubeconfig());
+    streams.println(ServerProcess.require(state.folder()).state().kubeconfig());
   }
 }

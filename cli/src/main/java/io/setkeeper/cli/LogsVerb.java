@@ -13,7 +13,6 @@ import io.setkeeper.sandbox.SavedLogs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -35,7 +34,7 @@ import tools.jackson.databind.JsonNode;
     },
     mixinStandardHelpOptions = true)
 final class LogsVerb implements Callable<Integer> {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private PlaceOption place = new PlaceOption();
 
   @Parameters(paramLabel = "POD", description = "For example mongo-0.")
@@ -51,10 +50,6 @@ final class LogsVerb implements Callable<Integer> {
       names = {"-f", "--follow"},
       description = "Keeps printing new log lines.")
   private boolean follow;
-
-  LogsVerb(PrintWriter out) {
-    this.out = out;
-  }
 
   @Override
   public Integer call() throws InterruptedException {
@@ -75,21 +70,19 @@ final class LogsVerb implements Callable<Integer> {
     SavedLogs logs = new SavedLogs(stopped.folder().path());
     String namespace = place.namespaceOrOnly(() -> logs.namespaces(podName()));
     JsonNode found = logs.pod(namespace, podName()).orElseThrow(stopped::refusal);
-    out.print(logs.log(namespace, podName(), choose(found)).orElse(""));
-    out.flush();
+    streams.print(logs.log(namespace, podName(), choose(found)).orElse(""));
   }
 
   private Ref print(PlaceOption.Opened opened) {
     String name = podName();
     Kube kube = opened.kube();
     Ref ref = Ref.to(Kind.POD, opened.namespace(), name);
-    JsonNode found = kube.find(ref).orElseThrow(() -> ObjectArgument.missing(kube, ref));
+    JsonNode found = ObjectArgument.require(kube, ref);
     String chosen = choose(found);
     if (follow) {
       follow(kube, ref, chosen);
     } else {
-      out.print(kube.logs(ref, chosen));
-      out.flush();
+      streams.print(kube.logs(ref, chosen));
     }
     return ref;
   }
@@ -119,7 +112,7 @@ final class LogsVerb implements Callable<Integer> {
                 .watchLog();
         BufferedReader lines =
             new BufferedReader(new InputStreamReader(watch.getOutput(), StandardCharsets.UTF_8))) {
-      lines.lines().forEach(out::println);
+      lines.lines().forEach(streams::println);
     } catch (KubernetesClientException e) {
       throw ApiRefusal.of(e);
     } catch (IOException e) {

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.lang.reflect.Constructor;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -32,7 +31,7 @@ public final class Main {
 
   /** Runs one verb and returns its exit code, one of those in {@link ExitCode}. */
   public static int run(String[] args, PrintWriter out, PrintWriter err) {
-    CommandLine line = new CommandLine(Setkeeper.class, factory(out));
+    CommandLine line = new CommandLine(Setkeeper.class);
     Setkeeper.verbsFor(List.of(args)).forEach(line::addSubcommand);
     if (Boolean.getBoolean(PlaceOption.PLUGIN)) {
       line.setCommandName("kubectl setkeeper");
@@ -45,22 +44,6 @@ public final class Main {
         .setParameterExceptionHandler(Main::misread)
         .setExecutionExceptionHandler(Main::failed)
         .execute(args);
-  }
-
-  /** A factory that gives each verb the writer for its output. */
-  static CommandLine.IFactory factory(PrintWriter out) {
-    CommandLine.IFactory plain = CommandLine.defaultFactory();
-    return new CommandLine.IFactory() {
-      @Override
-      public <K> K create(Class<K> type) throws Exception {
-        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-          if (List.of(constructor.getParameterTypes()).equals(List.of(PrintWriter.class))) {
-            return type.cast(constructor.newInstance(out));
-          }
-        }
-        return plain.create(type);
-      }
-    };
   }
 
   private static int misread(ParameterException e, String[] args) {

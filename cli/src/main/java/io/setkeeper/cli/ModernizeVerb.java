@@ -29,10 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code setkeeper modernize}. */
 @Command(
@@ -52,8 +50,7 @@ import picocli.CommandLine.Spec;
 final class ModernizeVerb implements Callable<Integer> {
   private static final int PASSWORD_BYTES = 24;
 
-  private final PrintWriter out;
-  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private Streams streams = new Streams();
   @Mixin private KubeconfigOption kubeconfig = new KubeconfigOption();
 
   @Parameters(
@@ -123,10 +120,6 @@ final class ModernizeVerb implements Callable<Integer> {
               + " JSON.")
   private Report.Format report = Report.Format.text;
 
-  ModernizeVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() {
     checkOptions();
@@ -137,7 +130,7 @@ final class ModernizeVerb implements Callable<Integer> {
     Result result =
         Modernizer.modernize(manifests.stream().map(SourceFile::source).toList(), options());
     write(manifests, read.getOrDefault(true, List.of()), result.files());
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = streams.err();
     Report.lines(withRemarks(result, manifests), report).forEach(err::println);
     return result.findings().stream().anyMatch(Finding::isError) ? ExitCode.FAULTY : ExitCode.OK;
   }
@@ -157,8 +150,7 @@ final class ModernizeVerb implements Callable<Integer> {
           Stream.concat(manifests.stream(), others.stream()).toList(),
           Stream.concat(texts.stream(), others.stream().map(SourceFile::source)).toList());
     } else {
-      out.print(Joined.of(texts));
-      out.flush();
+      streams.print(Joined.of(texts));
     }
   }
 
@@ -191,26 +183,20 @@ final class ModernizeVerb implements Callable<Integer> {
           "--kubernetes and --context both set the target version", "Give one of them");
     }
     for (Optional<String> name : List.of(storageClass, namespace)) {
-      name.filter(text -> !text.matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?"))
-          .ifPresent(
-              text -> {
-                throw new Refusal(
-                    "'%s' is not a valid Kubernetes name".formatted(text),
-                    "Use lower-case letters, digits, '-' and '.'");
-              });
+      if (name.isPresent() && !name.get().matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")) {
+        throw new Refusal(
+            "'%s' is not a valid Kubernetes name".formatted(name.get()),
+            "Use lower-case letters, digits, '-' and '.'");
+      }
     }
     if (backup.filter(String::isBlank).isPresent()) {
       throw new Refusal(
           "--backup names no repository",
           "Name one as restic does, such as s3:https://s3.example.org/bucket");
     }
-    image
-        .filter(text -> !text.matches("[\\w./:@-]+"))
-        .ifPresent(
-            text -> {
-              throw new Refusal(
-                  "'%s' is not an image name".formatted(text), "Use --image NAME:TAG");
-            });
+    if (image.isPresent() && !image.get().matches("[\\w./:@-]+")) {
+      throw new Refusal("'%s' is not an image name".formatted(image.get()), "Use --image NAME:TAG");
+    }
   }
 
   private ModernizeOptions options() {

@@ -8,6 +8,8 @@ import io.setkeeper.remote.cluster.Ref;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The parser of arguments such as {@code pod/mongo-0}. It accepts all names of a kind that kubectl
@@ -45,30 +47,27 @@ final class ObjectArgument {
   }
 
   private static List<String> names(Kind type) {
-    List<String> names =
-        new java.util.ArrayList<>(
-            List.of(
+    return Stream.concat(
+            Stream.of(
                 type.singular(),
                 type.plural(),
                 type.resource(),
-                type.singular() + "." + type.group()));
-    names.addAll(type.shortNames());
-    return names;
+                type.singular() + "." + type.group()),
+            type.shortNames().stream())
+        .toList();
   }
 
   /**
-   * Checks that an object exists.
+   * Reads an object.
    *
-   * @throws Refusal if it does not
+   * @throws Refusal if it does not exist
    */
-  static void require(Kube kube, Ref ref) {
-    if (kube.find(ref).isEmpty()) {
-      throw missing(kube, ref);
-    }
+  static JsonNode require(Kube kube, Ref ref) {
+    return kube.find(ref).orElseThrow(() -> missing(kube, ref));
   }
 
   /** The refusal for an object that does not exist. */
-  static Refusal missing(Kube kube, Ref ref) {
+  private static Refusal missing(Kube kube, Ref ref) {
     List<String> there = kube.list(ref.type(), ref.namespace()).stream().map(Json::name).toList();
     return new Refusal(
         "There is no %s in namespace '%s'".formatted(ref, ref.namespace()),

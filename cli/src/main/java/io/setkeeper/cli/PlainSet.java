@@ -68,11 +68,7 @@ record PlainSet(Kube kube, Place place, Ref ref, PrintWriter out) {
 
   private void check(
       SetObjects set, List<Problem> problems, int ready, Poll poll, Duration timeout) {
-    StartupFailure.inVain(problems)
-        .ifPresent(
-            refusal -> {
-              throw refusal;
-            });
+    StartupFailure.checkNotInVain(problems);
     if (poll.isOver()) {
       throw StartupFailure.tooLate(
           ref + " is not ready",

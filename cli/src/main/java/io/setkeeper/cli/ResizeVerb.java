@@ -5,7 +5,6 @@ import io.setkeeper.operations.resize.ResizeProcedure;
 import io.setkeeper.operations.resize.ResizeRequest;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
-import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -22,8 +21,8 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 final class ResizeVerb implements Callable<Integer> {
-  private final PrintWriter out;
-  @Mixin private SetOption set = new SetOption();
+
+  @Mixin private Streams streams = new Streams();
 
   @Option(
       names = "--storage",
@@ -57,10 +56,6 @@ final class ResizeVerb implements Callable<Integer> {
 
   @Mixin private StepOptions steps = new StepOptions();
 
-  ResizeVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     if (storage.isEmpty() && storageClass.isEmpty()) {
@@ -68,15 +63,12 @@ final class ResizeVerb implements Callable<Integer> {
     }
     ResizeRequest request =
         new ResizeRequest(storage.map(ResizeVerb::size), storageClass, claim, anew, suspended);
-    return set.with(
+    return steps.run(
         ClusterRights.TO_RESIZE,
-        (opened, named) -> {
-          // Without its StatefulSet, the set could not be chosen.
-          if (!steps.dryRun()) {
-            SavedStatefulSet.createMissing(opened.kube(), opened.namespace(), named, out::println);
-          }
-        },
-        opened -> steps.run(opened, target -> ResizeProcedure.of(target, request), out));
+        // Without its StatefulSet, the set could not be chosen.
+        (at, named) ->
+            SavedStatefulSet.createMissing(at.kube(), at.namespace(), named, streams::println),
+        target -> ResizeProcedure.of(target, request));
   }
 
   private static Quantity size(String text) {

@@ -6,7 +6,6 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.server.ShutdownSignal;
 import io.setkeeper.status.StatusSnapshot;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -31,7 +30,7 @@ import picocli.CommandLine.Option;
       "2:failed; the message says why"
     })
 final class RestoreVerb implements Callable<Integer> {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private SetOption set = new SetOption();
   @Mixin private RestoreImageOption image = new RestoreImageOption();
 
@@ -51,10 +50,6 @@ final class RestoreVerb implements Callable<Integer> {
           "How long to wait for the other members once the data is restored. The default is 1h.")
   private Duration timeout = Duration.ofHours(1);
 
-  RestoreVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     Instant second = RestoreRun.second(to);
@@ -62,18 +57,20 @@ final class RestoreVerb implements Callable<Integer> {
   }
 
   private Integer restore(SetOption.Opened opened, Instant second) throws InterruptedException {
-    RestoreRun run = new RestoreRun(opened, new RestoreRequest(second, false, image.value()), out);
+    RestoreRun run =
+        new RestoreRun(opened, new RestoreRequest(second, false, image.value()), streams.out());
     MongodAccess access = RestoreRun.access(opened);
     MongoSet created = run.run();
     try (ShutdownSignal.Action _ = ShutdownSignal.then("undo", run::delete);
         StatusWatch show =
-            StatusWatch.of(opened.kube(), opened.place(), created, access, false, out)) {
+            StatusWatch.of(opened.kube(), opened.place(), created, access, false, streams.out())) {
       StatusSnapshot healthy = show.untilHealthy(timeout);
       if (healthy.connection().isEmpty()) {
-        out.println(
+        streams.println(
             "For this machine: setkeeper connect -n %s. Inside the cluster:"
                 .formatted(created.namespace()));
-        out.println(UriVerb.inside(created, healthy.pods().stream().map(PodInfo::name).toList()));
+        streams.println(
+            UriVerb.inside(created, healthy.pods().stream().map(PodInfo::name).toList()));
       }
     }
     return ExitCode.OK;

@@ -1,7 +1,6 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.operations.rotate.RotationRequest;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -17,7 +16,6 @@ import picocli.CommandLine.Option;
             + " cert-manager, there is nothing to do.",
     mixinStandardHelpOptions = true)
 final class RotateCertificatesVerb implements Callable<Integer> {
-  private final PrintWriter out;
   @Mixin private RotationOption rotation = new RotationOption();
 
   @Option(
@@ -40,14 +38,9 @@ final class RotateCertificatesVerb implements Callable<Integer> {
               + " stay. Without --certificate, the members trust these in addition.")
   private Optional<Path> ca = Optional.empty();
 
-  RotateCertificatesVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
-    return rotation.run(
-        new RotationRequest.Certificates(read(certificate), read(key), read(ca)), out);
+    return rotation.run(new RotationRequest.Certificates(read(certificate), read(key), read(ca)));
   }
 
   private static Optional<RotationRequest.Content> read(Optional<Path> file) {

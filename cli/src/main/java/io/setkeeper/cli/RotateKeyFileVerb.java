@@ -1,7 +1,6 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.operations.rotate.RotationRequest;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -17,7 +16,6 @@ import picocli.CommandLine.Option;
             + " Secret.",
     mixinStandardHelpOptions = true)
 final class RotateKeyFileVerb implements Callable<Integer> {
-  private final PrintWriter out;
   @Mixin private RotationOption rotation = new RotationOption();
 
   @Option(
@@ -26,13 +24,9 @@ final class RotateKeyFileVerb implements Callable<Integer> {
       description = "A file with the new key. By default, a random one is made.")
   private Optional<Path> keyFile = Optional.empty();
 
-  RotateKeyFileVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
-    return rotation.run(new RotationRequest.KeyFile(keyFile.map(RotateKeyFileVerb::read)), out);
+    return rotation.run(new RotationRequest.KeyFile(keyFile.map(RotateKeyFileVerb::read)));
   }
 
   private static RotationRequest.Content read(Path file) {

@@ -3,7 +3,6 @@ package io.setkeeper.cli;
 import io.setkeeper.operations.rotate.RotationRequest;
 import io.setkeeper.remote.Refusal;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -18,7 +17,6 @@ import picocli.CommandLine.Option;
         "Replaces the password of the sidecars' user (MONGODB_PASSWORD). It is in a Secret.",
     mixinStandardHelpOptions = true)
 final class RotatePasswordVerb implements Callable<Integer> {
-  private final PrintWriter out;
   @Mixin private RotationOption rotation = new RotationOption();
 
   @Option(
@@ -26,14 +24,10 @@ final class RotatePasswordVerb implements Callable<Integer> {
       description = "Reads the new password from standard input. By default, a random one is made.")
   private boolean fromInput;
 
-  RotatePasswordVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     return rotation.run(
-        new RotationRequest.Password(fromInput ? Optional.of(read()) : Optional.empty()), out);
+        new RotationRequest.Password(fromInput ? Optional.of(read()) : Optional.empty()));
   }
 
   private static RotationRequest.Content read() {

@@ -4,21 +4,18 @@ import io.setkeeper.operations.rotate.Rotation;
 import io.setkeeper.operations.rotate.RotationRequest;
 import io.setkeeper.remote.Refusal;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 
 /** The options that all rotations have. */
 final class RotationOption {
-  @Mixin private SetOption set = new SetOption();
+
   @Mixin private StepOptions steps = new StepOptions();
 
   /** Rotates a secret of the chosen set. */
-  int run(RotationRequest request, PrintWriter out) throws InterruptedException {
-    return set.with(
-        ClusterRights.TO_ROTATE,
-        opened -> steps.run(opened, target -> Rotation.of(target, request), out));
+  int run(RotationRequest request) throws InterruptedException {
+    return steps.run(ClusterRights.TO_ROTATE, target -> Rotation.of(target, request));
   }
 
   /**

@@ -4,13 +4,11 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
-import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** {@code setkeeper scale}. */
 @Command(
@@ -21,7 +19,7 @@ import tools.jackson.databind.JsonNode;
     },
     mixinStandardHelpOptions = true)
 final class ScaleVerb implements Callable<Integer> {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private PlaceOption place = new PlaceOption();
 
   @Parameters(paramLabel = "statefulset/NAME", description = "For example statefulset/mongo.")
@@ -30,28 +28,21 @@ final class ScaleVerb implements Callable<Integer> {
   @Option(names = "--replicas", required = true, paramLabel = "N", description = "0 to 50.")
   private int replicas;
 
-  ScaleVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     Replicas.check(replicas);
-    place.with(ClusterRights.TO_SCALE, this::scale);
-    return ExitCode.OK;
+    return place.with(ClusterRights.TO_SCALE, this::scale);
   }
 
-  private Ref scale(PlaceOption.Opened opened) {
+  private int scale(PlaceOption.Opened opened) {
     Ref ref = ObjectArgument.parse(target, Kind.STATEFUL_SET, opened.namespace());
-    JsonNode found =
-        opened.kube().find(ref).orElseThrow(() -> ObjectArgument.missing(opened.kube(), ref));
-    if (MongoSet.of(found).isEmpty()) {
+    if (MongoSet.of(ObjectArgument.require(opened.kube(), ref)).isEmpty()) {
       throw new Refusal(
           "%s in namespace '%s' has no mongod --replSet".formatted(ref, ref.namespace()),
           "Its pods are not members of a replica set: scale it with kubectl");
     }
     opened.kube().scale(ref, replicas);
-    out.println(ref + " scaled");
-    return ref;
+    streams.println(ref + " scaled");
+    return ExitCode.OK;
   }
 }

@@ -48,7 +48,7 @@ final class SetOption {
 
     StatusReader statusReader(MongodAccess access) {
       try {
-        return StatusReader.of(kube, place, set, access);
+        return new StatusReader(kube, place, set, access, InstantSource.system());
       } catch (IllegalArgumentException e) {
         throw Access.unusable(e);
       }

@@ -4,11 +4,11 @@ import io.setkeeper.cli.simulate.Mutants;
 import io.setkeeper.cli.simulate.Order;
 import io.setkeeper.cli.simulate.Simulate;
 import io.setkeeper.remote.Refusal;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
       "2:wrong arguments"
     })
 final class SimulateVerb implements Callable<Integer> {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
 
   @Option(
       names = "--seeds",
@@ -75,18 +75,14 @@ final class SimulateVerb implements Callable<Integer> {
       description = "The output format.")
   private OutputFormat format = OutputFormat.text;
 
-  SimulateVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     if (mutants) {
       refuseWithMutants();
-      return Mutants.run(format == OutputFormat.json, out);
+      return Mutants.run(format == OutputFormat.json, streams.out());
     }
     Order order = Order.of(seeds, first, minutes, trace, report, format == OutputFormat.json);
-    return Simulate.run(order, out);
+    return Simulate.run(order, streams.out());
   }
 
   private void refuseWithMutants() {

@@ -5,19 +5,18 @@ import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The messages with which {@code up} gives up: what is wrong, and what helps. */
 final class StartupFailure {
   private StartupFailure() {}
 
-  /** The message if there is a problem that no waiting solves. */
-  static Optional<Refusal> inVain(List<Problem> problems) {
+  /** Throws the message if there is a problem that no waiting solves. */
+  static void checkNotInVain(List<Problem> problems) {
     List<ProblemText> lasting = ProblemText.of(problems.stream().filter(Problem::lasting).toList());
-    return lasting.stream()
-        .findFirst()
-        .map(first -> new Refusal(first.causeAndLog(), remedy(lasting)));
+    if (!lasting.isEmpty()) {
+      throw new Refusal(lasting.getFirst().causeAndLog(), remedy(lasting));
+    }
   }
 
   /**

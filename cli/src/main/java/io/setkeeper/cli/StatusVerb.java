@@ -8,7 +8,6 @@ import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusJson;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -36,7 +35,7 @@ final class StatusVerb implements Callable<Integer> {
     json
   }
 
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private SetOption set = new SetOption();
 
   @Option(
@@ -50,10 +49,6 @@ final class StatusVerb implements Callable<Integer> {
       description = "Keeps showing the state until Ctrl-C. json: one line for each change.")
   private boolean watch;
 
-  StatusVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     return set.with(ClusterRights.TO_READ, this::show);
@@ -65,23 +60,23 @@ final class StatusVerb implements Callable<Integer> {
       if (watch) {
         watch(observer, snapshot);
       } else if (format == Format.json) {
-        out.println(StatusJson.of(snapshot.status()).toPrettyString());
+        streams.println(StatusJson.of(snapshot.status()).toPrettyString());
       } else {
-        Table.render(snapshot, Colours.NONE).forEach(out::println);
+        Table.render(snapshot, Colours.NONE).forEach(streams::println);
       }
       return snapshot.status().healthy() ? ExitCode.OK : ExitCode.NOT_HEALTHY;
     }
   }
 
   private void watch(StatusReader observer, StatusSnapshot first) throws InterruptedException {
-    Display display = Display.of(first.status().set(), Environment.ofProcess(), out);
+    Display display = new Display(first.status().set(), Environment.ofProcess(), streams.out());
     StatusSnapshot snapshot = first;
     Optional<SetStatus> printed = Optional.empty();
-    while (!out.checkError()) {
+    while (!streams.out().checkError()) {
       if (format == Format.table) {
         display.show(snapshot);
       } else if (!printed.equals(Optional.of(snapshot.status()))) {
-        out.println(StatusJson.of(snapshot.status()));
+        streams.println(StatusJson.of(snapshot.status()));
         printed = Optional.of(snapshot.status());
       }
       Thread.sleep(PAUSE);

@@ -6,7 +6,6 @@ import io.setkeeper.cli.view.StatusOutput;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -35,11 +34,6 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
    *
    * @param verbose whether to show every state that the set goes through
    */
-  static StatusWatch of(Kube kube, Place place, MongoSet set, boolean verbose, PrintWriter out) {
-    return of(kube, place, set, Access.at(place, set, Environment.ofProcess()), verbose, out);
-  }
-
-  /** Does the same with this login and TLS. */
   static StatusWatch of(
       Kube kube, Place place, MongoSet set, MongodAccess access, boolean verbose, PrintWriter out) {
     Environment environment = Environment.ofProcess();
@@ -47,8 +41,8 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
         set,
         new SetOption.Opened(kube, place, set).statusReader(access),
         verbose
-            ? Display.of(set.setName(), environment, out)
-            : StartDisplay.of(set.setName(), environment, out),
+            ? new Display(set.setName(), environment, out)
+            : new StartDisplay(set.setName(), environment, out),
         new Commands(place, set.namespace()));
   }
 
@@ -66,10 +60,7 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
       if (snapshot.status().healthy() || snapshot.wanted() == 0) {
         return snapshot;
       }
-      Optional<Refusal> inVain = StartupFailure.inVain(snapshot.status().problems());
-      if (inVain.isPresent()) {
-        throw inVain.get();
-      }
+      StartupFailure.checkNotInVain(snapshot.status().problems());
       if (!poll.pause()) {
         throw tooLate(snapshot, timeout);
       }

@@ -4,13 +4,18 @@ import io.setkeeper.cli.operation.OperationRunner;
 import io.setkeeper.cli.operation.Wording;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
-import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of a verb that changes a running set in steps. */
+/** The options of a verb that changes a running set in steps, with those that choose the set. */
 final class StepOptions {
+  @Mixin private Streams streams = new Streams();
+  @Mixin private SetOption set = new SetOption();
+
   @Option(names = "--dry-run", description = "Prints the steps, and changes nothing.")
   private boolean dryRun;
 
@@ -22,18 +27,32 @@ final class StepOptions {
   private Duration timeout = Duration.ofMinutes(10);
 
   /**
-   * Runs an operation on a set, or prints its plan.
+   * Runs an operation on the chosen set, or prints its plan.
    *
+   * @param rights the permissions that it needs, for the message if one is missing
    * @return the exit code
    */
-  int run(SetOption.Opened opened, Function<OperationTarget, Operation> of, PrintWriter out)
+  int run(String rights, Function<OperationTarget, Operation> of) throws InterruptedException {
+    return set.with(rights, opened -> run(opened, of));
+  }
+
+  /** Does the same after a change that comes before the choice of the set. A dry run omits it. */
+  int run(
+      String rights,
+      BiConsumer<PlaceOption.Opened, Optional<String>> first,
+      Function<OperationTarget, Operation> of)
+      throws InterruptedException {
+    return dryRun ? run(rights, of) : set.with(rights, first, opened -> run(opened, of));
+  }
+
+  private int run(SetOption.Opened opened, Function<OperationTarget, Operation> of)
       throws InterruptedException {
     OperationRunner runner =
         new OperationRunner(
             new Wording(opened.place(), opened.set()),
             Duration.ofSeconds(1),
             timeout,
-            out::println);
+            streams::println);
     try (Operation operation = of.apply(opened.target())) {
       if (dryRun) {
         runner.printPlan(operation);
@@ -42,9 +61,5 @@ final class StepOptions {
       }
     }
     return ExitCode.OK;
-  }
-
-  boolean dryRun() {
-    return dryRun;
   }
 }

@@ -2,7 +2,6 @@ package io.setkeeper.cli;
 
 import io.setkeeper.operations.tls.TlsRequest;
 import io.setkeeper.operations.tls.TlsSwitch;
-import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,8 +16,7 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 final class TlsOffVerb implements Callable<Integer> {
-  private final PrintWriter out;
-  @Mixin private SetOption set = new SetOption();
+
   @Mixin private StepOptions steps = new StepOptions();
 
   @Option(
@@ -27,15 +25,9 @@ final class TlsOffVerb implements Callable<Integer> {
           "Takes back only --require: clients may connect without TLS, and members go on with it.")
   private boolean forClients;
 
-  TlsOffVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     TlsRequest request = new TlsRequest.Off(forClients);
-    return set.with(
-        ClusterRights.TO_SWITCH_TLS,
-        opened -> steps.run(opened, target -> TlsSwitch.of(target, request), out));
+    return steps.run(ClusterRights.TO_SWITCH_TLS, target -> TlsSwitch.of(target, request));
   }
 }

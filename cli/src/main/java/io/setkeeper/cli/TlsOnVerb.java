@@ -4,7 +4,6 @@ import io.setkeeper.operations.tls.TlsRequest;
 import io.setkeeper.operations.tls.TlsSecret;
 import io.setkeeper.operations.tls.TlsSwitch;
 import io.setkeeper.remote.Refusal;
-import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,8 +20,7 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 final class TlsOnVerb implements Callable<Integer> {
-  private final PrintWriter out;
-  @Mixin private SetOption set = new SetOption();
+
   @Mixin private StepOptions steps = new StepOptions();
 
   @Option(
@@ -61,10 +59,6 @@ final class TlsOnVerb implements Callable<Integer> {
               + " TLS without a certificate of this CA.")
   private boolean anyClient;
 
-  TlsOnVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     if (secret.isEmpty() && (certificate.isPresent() || ca.isPresent())) {
@@ -77,8 +71,6 @@ final class TlsOnVerb implements Callable<Integer> {
                 new TlsSecret(
                     name, certificate.orElse(TlsSecret.CERTIFICATE), ca.orElse(TlsSecret.CA)));
     TlsRequest request = new TlsRequest.On(named, require, anyClient, shutOut);
-    return set.with(
-        ClusterRights.TO_SWITCH_TLS,
-        opened -> steps.run(opened, target -> TlsSwitch.of(target, request), out));
+    return steps.run(ClusterRights.TO_SWITCH_TLS, target -> TlsSwitch.of(target, request));
   }
 }

@@ -3,13 +3,13 @@ package io.setkeeper.cli;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.train.Training;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -22,17 +22,13 @@ import picocli.CommandLine.Option;
     hidden = true,
     description = "Creates the programs' class caches. Called by the build.")
 final class TrainVerb implements Runnable {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
 
   @Option(names = "--built-at", required = true, description = "When the build began.")
   private String builtAt = "";
 
   @Option(names = "--aot", required = true, description = "yes or no")
   private String aot = "";
-
-  TrainVerb(PrintWriter out) {
-    this.out = out;
-  }
 
   @Override
   public void run() {
@@ -41,7 +37,7 @@ final class TrainVerb implements Runnable {
       dist.deleteOldJars();
       if (aot.equals("yes")) {
         Training.runWhereDue(dist)
-            .ifPresent(why -> out.println("setkeeper: warning: no AOT caches: " + why));
+            .ifPresent(why -> streams.println("setkeeper: warning: no AOT caches: " + why));
       } else {
         Training.dropStale(dist);
       }

@@ -2,7 +2,6 @@ package io.setkeeper.cli;
 
 import io.setkeeper.cli.install.Installation;
 import io.setkeeper.remote.Environment;
-import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -12,21 +11,19 @@ import picocli.CommandLine.Mixin;
     description = "Removes what install has copied. Sandboxes and downloads stay.",
     mixinStandardHelpOptions = true)
 final class UninstallVerb implements Runnable {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private PrefixOption prefix = new PrefixOption();
-
-  UninstallVerb(PrintWriter out) {
-    this.out = out;
-  }
 
   @Override
   public void run() {
     Installation installation = prefix.installation();
     installation.remove();
     Environment environment = Environment.ofProcess();
-    out.printf(
-        "setkeeper is removed from %s. What it has written stays: sandboxes in %s, downloads in"
-            + " %s%n",
-        installation.prefix(), environment.stateHome(), environment.cacheHome());
+    streams
+        .out()
+        .printf(
+            "setkeeper is removed from %s. What it has written stays: sandboxes in %s, downloads in"
+                + " %s%n",
+            installation.prefix(), environment.stateHome(), environment.cacheHome());
   }
 }

@@ -62,7 +62,7 @@ record UpServer(ServerProcess process, boolean ours) {
       return new UpServer(running.get(), false);
     }
     MongodProgram program =
-        new MongodChoice(MongodMemory.word(folder, wish.mongod()))
+        new MongodChoice(MongodMemory.word(folder, wish.mongod(), Environment.ofProcess()))
             .announce(Environment.ofProcess(), wish.words()::println);
     MongodMemory.check(folder, program);
     wish.backup().prepare(program);

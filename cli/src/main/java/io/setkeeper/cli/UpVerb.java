@@ -2,7 +2,6 @@ package io.setkeeper.cli;
 
 import io.setkeeper.cli.manifest.Kustomization;
 import io.setkeeper.cli.manifest.SourceReader;
-import io.setkeeper.manifests.template.Container;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
@@ -19,9 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code setkeeper up}. It reads and checks everything and starts the server; {@link UpWorkflow}
@@ -46,8 +43,7 @@ import picocli.CommandLine.Spec;
       "2:failed; the message says why"
     })
 final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
-  private final PrintWriter out;
-  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private Streams streams = new Streams();
   @Mixin private StateOption state = new StateOption();
 
   @Option(
@@ -105,10 +101,6 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
 
   private List<String> command = List.of();
 
-  UpVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public void runs(List<String> after) {
     command = after;
@@ -121,9 +113,9 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
     }
     Dist dist = training.map(Dist.ofProcess()::trainingTo).orElseGet(Dist::ofProcess);
     List<SourceFile> sources = sources(dist);
-    sources.forEach(file -> file.warning().ifPresent(spec.commandLine().getErr()::println));
+    sources.forEach(file -> file.warning().ifPresent(streams.err()::println));
     List<Manifest> manifests =
-        Manifests.of(sources, container -> runs(dist, container), words()::println);
+        Manifests.of(sources, container -> Images.canRun(dist, container), words()::println);
     replicas.ifPresent(number -> Replicas.set(manifests, number));
     backup.addTo(manifests);
     UpServer.Wish wish = new UpServer.Wish(dist, mongod, gluster, backup, words());
@@ -155,7 +147,7 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
 
   /** The output for people. With a command, the standard output belongs to that command. */
   private PrintWriter words() {
-    return command.isEmpty() ? out : spec.commandLine().getErr();
+    return command.isEmpty() ? streams.out() : streams.err();
   }
 
   private List<SourceFile> sources(Dist dist) throws InterruptedException {
@@ -167,9 +159,5 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
     }
     Kustomization.refuse(files);
     return SourceReader.read(files.isEmpty() ? List.of(dist.examples().toString()) : files);
-  }
-
-  private static boolean runs(Dist dist, Container container) {
-    return Images.canRun(dist, container);
   }
 }

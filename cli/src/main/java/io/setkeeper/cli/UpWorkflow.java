@@ -2,8 +2,10 @@ package io.setkeeper.cli;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Creation;
 import io.setkeeper.remote.cluster.Kube;
@@ -101,7 +103,8 @@ record UpWorkflow(
   }
 
   private StatusWatch show(Kube kube, MongoSet set) {
-    return StatusWatch.of(kube, place(), set, verbose, out);
+    MongodAccess access = Access.at(place(), set, Environment.ofProcess());
+    return StatusWatch.of(kube, place(), set, access, verbose, out);
   }
 
   private SandboxPlace place() {

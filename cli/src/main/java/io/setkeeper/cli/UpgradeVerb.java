@@ -9,7 +9,6 @@ import io.setkeeper.operations.upgrade.UpgradeTarget;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.mongod.SandboxPrograms;
-import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,8 +25,8 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 final class UpgradeVerb implements Callable<Integer> {
-  private final PrintWriter out;
-  @Mixin private SetOption set = new SetOption();
+
+  @Mixin private Streams streams = new Streams();
 
   @Option(
       names = "--to",
@@ -62,10 +61,6 @@ final class UpgradeVerb implements Callable<Integer> {
 
   @Mixin private StepOptions steps = new StepOptions();
 
-  UpgradeVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     if (back && (to.isPresent() || finish)) {
@@ -77,8 +72,7 @@ final class UpgradeVerb implements Callable<Integer> {
           "Name the release: --to 8.0; or finish an upgrade: --finish; or return: --back");
     }
     Optional<UpgradeTarget> target = to.map(this::target);
-    return set.with(
-        ClusterRights.TO_UPGRADE, opened -> steps.run(opened, on -> operation(on, target), out));
+    return steps.run(ClusterRights.TO_UPGRADE, on -> operation(on, target));
   }
 
   private UpgradeTarget target(String version) {
@@ -102,7 +96,7 @@ final class UpgradeVerb implements Callable<Integer> {
             target,
             finish,
             on.place() instanceof SandboxPlace sandbox
-                ? new SandboxPrograms(sandbox, mongod, out::println)::provide
+                ? new SandboxPrograms(sandbox, mongod, streams::println)::provide
                 : (_, _) -> {}));
   }
 }

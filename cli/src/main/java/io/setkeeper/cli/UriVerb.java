@@ -1,21 +1,17 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.proxy.ConnectionString;
 import io.setkeeper.proxy.MemberAddress;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.server.SandboxPlace;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code setkeeper uri}. */
 @Command(
@@ -29,7 +25,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 final class UriVerb implements Callable<Integer> {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private SetOption option = new SetOption();
 
   @Option(
@@ -39,25 +35,15 @@ final class UriVerb implements Callable<Integer> {
               + " always so.")
   private boolean internal;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  UriVerb(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
-    out.println(option.with(ClusterRights.TO_NAME_MEMBERS, this::uri));
+    streams.println(option.with(ClusterRights.TO_NAME_MEMBERS, this::uri));
     return ExitCode.OK;
   }
 
   private String uri(SetOption.Opened opened) {
     MongoSet set = opened.set();
-    List<String> pods =
-        opened.kube().list(Kind.POD, set.namespace()).stream()
-            .map(Json::name)
-            .filter(set::owns)
-            .toList();
+    List<String> pods = set.pods(opened.kube()).stream().map(Json::name).toList();
     if (opened.place() instanceof SandboxPlace sandbox) {
       return internal ? inside(set, pods) : outside(sandbox, set, pods);
     }
@@ -69,8 +55,8 @@ final class UriVerb implements Callable<Integer> {
 
   /** Goes to standard error, because scripts read the connection string from standard output. */
   private void hint(MongoSet set) {
-    spec.commandLine()
-        .getErr()
+    streams
+        .err()
         .printf(
             "These names resolve inside the cluster. For this machine: setkeeper connect -n %s"
                 + " statefulset/%s%n",

@@ -1,8 +1,9 @@
 package io.setkeeper.cli.glusterfs;
 
+import io.setkeeper.cli.Streams;
 import io.setkeeper.glusterfs.service.DeleteHook;
-import java.io.PrintWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code setkeeper glusterfs hook}. */
 @Command(
@@ -14,16 +15,10 @@ import picocli.CommandLine.Command;
     },
     mixinStandardHelpOptions = true)
 public final class GlusterfsHook implements Runnable {
-  private final PrintWriter out;
-
-  /** Writes to this output. */
-  public GlusterfsHook(PrintWriter out) {
-    this.out = out;
-  }
+  @Mixin private Streams streams = new Streams();
 
   @Override
   public void run() {
-    out.print(DeleteHook.script());
-    out.flush();
+    streams.print(DeleteHook.script());
   }
 }

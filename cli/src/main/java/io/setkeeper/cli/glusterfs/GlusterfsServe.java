@@ -1,13 +1,13 @@
 package io.setkeeper.cli.glusterfs;
 
 import io.setkeeper.cli.ExitCode;
+import io.setkeeper.cli.Streams;
 import io.setkeeper.glusterfs.service.ServiceSettings;
 import io.setkeeper.glusterfs.service.UnusableSettings;
 import io.setkeeper.glusterfs.service.VolumeService;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.ShutdownSignal;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 public final class GlusterfsServe implements Callable<Integer> {
   private static final String LOG = "org.slf4j.simpleLogger.";
 
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private KeyOption key = new KeyOption();
   @Mixin private GlusterdOption glusterd = new GlusterdOption();
 
@@ -80,11 +80,6 @@ public final class GlusterfsServe implements Callable<Integer> {
           "A machine that gets no new volumes, as gluster pool list names it. May be repeated.")
   private Set<String> excluded = Set.of();
 
-  /** Writes to this output. */
-  public GlusterfsServe(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     showLog();
@@ -93,8 +88,8 @@ public final class GlusterfsServe implements Callable<Integer> {
             listen, own(), folder(), copies, key.key(), excluded, "gluster", glusterd.socket());
     try (VolumeService service = VolumeService.start(settings);
         ShutdownSignal.Action _ = ShutdownSignal.then("stop", service::close)) {
-      out.printf("resturl: \"%s\"%n", service.url());
-      out.println("volumenameprefix: setkeeper");
+      streams.out().printf("resturl: \"%s\"%n", service.url());
+      streams.println("volumenameprefix: setkeeper");
       new CountDownLatch(1).await(); // until the process is asked to end
       return ExitCode.OK;
     } catch (UnusableSettings e) {

@@ -14,7 +14,4 @@ import picocli.CommandLine.Command;
     commandListHeading = "%nVerbs:%n",
     subcommands = {GlusterfsServe.class, GlusterfsVolumes.class, GlusterfsHook.class},
     mixinStandardHelpOptions = true)
-public final class GlusterfsVerb {
-  /** Picocli creates it. */
-  public GlusterfsVerb() {}
-}
+public final class GlusterfsVerb {}

@@ -2,6 +2,7 @@ package io.setkeeper.cli.glusterfs;
 
 import io.setkeeper.cli.ExitCode;
 import io.setkeeper.cli.KubeconfigOption;
+import io.setkeeper.cli.Streams;
 import io.setkeeper.glusterfs.gluster.Gluster;
 import io.setkeeper.glusterfs.gluster.GlusterFailure;
 import io.setkeeper.glusterfs.provisioner.VolumeFailure;
@@ -14,7 +15,6 @@ import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,9 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code setkeeper glusterfs volumes}. */
 @Command(
@@ -39,11 +37,10 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class GlusterfsVolumes implements Callable<Integer> {
-  private final PrintWriter out;
+  @Mixin private Streams streams = new Streams();
   @Mixin private KubeconfigOption kubeconfig = new KubeconfigOption();
   @Mixin private KeyOption key = new KeyOption();
   @Mixin private GlusterdOption glusterd = new GlusterdOption();
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--resturl",
@@ -58,15 +55,10 @@ public final class GlusterfsVolumes implements Callable<Integer> {
       description = "The kubeconfig context of the cluster. The default is the current one.")
   private Optional<String> context = Optional.empty();
 
-  /** Writes to this output. */
-  public GlusterfsVolumes(PrintWriter out) {
-    this.out = out;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     List<Volume> volumes = url.isPresent() ? ofService(url.get()) : ofThisMachine();
-    VolumeTable.render(volumes, persistentVolumes(), Instant.now()).forEach(out::println);
+    VolumeTable.render(volumes, persistentVolumes(), Instant.now()).forEach(streams::println);
     return ExitCode.OK;
   }
 
@@ -109,8 +101,8 @@ public final class GlusterfsVolumes implements Callable<Integer> {
       if (kubeconfig.file().isPresent() || context.isPresent()) {
         throw e;
       }
-      spec.commandLine()
-          .getErr()
+      streams
+          .err()
           .println("The PersistentVolumes are unknown, so no volume is marked: " + e.getMessage());
       return Optional.empty();
     }

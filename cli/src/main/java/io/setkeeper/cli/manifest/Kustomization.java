@@ -45,14 +45,12 @@ public final class Kustomization {
    */
   public static void refuse(List<String> names) {
     for (String name : names) {
-      file(SourceReader.path(name))
-          .ifPresent(
-              file -> {
-                throw new Refusal(
-                    file + " is a kustomization, and -f reads only manifests",
-                    "Render it with -k "
-                        + Optional.ofNullable(file.getParent()).orElse(Path.of(".")));
-              });
+      Optional<Path> file = file(SourceReader.path(name));
+      if (file.isPresent()) {
+        throw new Refusal(
+            file.get() + " is a kustomization, and -f reads only manifests",
+            "Render it with -k " + file.map(Path::getParent).orElse(Path.of(".")));
+      }
     }
   }
 

@@ -2,11 +2,9 @@ package io.setkeeper.cli.simulate;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.simulator.run.Campaign;
-import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * The progress of a campaign. On a terminal, it is one line that is redrawn; elsewhere, one line
@@ -17,24 +15,16 @@ final class CampaignProgress {
   private static final int PARTS = 10;
 
   private final PrintWriter out;
-  private final boolean terminal;
+  private final boolean terminal = Environment.ofProcess().hasTerminal();
   private final Campaign campaign;
   private final long began = System.nanoTime();
   private long drawn = System.nanoTime();
   private long parts;
 
-  private CampaignProgress(PrintWriter out, boolean terminal, Campaign campaign) {
-    this.out = out;
-    this.terminal = terminal;
-    this.campaign = campaign;
-  }
-
   /** The progress of a campaign that has not begun. */
-  static CampaignProgress of(PrintWriter out, Campaign campaign) {
-    boolean terminal =
-        Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
-            && !Environment.ofProcess().get("TERM").orElse("dumb").equals("dumb");
-    return new CampaignProgress(out, terminal, campaign);
+  CampaignProgress(PrintWriter out, Campaign campaign) {
+    this.out = out;
+    this.campaign = campaign;
   }
 
   /** Called after each seed, from any thread. */

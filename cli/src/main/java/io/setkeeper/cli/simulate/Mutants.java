@@ -72,17 +72,13 @@ public final class Mutants {
   private static ArrayNode json(List<Mutation.Verdict> verdicts) {
     ArrayNode array = JsonMapper.shared().createArrayNode();
     for (Mutation.Verdict verdict : verdicts) {
-      var mutant =
-          array
-              .addObject()
-              .put("mutant", verdict.mutant().name())
-              .put("does", verdict.mutant().does())
-              .put("caughtBy", verdict.mutant().caughtBy())
-              .put("seeds", verdict.run());
-      verdict
-          .caught()
-          .ifPresentOrElse(
-              result -> mutant.put("seed", result.seed()), () -> mutant.putNull("seed"));
+      array
+          .addObject()
+          .put("mutant", verdict.mutant().name())
+          .put("does", verdict.mutant().does())
+          .put("caughtBy", verdict.mutant().caughtBy())
+          .put("seeds", verdict.run())
+          .put("seed", verdict.caught().map(result -> result.seed()).orElse(null));
     }
     return array;
   }

@@ -16,7 +16,7 @@ public final class Simulate {
    */
   public static int run(Order order, PrintWriter out) throws InterruptedException {
     Campaign campaign = order.campaign();
-    CampaignProgress progress = CampaignProgress.of(out, campaign);
+    CampaignProgress progress = new CampaignProgress(out, campaign);
     if (!order.json()) {
       out.println("Seeds from %d on".formatted(order.first()));
     }

@@ -2,10 +2,8 @@ package io.setkeeper.cli.view;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.status.StatusSnapshot;
-import java.io.Console;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Optional;
 
 /** The output on which snapshots are shown, one after the other. Used by one thread. */
 public final class Display implements StatusOutput {
@@ -19,32 +17,17 @@ public final class Display implements StatusOutput {
   private List<String> drawn = List.of();
   private StatusSnapshot last;
 
-  private Display(PrintWriter out, boolean redraws, Colours colours, StatusSnapshot last) {
-    this.out = out;
-    this.redraws = redraws;
-    this.colours = colours;
-    this.last = last;
-  }
-
   /**
    * A display for the process's output. On a terminal, it redraws a table; elsewhere, it writes a
    * line for each change.
    *
    * @param set the replica set's name
    */
-  public static Display of(String set, Environment environment, PrintWriter out) {
-    boolean terminal = isTerminal(environment);
-    return new Display(
-        out,
-        terminal,
-        terminal ? Colours.of(environment) : Colours.NONE,
-        StatusSnapshot.blank(set));
-  }
-
-  /** Whether the process's output is a terminal that can move its cursor. */
-  static boolean isTerminal(Environment environment) {
-    return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
-        && !environment.get("TERM").orElse("dumb").equals("dumb");
+  public Display(String set, Environment environment, PrintWriter out) {
+    this.out = out;
+    this.redraws = environment.hasTerminal();
+    this.colours = redraws ? Colours.of(environment) : Colours.NONE;
+    this.last = StatusSnapshot.blank(set);
   }
 
   @Override
@@ -56,11 +39,6 @@ public final class Display implements StatusOutput {
     }
     last = now;
     out.flush();
-  }
-
-  /** The snapshot that was shown last. */
-  public StatusSnapshot last() {
-    return last;
   }
 
   private void redraw(List<String> lines) {

@@ -19,22 +19,15 @@ public final class StartDisplay implements StatusOutput {
   private final Milestones milestones;
   private boolean waits;
 
-  private StartDisplay(PrintWriter out, boolean terminal, Milestones milestones) {
-    this.out = out;
-    this.terminal = terminal;
-    this.milestones = milestones;
-  }
-
   /**
    * A display for the process's output.
    *
    * @param set the replica set's name
    */
-  public static StartDisplay of(String set, Environment environment, PrintWriter out) {
-    return new StartDisplay(
-        out,
-        Display.isTerminal(environment),
-        new Milestones(StatusSnapshot.blank(set), Instant.now()));
+  public StartDisplay(String set, Environment environment, PrintWriter out) {
+    this.out = out;
+    this.terminal = environment.hasTerminal();
+    this.milestones = new Milestones(StatusSnapshot.blank(set), Instant.now());
   }
 
   @Override

@@ -19,9 +19,9 @@ class ChangesTest {
   private static final String URI = "mongodb://127.0.0.1:27117/?replicaSet=rs0";
 
   private static PodInfo pod(String status, int ready) {
-    PodInfo.Container one = new PodInfo.Container("mongo", OptionalLong.of(7), 0, "", "");
-    PodInfo.Container two = new PodInfo.Container("mongo-sidecar", OptionalLong.of(8), 0, "", "");
-    return new PodInfo("mongo-0", ready, status, "127.1.1.10", "", List.of(one, two));
+    PodInfo.Container one = new PodInfo.Container("mongo", OptionalLong.of(7), 0, "");
+    PodInfo.Container two = new PodInfo.Container("mongo-sidecar", OptionalLong.of(8), 0, "");
+    return new PodInfo("mongo-0", ready, status, List.of(one, two));
   }
 
   private static StatusSnapshot snapshot(String state, boolean whole, String... issues) {
@@ -39,7 +39,8 @@ class ChangesTest {
             new SetStatus.Keeping(Optional.of("mongo-0"), "", ""),
             List.of(),
             new MongodVersion(List.of("8.0.4"), false),
-            List.of());
+            List.of(),
+            Optional.empty());
     return new StatusSnapshot(
         1, List.of(pod("Running", 2)), Map.of("data-mongo-0", "Bound"), status, Optional.of(URI));
   }

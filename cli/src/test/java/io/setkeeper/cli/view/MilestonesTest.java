@@ -23,9 +23,8 @@ class MilestonesTest {
 
   /** A pod with one container, in a set whose sidecar has published a decision. */
   private static StatusSnapshot snapshot(boolean ready, boolean whole, String decision) {
-    PodInfo.Container mongod = new PodInfo.Container("mongo", OptionalLong.of(7), 0, "", "");
-    PodInfo pod =
-        new PodInfo("mongo-0", ready ? 1 : 0, "Running", "127.1.1.10", "", List.of(mongod));
+    PodInfo.Container mongod = new PodInfo.Container("mongo", OptionalLong.of(7), 0, "");
+    PodInfo pod = new PodInfo("mongo-0", ready ? 1 : 0, "Running", List.of(mongod));
     SetStatus status =
         new SetStatus(
             "rs0",
@@ -37,7 +36,8 @@ class MilestonesTest {
             new SetStatus.Keeping(Optional.empty(), decision, ""),
             List.of(),
             MongodVersion.UNKNOWN,
-            List.of());
+            List.of(),
+            Optional.empty());
     return new StatusSnapshot(1, List.of(pod), Map.of(), status, Optional.of(URI));
   }
 

@@ -1,18 +1,20 @@
 package io.setkeeper.operations;
 
-import io.setkeeper.core.plan.StuckPod;
-import tools.jackson.databind.JsonNode;
 import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -24,19 +26,19 @@ import tools.jackson.databind.node.ObjectNode;
  * @param podObjects the pods as the API server has them
  */
 public record ObservedSet(
-    ObjectNode statefulSet, String container, Snapshot snapshot, SetStatus status, List<JsonNode> podObjects) {
-
-  /** The state of a set whose pods were not read. */
-  public ObservedSet(ObjectNode statefulSet, String container, Snapshot snapshot, SetStatus status) {
-    this(statefulSet, container, snapshot, status, List.of());
-  }
+    ObjectNode statefulSet,
+    String container,
+    Snapshot snapshot,
+    SetStatus status,
+    List<JsonNode> podObjects) {
 
   /** The state as the plan needs it. */
   public SetState forPlan() {
     return new SetState(
         rollOut(),
         versions(),
-        status.healthy() ? Optional.empty() : Optional.of(status.obstacle()), stuck());
+        status.healthy() ? Optional.empty() : Optional.of(status.obstacle()),
+        stuck());
   }
 
   /** The primary's release and the FCV; empty without a primary, or without a login. */
@@ -67,7 +69,12 @@ public record ObservedSet(
 
   /** The number of pods that the StatefulSet wants. */
   public int pods() {
-    return Fields.number(statefulSet, 1, "spec", "replicas");
+    return view().replicas();
+  }
+
+  /** The view of the StatefulSet. */
+  public StatefulSetObject view() {
+    return new StatefulSetObject(statefulSet);
   }
 
   /**
@@ -76,11 +83,9 @@ public record ObservedSet(
    * pods of the newest revision count, too.
    */
   private Optional<SetState.RollOut> rollOut() {
-    boolean isSeen = isSeenByController();
-    int updated = Fields.number(statefulSet, 0, "status", "updatedReplicas");
-    if (isSeen
-        && revision("currentRevision").equals(revision("updateRevision"))
-        && updated >= pods()) {
+    boolean isSeen = view().isSeenByController();
+    int updated = view().updatedReplicas();
+    if (isSeen && view().currentRevision().equals(view().updateRevision()) && updated >= pods()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -89,45 +94,29 @@ public record ObservedSet(
 
   private Optional<StuckPod> stuck() {
     List<JsonNode> unready =
-        podObjects.stream().filter(this::owns).filter(pod -> Json.terminating(pod) || !isReady(pod)).toList();
-    return unready.size() == 1 && isSeenByController()
+        podObjects.stream()
+            .filter(view()::owns)
+            .filter(pod -> Json.terminating(pod) || !new PodObject(pod).isReady())
+            .toList();
+    return unready.size() == 1 && view().isSeenByController()
         ? Optional.of(stuck(unready.getFirst()))
         : Optional.empty();
   }
 
   private StuckPod stuck(JsonNode pod) {
-    String revision = Json.text(pod, "metadata", "labels", "controller-revision-hash");
+    String revision = new PodObject(pod).revision();
     StuckPod.Template template =
-        revision.equals(revision("updateRevision"))
+        revision.equals(view().updateRevision())
             ? StuckPod.Template.PRESENT
-            : revision.equals(revision("currentRevision"))
+            : revision.equals(view().currentRevision())
                 ? StuckPod.Template.FORMER
                 : StuckPod.Template.GIVEN_UP;
-    return new StuckPod(Json.name(pod), template, Json.terminating(pod), !status.problems().isEmpty());
-  }
-
-  private boolean owns(JsonNode pod) {
-    return Fields.objects(pod, "metadata", "ownerReferences").stream()
-        .anyMatch(owner -> Json.text(owner, "uid").equals(Json.uid(statefulSet)));
-  }
-
-  private static boolean isReady(JsonNode pod) {
-    return Fields.objects(pod, "status", "conditions").stream()
-        .anyMatch(c -> Json.text(c, "type").equals("Ready") && Json.text(c, "status").equals("True"));
-  }
-
-  /** Whether the revisions in the status are those of the present template. */
-  public boolean isSeenByController() {
-    return Fields.number(statefulSet, 0, "status", "observedGeneration")
-        >= Fields.number(statefulSet, 0, "metadata", "generation");
+    return new StuckPod(
+        Json.name(pod), template, Json.terminating(pod), !status.problems().isEmpty());
   }
 
   private Optional<String> halted() {
     List<Problem> lasting = status.problems().stream().filter(Problem::lasting).toList();
     return ProblemText.of(lasting).stream().map(ProblemText::causeAndLog).findFirst();
-  }
-
-  public String revision(String which) {
-    return Json.text(statefulSet, "status", which);
   }
 }

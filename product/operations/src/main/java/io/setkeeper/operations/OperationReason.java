@@ -9,6 +9,7 @@ public enum OperationReason implements StepReason.Code {
   POD_DELETED("pod"),
   RUN_AGAIN(""),
   NOTHING_TO_DO(""),
+  SET_STAYS(""),
   MANUAL_UPDATE_STRATEGY(""),
   NO_SIDECAR(""),
   ONE_VOTER(""),

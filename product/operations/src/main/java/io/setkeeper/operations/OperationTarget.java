@@ -1,13 +1,11 @@
 package io.setkeeper.operations;
 
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.StatusReader;
 import java.time.InstantSource;
 import java.util.function.Supplier;
@@ -31,7 +29,7 @@ public record OperationTarget(
    * @throws IllegalArgumentException if a file that {@code access} names is not valid
    */
   public SetClient open(MongodAccess access) {
-    return new SetClient(kube, place, set, StatusReader.of(kube, place, set, access, clock));
+    return new SetClient(kube, set, new StatusReader(kube, place, set, access, clock));
   }
 
   /** Opens a client of the set with settings that are the user's. */
@@ -43,16 +41,12 @@ public record OperationTarget(
     }
   }
 
-  public Ref statefulSet() {
-    return Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name());
-  }
-
   public StatefulSetPatches patches() {
-    return new StatefulSetPatches(kube, statefulSet());
+    return new StatefulSetPatches(kube, set.ref());
   }
 
   /** Reads the pod template, with mongod's config file if that is in a ConfigMap. */
   public PodTemplate template() {
-    return MongoSet.template(kube, kube.find(statefulSet()).orElseThrow(set::gone));
+    return MongoSet.template(kube, kube.find(set.ref()).orElseThrow(set::gone));
   }
 }

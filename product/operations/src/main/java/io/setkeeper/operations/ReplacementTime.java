@@ -1,9 +1,8 @@
 package io.setkeeper.operations;
 
-import io.setkeeper.manifests.json.Fields;
-import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,14 +30,7 @@ public final class ReplacementTime {
 
   /** The time from a pod's creation until it was ready, as of the last time that it got ready. */
   private static Stream<Duration> start(JsonNode pod) {
-    return Fields.objects(pod, "status", "conditions").stream()
-        .filter(c -> Json.text(c, "type").equals("Ready") && Json.text(c, "status").equals("True"))
-        .map(c -> Json.text(c, "lastTransitionTime"))
-        .filter(ready -> !ready.isEmpty())
-        .map(
-            ready ->
-                Duration.between(
-                    Instant.parse(Json.text(pod, "metadata", "creationTimestamp")),
-                    Instant.parse(ready)));
+    return new PodObject(pod)
+        .readySince().stream().map(ready -> Duration.between(Meta.created(pod), ready));
   }
 }

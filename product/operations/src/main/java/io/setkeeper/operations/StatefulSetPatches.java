@@ -1,7 +1,7 @@
 package io.setkeeper.operations;
 
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.Map;
@@ -39,10 +39,8 @@ public record StatefulSetPatches(Kube kube, Ref statefulSet) {
   }
 
   private static ObjectNode patch(ObservedSet seen, Map<String, Optional<String>> annotations) {
-    ObjectNode patch = Json.object();
-    ObjectNode metadata = patch.putObject("metadata");
-    metadata.put("resourceVersion", Json.text(seen.statefulSet(), "metadata", "resourceVersion"));
-    ObjectNode values = metadata.putObject("annotations");
+    ObjectNode patch = Kube.patchOf(seen.statefulSet());
+    ObjectNode values = Json.with(patch, "metadata", "annotations");
     annotations.forEach((name, value) -> values.put(name, value.orElse(null)));
     return patch;
   }

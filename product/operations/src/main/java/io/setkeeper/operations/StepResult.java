@@ -3,6 +3,7 @@ package io.setkeeper.operations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.remote.Refusal;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** The result of one {@link Operation#step}. */
 public sealed interface StepResult {
@@ -46,6 +47,19 @@ public sealed interface StepResult {
     /** What was asked for can't be done with this set. */
     public static Blocked refused(StepReason why) {
       return new Blocked(why, false, List.of());
+    }
+
+    /**
+     * A step can't begin, and the set stays as it is.
+     *
+     * @param obstacles not empty; all but the first are the advice
+     * @param why makes the reason from the first obstacle
+     */
+    public static Blocked before(List<StepReason> obstacles, UnaryOperator<StepReason> why) {
+      List<StepReason> others = obstacles.subList(1, obstacles.size());
+      List<StepReason> advice =
+          others.isEmpty() ? List.of(OperationReason.SET_STAYS.with()) : others;
+      return new Blocked(why.apply(obstacles.getFirst()), false, advice);
     }
 
     /** The client of the set has its own errors, such as a StatefulSet that is gone. */

@@ -2,6 +2,7 @@ package io.setkeeper.remote;
 
 import io.setkeeper.server.StateFolder;
 import io.setkeeper.system.SearchPath;
+import java.io.Console;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,12 @@ public record Environment(Map<String, String> variables) {
   /** The value of a variable that is set and not empty. */
   public Optional<String> get(String name) {
     return Optional.ofNullable(variables.get(name)).filter(value -> !value.isEmpty());
+  }
+
+  /** Whether the process's output is a terminal that can move its cursor. */
+  public boolean hasTerminal() {
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
+        && !get("TERM").orElse("dumb").equals("dumb");
   }
 
   /** The first program of this name on the PATH. */

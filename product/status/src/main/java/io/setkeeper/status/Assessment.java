@@ -51,7 +51,8 @@ public final class Assessment {
         new SetStatus.Keeping(primary, decision.reason().what(), decision.reason().why()),
         processes(pods, rss),
         MongodVersion.UNKNOWN,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private static List<SetStatus.MemberStatus> members(Snapshot snapshot, Mongod.InSet seen) {

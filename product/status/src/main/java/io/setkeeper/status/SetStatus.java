@@ -40,32 +40,6 @@ public record SetStatus(
     problems = List.copyOf(problems);
   }
 
-  /** The status of a set without backups. */
-  public SetStatus(
-      String set,
-      boolean whole,
-      List<String> issues,
-      Optional<String> primary,
-      Optional<ConfigVersion> config,
-      List<MemberStatus> members,
-      Keeping keeper,
-      List<PodProcess> processes,
-      MongodVersion mongodb,
-      List<Problem> problems) {
-    this(
-        set,
-        whole,
-        issues,
-        primary,
-        config,
-        members,
-        keeper,
-        processes,
-        mongodb,
-        problems,
-        Optional.empty());
-  }
-
   /** The status of a set of which only the name is known. */
   public static SetStatus unknown(String set) {
     return new SetStatus(
@@ -78,7 +52,8 @@ public record SetStatus(
         new Keeping(Optional.empty(), "", ""),
         List.of(),
         MongodVersion.UNKNOWN,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** The same status, with the version of MongoDB. */

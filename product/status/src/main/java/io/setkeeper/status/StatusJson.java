@@ -3,7 +3,6 @@ package io.setkeeper.status;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.status.problem.ProblemJson;
-import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,7 +21,7 @@ public final class StatusJson {
     json.put("healthy", status.healthy());
     var issues = json.putArray("issues");
     status.issues().forEach(issues::add);
-    put(json, "primary", status.primary());
+    json.put("primary", status.primary().orElse(null));
     ObjectNode config = json.putObject("config");
     status
         .config()
@@ -32,7 +31,7 @@ public final class StatusJson {
     var members = json.putArray("members");
     status.members().forEach(member -> put(members.addObject(), member));
     ObjectNode keeper = json.putObject("keeper");
-    put(keeper, "writer", status.keeper().writer());
+    keeper.put("writer", status.keeper().writer().orElse(null));
     keeper.put("decision", status.keeper().decision());
     keeper.put("reason", status.keeper().reason());
     var processes = json.putArray("processes");
@@ -79,7 +78,7 @@ public final class StatusJson {
   private static void put(ObjectNode json, SetStatus.MemberStatus member) {
     json.put("id", member.id());
     json.put("host", member.host());
-    put(json, "pod", member.pod());
+    json.put("pod", member.pod().orElse(null));
     json.put("state", member.state());
     json.put("votes", member.votes());
     json.put("priority", member.priority());
@@ -93,10 +92,6 @@ public final class StatusJson {
     json.put("pid", process.pid());
     put(json, "rssMiB", process.rssMiB());
     json.put("restarts", process.restarts());
-  }
-
-  private static void put(ObjectNode json, String field, Optional<String> value) {
-    value.ifPresentOrElse(text -> json.put(field, text), () -> json.putNull(field));
   }
 
   private static void put(ObjectNode json, String field, OptionalLong value) {

@@ -17,7 +17,6 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.problem.LoginProblem;
@@ -41,45 +40,31 @@ public final class StatusReader implements AutoCloseable {
   private final InstantSource clock;
   private Optional<Snapshot> last = Optional.empty();
 
-  private StatusReader(
-      Kube kube, Place place, MongoSet set, SetReader reader, InstantSource clock) {
-    this.clock = clock;
-    this.problems = new ProblemReader(kube, place, set.namespace());
-    this.kube = kube;
-    this.place = place;
-    this.set = set;
-    this.reader = reader;
-  }
-
   /**
    * Opens a reader. It sends no request to the members yet.
    *
    * @param set an existing set
    * @param access the login and TLS settings for the mongods
    */
-  public static StatusReader of(Kube kube, Place place, MongoSet set, MongodAccess access) {
-    return of(kube, place, set, access, InstantSource.system());
-  }
-
-  /** Does the same with another clock. */
-  public static StatusReader of(
+  public StatusReader(
       Kube kube, Place place, MongoSet set, MongodAccess access, InstantSource clock) {
-    return new StatusReader(kube, place, set, SetReader.open(kube, place, set, access), clock);
+    this.kube = kube;
+    this.place = place;
+    this.set = set;
+    this.reader = SetReader.open(kube, place, set, access);
+    this.problems = new ProblemReader(kube, place, set.namespace());
+    this.clock = clock;
   }
 
   /** Reads the present state. This takes seconds if a member does not answer. */
   public StatusSnapshot read() {
-    List<JsonNode> own =
-        kube.list(Kind.POD, set.namespace()).stream()
-            .filter(pod -> set.owns(Json.name(pod)))
-            .toList();
+    List<JsonNode> own = set.pods(kube);
     List<PodInfo> pods = own.stream().map(PodInfo::of).sorted(PodInfo.BY_ORDINAL).toList();
     Map<String, String> claims =
         kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()).stream()
             .filter(claim -> set.ownsClaim(Json.name(claim)))
             .collect(toUnmodifiableMap(Json::name, c -> Json.text(c, "status", "phase")));
-    Optional<? extends JsonNode> statefulSet =
-        kube.find(Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name()));
+    Optional<? extends JsonNode> statefulSet = kube.find(set.ref());
     int wanted = statefulSet.map(it -> new StatefulSetObject(it).replicas()).orElse(0);
     Snapshot snapshot = reader.requireSnapshot();
     last = Optional.of(snapshot);

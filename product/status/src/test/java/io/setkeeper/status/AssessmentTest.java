@@ -170,9 +170,8 @@ class AssessmentTest {
   }
 
   private static PodInfo info(int ordinal, int ready) {
-    PodInfo.Container mongo = new PodInfo.Container("mongo", OptionalLong.empty(), 0, "", "");
-    PodInfo.Container keeper = new PodInfo.Container("keeper", OptionalLong.empty(), 0, "", "");
-    return new PodInfo(
-        "db-" + ordinal, ready, "Running", "10.0.0." + ordinal, "", List.of(mongo, keeper));
+    PodInfo.Container mongo = new PodInfo.Container("mongo", OptionalLong.empty(), 0, "");
+    PodInfo.Container keeper = new PodInfo.Container("keeper", OptionalLong.empty(), 0, "");
+    return new PodInfo("db-" + ordinal, ready, "Running", List.of(mongo, keeper));
   }
 }

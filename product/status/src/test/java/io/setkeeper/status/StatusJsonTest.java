@@ -36,7 +36,8 @@ class StatusJsonTest {
             new SetStatus.Keeping(Optional.of("mongo-0"), "Nothing to do", "all well"),
             List.of(new SetStatus.PodProcess("mongo-0", "mongo", 42, OptionalLong.of(130), 0)),
             new MongodVersion(List.of("8.0.4"), false),
-            List.of());
+            List.of(),
+            Optional.empty());
 
     assertThat(StatusJson.of(status).toString())
         .isEqualTo(
@@ -72,7 +73,8 @@ class StatusJsonTest {
             new SetStatus.Keeping(Optional.empty(), "", ""),
             List.of(),
             MongodVersion.UNKNOWN,
-            List.of());
+            List.of(),
+            Optional.empty());
 
     assertThat(StatusJson.of(status).toString())
         .contains(

@@ -17,14 +17,7 @@ import java.util.Optional;
  *
  * <p>A sandbox that has begun with it goes on with it: its data is in there.
  */
-final class GlusterStorage implements VolumeStorage {
-  private final PrivateGluster gluster;
-  private final Path volumes;
-
-  private GlusterStorage(PrivateGluster gluster, Path volumes) {
-    this.gluster = gluster;
-    this.volumes = volumes;
-  }
+record GlusterStorage(PrivateGluster gluster, Path volumes) implements VolumeStorage {
 
   /**
    * The storage of a sandbox, if it has one.

@@ -1,13 +1,11 @@
 package io.setkeeper.server;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.TlsSettings;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Ref;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -22,13 +20,12 @@ public record PodTls(StateFolder state, String namespace, PodTemplate template) 
   /** The settings for all mongods of a set, from the first pod that has the files. */
   public static Optional<TlsSettings> of(StateFolder state, MongoSet set) {
     try (Kube kube = Kube.open(state.kubeconfig())) {
-      return kube.find(Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name()))
+      return kube.find(set.ref())
           .map(found -> new PodTls(state, set.namespace(), MongoSet.template(kube, found)))
           .flatMap(
               tls ->
-                  kube.list(Kind.POD, set.namespace()).stream()
+                  set.pods(kube).stream()
                       .map(Json::name)
-                      .filter(set::owns)
                       .flatMap(pod -> tls.settings(pod).stream())
                       .filter(files -> files.ca().filter(Files::exists).isPresent())
                       .findFirst());

@@ -42,24 +42,17 @@ final class ProxyUpdater implements AutoCloseable {
 
   private final Thread thread;
 
-  private ProxyUpdater(ObjectStore store, Watch watch, ReplicaSetProxy proxies, StateFolder state) {
-    this.store = store;
-    this.watch = watch;
-    this.proxies = proxies;
-    this.state = state;
-    this.thread = Thread.ofVirtual().name("proxies").unstarted(this::follow);
-  }
-
   /**
    * Starts an updater, which runs until it is closed.
    *
    * @param state the sandbox's folder, with the file for the proxies' ports
    */
-  static ProxyUpdater start(ObjectStore store, ReplicaSetProxy proxies, StateFolder state) {
-    Watch watch = store.watch(Kinds.POD, "", Selector.ALL, OptionalLong.empty());
-    ProxyUpdater updater = new ProxyUpdater(store, watch, proxies, state);
-    updater.thread.start();
-    return updater;
+  ProxyUpdater(ObjectStore store, ReplicaSetProxy proxies, StateFolder state) {
+    this.store = store;
+    this.watch = store.watch(Kinds.POD, "", Selector.ALL, OptionalLong.empty());
+    this.proxies = proxies;
+    this.state = state;
+    this.thread = Thread.ofVirtual().name("proxies").start(this::follow);
   }
 
   private void follow() {

@@ -50,7 +50,7 @@ public final class SandboxServer {
             Clock.systemUTC());
     try (Sandbox sandbox = Sandbox.start(settings);
         ReplicaSetProxy proxies = new ReplicaSetProxy(FIRST_PORT, ProxyFile.read(state.proxies()));
-        ProxyUpdater _ = ProxyUpdater.start(sandbox.store(), proxies, state)) {
+        ProxyUpdater _ = new ProxyUpdater(sandbox.store(), proxies, state)) {
       MongodMemory.write(state, mongod);
       AtomicFile.write(state.ready(), ProcessHandle.current().pid() + "\n");
       stopRequested.await();

@@ -147,19 +147,16 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
       }
       Files.deleteIfExists(state.ready());
       Files.writeString(state.serverLog(), "");
-    } catch (FileSystemException e) {
+    } catch (IOException e) {
       String why =
           switch (e) {
             case AccessDeniedException _ -> "no permission";
             case FileAlreadyExistsException _ -> "there is a file of that name";
-            default -> reason(e);
+            case FileSystemException other -> reason(other);
+            default -> String.valueOf(e.getMessage());
           };
       throw new Refusal(
           "Can't write to the sandbox's folder %s: %s".formatted(state.path(), why),
-          "Make room there, or name another folder: --state DIR");
-    } catch (IOException e) {
-      throw new Refusal(
-          "Can't write to the sandbox's folder %s: %s".formatted(state.path(), e.getMessage()),
           "Make room there, or name another folder: --state DIR");
     }
   }

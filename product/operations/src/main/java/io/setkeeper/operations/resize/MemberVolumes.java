@@ -8,7 +8,6 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
-import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.ObservedSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +46,7 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
   }
 
   private IntStream ordinals() {
-    int start = new StatefulSetObject(set.statefulSet()).firstOrdinal();
+    int start = set.view().firstOrdinal();
     return IntStream.range(start, start + set.pods());
   }
 

@@ -2,9 +2,9 @@ package io.setkeeper.operations.resize;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.cluster.Kube;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -67,8 +67,7 @@ final class NewStatefulSet {
   private static void replace(ObjectNode metadata, String list, List<JsonNode> elements) {
     metadata.remove(list);
     if (!elements.isEmpty()) {
-      ArrayNode kept = metadata.putArray(list);
-      elements.forEach(kept::add);
+      metadata.putArray(list).addAll(elements);
     }
   }
 
@@ -85,11 +84,8 @@ final class NewStatefulSet {
 
   /** The patch with which the deletion of a StatefulSet deletes no claims. */
   static ObjectNode releasing(JsonNode live) {
-    ObjectNode patch = Json.object();
-    ObjectNode metadata = patch.putObject("metadata");
-    metadata.put("resourceVersion", Json.text(live, "metadata", "resourceVersion"));
-    metadata
-        .putObject("annotations")
+    ObjectNode patch = Kube.patchOf(live);
+    Json.with(patch, "metadata", "annotations")
         .put(WHEN_DELETED, Json.text(live, "spec", POLICY, "whenDeleted"));
     patch.putObject("spec").putObject(POLICY).put("whenDeleted", "Retain");
     return patch;

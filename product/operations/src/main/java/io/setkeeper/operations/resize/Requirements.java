@@ -6,7 +6,6 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.rule.ClaimClasses;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.RollOutChecks;
@@ -78,7 +77,7 @@ record Requirements(
         .storageClass()
         .filter(name -> storageClass.apply(name).isEmpty())
         .ifPresent(name -> found.add(VolumeReason.UNKNOWN_CLASS.with(name)));
-    if (new StatefulSetObject(volumes.set().statefulSet()).claimTemplates().size() > 1) {
+    if (volumes.set().view().claimTemplates().size() > 1) {
       found.add(VolumeReason.SEVERAL_VOLUMES.with());
     }
     members().ifPresent(found::add);

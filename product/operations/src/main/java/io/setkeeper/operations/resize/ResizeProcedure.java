@@ -39,7 +39,7 @@ public final class ResizeProcedure implements Procedure {
     this.target = target;
     this.request = request;
     this.client = target.openAsUser(target.access());
-    this.recreation = new StatefulSetRecreation(target.kube(), target.statefulSet(), request);
+    this.recreation = new StatefulSetRecreation(target.kube(), target.set().ref(), request);
   }
 
   /** The operation that gives the members the requested volumes. */

@@ -215,11 +215,8 @@ final class StatefulSetRecreation {
     if (managers.isEmpty()) {
       return;
     }
-    ObjectNode patch = Json.object();
-    patch
-        .putObject("metadata")
-        .put("resourceVersion", Json.text(live, "metadata", "resourceVersion"))
-        .set("managedFields", managers.deepCopy());
+    ObjectNode patch = Kube.patchOf(live);
+    Json.with(patch, "metadata").set("managedFields", managers.deepCopy());
     try {
       kube.patch(statefulSet, patch);
     } catch (ApiRefusal e) {

@@ -7,6 +7,7 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.ProblemReader;
 import tools.jackson.databind.JsonNode;
@@ -36,10 +37,7 @@ record VolumeGrowth(OperationTarget target, MemberVolumes volumes, ResizeRequest
   }
 
   private void ask(JsonNode claim, Quantity size) {
-    ObjectNode patch = Json.object();
-    patch
-        .putObject("metadata")
-        .put("resourceVersion", Json.text(claim, "metadata", "resourceVersion"));
+    ObjectNode patch = Kube.patchOf(claim);
     Json.with(patch, "spec", "resources", "requests").put("storage", size.text());
     Ref ref = Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, target.set().namespace(), Json.name(claim));
     try {

@@ -3,7 +3,6 @@ package io.setkeeper.operations.resize;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
@@ -57,13 +56,7 @@ record VolumeRenewal(StatefulSetPatches patches, MemberVolumes volumes) {
 
   /** Asks whether the API server would create the new claim, before the old one is deleted. */
   private void askForClaim(JsonNode statefulSet, JsonNode old) {
-    ObjectNode claim =
-        new StatefulSetObject(statefulSet)
-            .claimTemplates().stream()
-                .filter(template -> Json.name(template).equals(volumes.wanted().template()))
-                .findFirst()
-                .orElseThrow()
-                .deepCopy();
+    ObjectNode claim = volumes.wanted().in(statefulSet).orElseThrow().deepCopy();
     claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim").remove("status");
     String name = Json.name(old) + "-trial";
     Json.with(claim, "metadata").put("name", name).put("namespace", Json.namespace(old));

@@ -63,7 +63,8 @@ record WantedVolume(String template, Quantity size, Optional<String> storageClas
         });
   }
 
-  private Optional<ObjectNode> in(JsonNode statefulSet) {
+  /** The claim template in a StatefulSet. */
+  Optional<ObjectNode> in(JsonNode statefulSet) {
     return new StatefulSetObject(statefulSet)
         .claimTemplates().stream().filter(claim -> Json.name(claim).equals(template)).findFirst();
   }

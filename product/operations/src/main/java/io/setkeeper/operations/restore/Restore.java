@@ -62,7 +62,7 @@ public final class Restore {
   /** Checks the original, and changes nothing. The result is begun or blocked. */
   public StepResult start() {
     try {
-      ObjectNode found = kube.find(target.statefulSet()).orElseThrow(target.set()::gone);
+      ObjectNode found = kube.find(target.set().ref()).orElseThrow(target.set()::gone);
       Optional<StepReason> obstacle = obstacle(found);
       if (obstacle.isPresent()) {
         return StepResult.Blocked.refused(obstacle.get());

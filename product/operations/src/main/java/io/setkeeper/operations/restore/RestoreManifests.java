@@ -4,6 +4,7 @@ import io.setkeeper.backup.agent.Settings;
 import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -190,11 +191,10 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
         Fields.objects(pod, "initContainers").stream()
             .collect(
                 Collectors.partitioningBy(c -> Json.text(c, "restartPolicy").equals("Always")));
-    ArrayNode all = Json.array();
-    isSidecar.getOrDefault(false, List.of()).forEach(all::add);
-    all.add(restore);
-    isSidecar.getOrDefault(true, List.of()).forEach(all::add);
-    return all;
+    return Json.array()
+        .addAll(isSidecar.getOrDefault(false, List.of()))
+        .add(restore)
+        .addAll(isSidecar.getOrDefault(true, List.of()));
   }
 
   /** The certificates have the names of the original's members. */
@@ -268,12 +268,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     return others.stream()
         .filter(RestoreManifests::isNamespace)
         .findFirst()
-        .orElseGet(
-            () -> {
-              ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
-              object.putObject("metadata").put("name", namespace);
-              return manifest(Kind.NAMESPACE, object);
-            });
+        .orElseGet(() -> manifest(Kind.NAMESPACE, Meta.create("v1", "Namespace", "", namespace)));
   }
 
   private static boolean isNamespace(Manifest manifest) {

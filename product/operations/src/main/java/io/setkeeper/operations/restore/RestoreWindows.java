@@ -2,8 +2,6 @@ package io.setkeeper.operations.restore;
 
 import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.backup.report.ReportText;
-import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.OperationTarget;
@@ -31,10 +29,7 @@ record RestoreWindows(OperationTarget target, Environment environment, ZoneId zo
     }
     // Without a primary no process reports, and a report may lack the oldest seconds. Then the
     // restoring pod reads the repository itself.
-    BackupReport report =
-        SetBackups.report(
-            target.kube().list(Kind.POD, target.set().namespace()).stream()
-                .filter(pod -> target.set().owns(Json.name(pod))));
+    BackupReport report = SetBackups.report(target.set().pods(target.kube()).stream());
     return report.decides(second.getEpochSecond())
         ? missingIn(report.windows(), second)
         : Optional.empty();

@@ -1,9 +1,9 @@
 package io.setkeeper.operations.rotate;
 
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SecretRotation;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ObservedSet;
@@ -79,15 +79,9 @@ final class RotationProcedure<R, S> implements Procedure {
   @Override
   public List<StepReason> begin(ObservedSet set) {
     Plan plan = plan(set);
-    List<StepReason> obstacles = plan.obstacles();
-    if (!obstacles.isEmpty()) {
-      List<StepReason> advice =
-          obstacles.size() == 1
-              ? List.of(RotationReason.SET_STAYS.with())
-              : obstacles.subList(1, obstacles.size());
+    if (!plan.obstacles().isEmpty()) {
       throw new BlockedException(
-          new StepResult.Blocked(
-              RotationReason.CANT_BEGIN.with(obstacles.getFirst()), false, advice));
+          StepResult.Blocked.before(plan.obstacles(), RotationReason.CANT_BEGIN::with));
     }
     Optional<StepReason> unhealthy =
         start

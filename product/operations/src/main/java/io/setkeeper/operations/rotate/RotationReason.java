@@ -11,7 +11,6 @@ public enum RotationReason implements StepReason.Code {
   SECRET_OWNED("owner secret byHand"),
   SECRET_IMMUTABLE("secret"),
   CANT_BEGIN("obstacle"),
-  SET_STAYS(""),
   NEEDS_HEALTH(""),
   NEEDS_HEALTH_AND_KEY("entry secret"),
   REPLACE_PODS("pods time"),

@@ -61,10 +61,8 @@ record SetSecret(Kube kube, Ref ref, ObjectNode object) {
 
   /** Writes entries, and leaves the others as they are. An empty text removes an entry. */
   void write(Map<String, Optional<String>> texts, Map<String, String> annotations) {
-    ObjectNode patch = Json.object();
-    ObjectNode metadata = patch.putObject("metadata");
-    metadata.put("resourceVersion", Json.text(object, "metadata", "resourceVersion"));
-    ObjectNode notes = metadata.putObject("annotations");
+    ObjectNode patch = Kube.patchOf(object);
+    ObjectNode notes = Json.with(patch, "metadata", "annotations");
     annotations.forEach(notes::put);
     ObjectNode data = patch.putObject("data");
     texts.forEach((key, text) -> data.put(key, text.map(SetSecret::base64).orElse(null)));

@@ -21,7 +21,12 @@ import tools.jackson.databind.node.ObjectNode;
  * order. Otherwise the next {@code helm upgrade} would replace the pods again. So a list is
  * replaced as a whole: merged into it, a new element would come first.
  */
-final class TlsPatch {
+record TlsPatch(
+    PodTemplate template,
+    Mongod mongod,
+    Container sidecar,
+    TlsUse use,
+    Optional<TlsSecret> secret) {
   static final String VOLUME = "tls";
   static final String MONGOD_FOLDER = "/etc/mongod/tls";
   static final String SIDECAR_FOLDER = "/etc/setkeeper/tls";
@@ -59,25 +64,6 @@ final class TlsPatch {
           "MONGODB_USERNAME",
           "MONGODB_PASSWORD",
           "SETKEEPER_KEY_FILE");
-
-  private final PodTemplate template;
-  private final Mongod mongod;
-  private final Container sidecar;
-  private final TlsUse use;
-  private final Optional<TlsSecret> secret;
-
-  private TlsPatch(
-      PodTemplate template,
-      Mongod mongod,
-      Container sidecar,
-      TlsUse use,
-      Optional<TlsSecret> secret) {
-    this.template = template;
-    this.mongod = mongod;
-    this.sidecar = sidecar;
-    this.use = use;
-    this.secret = secret;
-  }
 
   /**
    * The patch; empty if the template is like that already. {@link ManualTlsSteps} must have none

@@ -131,12 +131,7 @@ final class TlsProcedure implements Procedure {
   private StepResult replacePods(ObservedSet set, PodTemplate template, TlsUse use) {
     List<StepReason> obstacles = isMoving(set) ? List.of() : obstacles(set, template, use.mode());
     if (!obstacles.isEmpty()) {
-      return new StepResult.Blocked(
-          TlsReason.CANT_BEGIN.with(use.mode(), obstacles.getFirst()),
-          false,
-          obstacles.size() == 1
-              ? List.of(TlsReason.SET_STAYS.with())
-              : obstacles.subList(1, obstacles.size()));
+      return StepResult.Blocked.before(obstacles, it -> TlsReason.CANT_BEGIN.with(use.mode(), it));
     }
     Optional<ObjectNode> patch = goal.patch(template, use);
     if (patch.isEmpty()) {

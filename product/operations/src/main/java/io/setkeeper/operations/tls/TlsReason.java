@@ -32,7 +32,6 @@ public enum TlsReason implements StepReason.Code {
   POD_CANT_USE_SECRET("secret faults"),
   LOG_NOT_READABLE("cause"),
   CANT_BEGIN("mode obstacle"),
-  SET_STAYS(""),
 
   // The obstacles of a step
   FAULTY_SECRET("secret fault"),

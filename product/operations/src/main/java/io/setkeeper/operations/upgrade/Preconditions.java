@@ -13,31 +13,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What must hold before the pods are replaced by those of another release. Pure. */
-final class Preconditions {
-  private final ObservedSet set;
-  private final PodTemplate template;
-  private final boolean dropsOptions;
-  private final List<StepReason> common;
-  private final Kernels kernels;
-
-  /**
-   * @param template the pod template with mongod's config file, if that is in a ConfigMap
-   * @param dropsOptions whether options that a release refuses are left out, as in a sandbox
-   * @param common what a person should know before any replacement of pods
-   */
-  Preconditions(
-      ObservedSet set,
-      PodTemplate template,
-      boolean dropsOptions,
-      List<StepReason> common,
-      Kernels kernels) {
-    this.set = set;
-    this.template = template;
-    this.dropsOptions = dropsOptions;
-    this.common = List.copyOf(common);
-    this.kernels = kernels;
-  }
+/**
+ * What must hold before the pods are replaced by those of another release. Pure.
+ *
+ * @param template the pod template with mongod's config file, if that is in a ConfigMap
+ * @param dropsOptions whether options that a release refuses are left out, as in a sandbox
+ * @param common what a person should know before any replacement of pods
+ */
+record Preconditions(
+    ObservedSet set,
+    PodTemplate template,
+    boolean dropsOptions,
+    List<StepReason> common,
+    Kernels kernels) {
 
   /** What keeps the pods from being replaced by those of this release. */
   List<StepReason> obstacles(MongoVersion by) {

@@ -120,11 +120,7 @@ final class UpgradeProcedure implements Procedure {
     Preconditions checks = client.preconditions().apply(set);
     List<StepReason> obstacles = checks.obstacles(by);
     if (!obstacles.isEmpty()) {
-      List<StepReason> others = obstacles.subList(1, obstacles.size());
-      return new StepResult.Blocked(
-          UpgradeReason.CANT_REPLACE.with(by, obstacles.getFirst()),
-          false,
-          others.isEmpty() ? List.of(UpgradeReason.SET_STAYS.with()) : others);
+      return StepResult.Blocked.before(obstacles, it -> UpgradeReason.CANT_REPLACE.with(by, it));
     }
     request.provide().accept(by, target(set));
     client.patches().replacePods(set, MongodImage.patch(set, image), FormerRelease.of(set));

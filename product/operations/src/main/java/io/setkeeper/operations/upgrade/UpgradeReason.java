@@ -8,7 +8,6 @@ public enum UpgradeReason implements StepReason.Code {
   NO_PRIMARY("obstacle"),
   WRONG_IMAGE("image release wanted"),
   CANT_REPLACE("release obstacle"),
-  SET_STAYS(""),
 
   REFUSED_OPTION("release option origin"),
   MISSING_SHELL("caller shell image"),

@@ -64,7 +64,7 @@ final class AnySet {
             new SetRecord.None(),
             new LeaseView.Free(),
             Map.of("db-0", primary));
-    return new ObservedSet(statefulSet, "mongo", snapshot, SetStatus.unknown("rs0"));
+    return new ObservedSet(statefulSet, "mongo", snapshot, SetStatus.unknown("rs0"), List.of());
   }
 
   static ObservedSet ofVoters(int size) {

@@ -113,7 +113,7 @@ final class ObedientObjects implements Members {
       }
     }
     serve();
-    return new ObservedSet(statefulSet.deepCopy(), "mongo", snapshot(), status());
+    return new ObservedSet(statefulSet.deepCopy(), "mongo", snapshot(), status(), List.of());
   }
 
   @Override
@@ -178,6 +178,7 @@ final class ObedientObjects implements Members {
         new SetStatus.Keeping(Optional.of("db-0"), isHealthy ? "Nothing to do" : "No primary", ""),
         List.of(),
         MongodVersion.UNKNOWN,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 }

@@ -12,6 +12,7 @@ import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.Procedure;
@@ -211,7 +212,7 @@ class RotationProcedureTest {
             new StepResult.Blocked(
                 RotationReason.CANT_BEGIN.with(owned),
                 false,
-                List.of(RotationReason.SET_STAYS.with())));
+                List.of(OperationReason.SET_STAYS.with())));
   }
 
   @Test

@@ -95,7 +95,7 @@ public final class ObedientSet {
     for (; handled < requests.size(); handled++) {
       follow(Json.parse(requests.get(handled).replaceFirst("^[^{]*", "")));
     }
-    return new ObservedSet(statefulSet(), "mongo", snapshot(), status());
+    return new ObservedSet(statefulSet(), "mongo", snapshot(), status(), List.of());
   }
 
   private void follow(ObjectNode patch) {
@@ -166,6 +166,7 @@ public final class ObedientSet {
         new SetStatus.Keeping(Optional.of("db-0"), "Nothing to do", ""),
         List.of(),
         MongodVersion.UNKNOWN,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 }

@@ -119,7 +119,7 @@ class RollbackProcedureTest {
             new SetRecord.None(),
             new LeaseView.Free(),
             Map.of());
-    return new ObservedSet(object, seen.container(), nobody, seen.status());
+    return new ObservedSet(object, seen.container(), nobody, seen.status(), List.of());
   }
 
   @Test

@@ -163,7 +163,7 @@ class UpgradeProcedureTest {
     assertThat(blocked.why().facts().get("obstacle"))
         .asString()
         .contains("REFUSED_OPTION", "option=--journal,", "release=7.0");
-    assertThat(blocked.advice()).containsExactly(UpgradeReason.SET_STAYS.with());
+    assertThat(blocked.advice()).containsExactly(OperationReason.SET_STAYS.with());
     assertThat(set.history()).containsExactly(MONGO + "6.0", "features 6.0");
   }
 

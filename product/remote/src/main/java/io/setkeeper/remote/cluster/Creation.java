@@ -1,6 +1,7 @@
 package io.setkeeper.remote.cluster;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.Refusal;
@@ -18,25 +19,14 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The creation of missing objects and namespaces, all or nothing. The server first checks each of
  * them in a dry run.
+ *
+ * @param out receives a line for each object
  */
-public final class Creation {
+public record Creation(Kube kube, Consumer<String> out) {
   private static final int CONFLICT = 409;
 
   /** A namespace that every cluster has, and in which nobody has objects. */
   private static final String SPARE = "kube-public";
-
-  private final Kube kube;
-  private final Consumer<String> out;
-
-  /**
-   * Prepares the creation.
-   *
-   * @param out receives a line for each object
-   */
-  public Creation(Kube kube, Consumer<String> out) {
-    this.kube = kube;
-    this.out = out;
-  }
 
   /**
    * Creates the objects that do not exist. Existing ones stay as they are, whether or not they were
@@ -76,7 +66,7 @@ public final class Creation {
       Ref wanted = Ref.to(Kind.SERVICE, manifest.ref().namespace(), service);
       if (manifest.ref().type().equals(Kind.STATEFUL_SET)
           && !service.isEmpty()
-          && services(manifests).noneMatch(wanted::equals)
+          && manifests.stream().map(Manifest::ref).noneMatch(wanted::equals)
           && !exists.test(wanted)) {
         throw new Refusal(
             "The StatefulSet '%s' in %s names the service '%s', which is neither in the files nor"
@@ -85,10 +75,6 @@ public final class Creation {
             "Add a Service '%s' with clusterIP: None to the files".formatted(service));
       }
     }
-  }
-
-  private static Stream<Ref> services(List<Manifest> manifests) {
-    return manifests.stream().map(Manifest::ref).filter(r -> r.type().equals(Kind.SERVICE));
   }
 
   /** The namespaces that objects name, and that are neither in the files nor in the cluster. */
@@ -106,8 +92,7 @@ public final class Creation {
 
   private static Manifest namespace(Manifest manifest) {
     Ref ref = Ref.to(Kind.NAMESPACE, "", manifest.ref().namespace());
-    ObjectNode object = Json.object().put("apiVersion", ref.apiVersion()).put("kind", "Namespace");
-    object.putObject("metadata").put("name", ref.name());
+    ObjectNode object = Meta.create(ref.apiVersion(), "Namespace", "", ref.name());
     return new Manifest(manifest.file(), ref, object);
   }
 

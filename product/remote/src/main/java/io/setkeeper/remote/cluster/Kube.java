@@ -18,9 +18,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,14 +35,10 @@ public final class Kube implements AutoCloseable {
   private final ApiConnection connection;
   private final KubernetesClient client;
 
-  private Kube(ApiConnection connection) {
+  /** A client with an open connection, which is closed with it. */
+  Kube(ApiConnection connection) {
     this.connection = connection;
     this.client = connection.client();
-  }
-
-  /** A client with an open connection, which is closed with it. */
-  static Kube of(ApiConnection connection) {
-    return new Kube(connection);
   }
 
   /** Opens a client. It sends no request yet. */
@@ -67,12 +64,8 @@ public final class Kube implements AutoCloseable {
 
   /** The version of Kubernetes, such as {@code 1.34}. */
   public String version() {
-    try {
-      VersionInfo version = client.getKubernetesVersion();
-      return version.getMajor() + "." + version.getMinor();
-    } catch (KubernetesClientException e) {
-      throw refusal(e);
-    }
+    VersionInfo version = request(client::getKubernetesVersion);
+    return version.getMajor() + "." + version.getMinor();
   }
 
   /** The object, if it exists. */
@@ -83,11 +76,10 @@ public final class Kube implements AutoCloseable {
   /** The objects of a kind in a namespace, sorted by name. */
   public List<JsonNode> list(Kind type, String namespace) {
     String collection = Ref.to(type, namespace, "").collection();
-    List<JsonNode> items =
-        new ArrayList<>(
-            get(collection).map(t -> Fields.objects(Json.parse(t), "items")).orElse(List.of()));
-    items.sort(java.util.Comparator.comparing(Json::name));
-    return List.copyOf(items);
+    return get(collection).stream()
+        .<JsonNode>flatMap(list -> Fields.objects(Json.parse(list), "items").stream())
+        .sorted(Comparator.comparing(Json::name))
+        .toList();
   }
 
   /** Creates an object. */
@@ -97,11 +89,7 @@ public final class Kube implements AutoCloseable {
 
   /** Creates an object, and returns it as the server has it now. */
   public ObjectNode createNew(Ref ref, JsonNode object) {
-    try {
-      return Json.parse(client.raw(ref.collection(), "POST", object.toString()));
-    } catch (KubernetesClientException e) {
-      throw refusal(e);
-    }
+    return Json.parse(request(() -> client.raw(ref.collection(), "POST", object.toString())));
   }
 
   /**
@@ -110,6 +98,14 @@ public final class Kube implements AutoCloseable {
    */
   public void askToCreate(Ref ref, JsonNode object) {
     send(ref.collection() + "?dryRun=All&fieldValidation=Strict", "POST", object.toString());
+  }
+
+  /** An empty patch that the server refuses once the object has changed since it was read. */
+  public static ObjectNode patchOf(JsonNode seen) {
+    ObjectNode patch = Json.object();
+    Json.with(patch, "metadata")
+        .put("resourceVersion", Json.text(seen, "metadata", "resourceVersion"));
+    return patch;
   }
 
   /**
@@ -207,8 +203,12 @@ public final class Kube implements AutoCloseable {
   }
 
   private void send(String path, String method, String body) {
+    request(() -> client.raw(path, method, body));
+  }
+
+  private <T> T request(Supplier<T> request) {
     try {
-      client.raw(path, method, body);
+      return request.get();
     } catch (KubernetesClientException e) {
       throw refusal(e);
     }

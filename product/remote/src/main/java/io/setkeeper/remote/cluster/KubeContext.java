@@ -66,7 +66,7 @@ public record KubeContext(Optional<Path> file, KubeconfigContext context, Enviro
    */
   public Kube open() {
     try {
-      return Kube.of(ApiConnection.open(context, environment));
+      return new Kube(ApiConnection.open(context, environment));
     } catch (KubernetesClientException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       throw new Refusal(

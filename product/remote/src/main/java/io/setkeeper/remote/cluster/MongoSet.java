@@ -124,35 +124,31 @@ public record MongoSet(
       throw new Refusal("There is no namespace '%s'".formatted(namespace), remedy);
     }
     List<String> names = sets.stream().map(MongoSet::name).toList();
-    if (named.isPresent()) {
-      return sets.stream()
-          .filter(set -> set.name().equals(named.get()))
-          .findFirst()
-          .orElseThrow(
-              () ->
-                  SavedStatefulSet.interrupted(kube, namespace, named)
-                      .orElseGet(
-                          () ->
-                              new Refusal(
-                                  "There is no StatefulSet '%s' with a mongod --replSet in namespace '%s'"
-                                      .formatted(named.get(), namespace),
-                                  names.isEmpty() ? remedy : "There are: " + names)));
+    List<MongoSet> meant =
+        sets.stream().filter(set -> named.map(set.name()::equals).orElse(true)).toList();
+    if (meant.size() > 1) {
+      throw new Refusal(
+          "There are several replica sets in namespace '%s'".formatted(namespace),
+          "Name one of " + names);
     }
-    return switch (sets.size()) {
-      case 1 -> sets.getFirst();
-      case 0 ->
-          throw SavedStatefulSet.interrupted(kube, namespace, named)
-              .orElseGet(
-                  () ->
-                      new Refusal(
-                          "There is no StatefulSet with a mongod --replSet in namespace '%s'"
-                              .formatted(namespace),
-                          remedy));
-      default ->
-          throw new Refusal(
-              "There are several replica sets in namespace '%s'".formatted(namespace),
-              "Name one of " + names);
-    };
+    if (meant.isEmpty()) {
+      String missing =
+          "There is no StatefulSet%s with a mongod --replSet in namespace '%s'"
+              .formatted(named.map(" '%s'"::formatted).orElse(""), namespace);
+      throw SavedStatefulSet.interrupted(kube, namespace, named)
+          .orElseGet(() -> new Refusal(missing, names.isEmpty() ? remedy : "There are: " + names));
+    }
+    return meant.getFirst();
+  }
+
+  /** The reference to the StatefulSet. */
+  public Ref ref() {
+    return Ref.to(Kind.STATEFUL_SET, namespace, name);
+  }
+
+  /** Reads the pods of this set, sorted by name. */
+  public List<JsonNode> pods(Kube kube) {
+    return kube.list(Kind.POD, namespace).stream().filter(pod -> owns(Json.name(pod))).toList();
   }
 
   /** The refusal for a StatefulSet that no longer exists. */

@@ -33,8 +33,7 @@ public final class NamespaceObjects {
    */
   public static Scope of(Kube kube, MongoSet set, String place) {
     List<ObjectNode> objects = new ArrayList<>();
-    Optional<ObjectNode> statefulSet =
-        kube.find(Ref.to(Kind.STATEFUL_SET, set.namespace(), set.name()));
+    Optional<ObjectNode> statefulSet = kube.find(set.ref());
     statefulSet.ifPresent(objects::add);
     String named = statefulSet.map(ObjectNode::toString).orElse("");
     Set<String> complete = new HashSet<>();

@@ -1,6 +1,5 @@
 package io.setkeeper.remote.cluster;
 
-import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
@@ -17,16 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param ready the number of its ready containers
  * @param status as in kubectl's column STATUS
- * @param address the pod's IP address; empty if it has none yet
- * @param label the role that its sidecar set as a label: {@code primary}, {@code secondary}
  */
-public record PodInfo(
-    String name,
-    int ready,
-    String status,
-    String address,
-    String label,
-    List<Container> containers) {
+public record PodInfo(String name, int ready, String status, List<Container> containers) {
 
   /**
    * A container and its process.
@@ -34,10 +25,8 @@ public record PodInfo(
    * @param pid the process id; empty if the container does not run
    * @param waiting the reason why the container waits, such as CrashLoopBackOff; empty if it does
    *     not wait
-   * @param message the node's explanation of that reason
    */
-  public record Container(
-      String name, OptionalLong pid, int restarts, String waiting, String message) {}
+  public record Container(String name, OptionalLong pid, int restarts, String waiting) {}
 
   /** The order of the pods' ordinals: mongo-2 before mongo-10. */
   public static final Comparator<PodInfo> BY_ORDINAL =
@@ -57,8 +46,6 @@ public record PodInfo(
                 .filter(status -> Fields.flag(status, "ready"))
                 .count(),
         status(pod, containers),
-        pod.ip().orElse(""),
-        pod.label(OwnPod.ROLE),
         containers);
   }
 
@@ -83,9 +70,8 @@ public record PodInfo(
                     name,
                     pid(s),
                     Fields.number(s, 0, "restartCount"),
-                    Json.text(s, "state", "waiting", "reason"),
-                    Json.text(s, "state", "waiting", "message")))
-        .orElseGet(() -> new Container(name, OptionalLong.empty(), 0, "", ""));
+                    Json.text(s, "state", "waiting", "reason")))
+        .orElseGet(() -> new Container(name, OptionalLong.empty(), 0, ""));
   }
 
   /** The process id in a container's id. The sandbox's node writes it as {@code process://PID}. */

@@ -1,6 +1,7 @@
 package io.setkeeper.remote.cluster;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.Refusal;
 import java.util.List;
@@ -28,20 +29,13 @@ public record SavedStatefulSet(Kube kube, Ref statefulSet) {
   public void save(ObjectNode manifest) {
     Optional<ObjectNode> there = object();
     if (there.isPresent()) {
-      ObjectNode patch = Json.object();
-      patch
-          .putObject("metadata")
-          .put("resourceVersion", Json.text(there.get(), "metadata", "resourceVersion"));
+      ObjectNode patch = Kube.patchOf(there.get());
       patch.putObject("data").put(KEY, manifest.toString());
       kube.patch(ref(), patch);
       return;
     }
-    ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
-    Json.with(object, "metadata")
-        .put("name", ref().name())
-        .put("namespace", ref().namespace())
-        .putObject("labels")
-        .put(MANAGER, "setkeeper");
+    ObjectNode object = Meta.create("v1", "ConfigMap", ref().namespace(), ref().name());
+    Json.with(object, "metadata", "labels").put(MANAGER, "setkeeper");
     object
         .putObject("data")
         .put(KEY, manifest.toString())

@@ -42,26 +42,18 @@ public final class Connect implements AutoCloseable {
   private final MissingPods missingPods;
   private final ReplicaSetProxy proxies;
   private final Ports ports;
-  private final Semaphore wakeup;
+  private final Semaphore wakeup = new Semaphore(0);
   private ProxiesSnapshot view = ProxiesSnapshot.BLANK;
 
-  private Connect(
-      MongoSet set,
-      Optional<TlsSockets> tls,
-      Forwards forwards,
-      PodInformer watch,
-      HelloListeners listening,
-      Ports ports,
-      Semaphore wakeup) {
+  private Connect(Kube kube, MongoSet set, MongodAccess access, Ports ports) {
     this.set = set;
-    this.tls = tls;
-    this.forwards = forwards;
-    this.watch = watch;
-    this.listening = listening;
+    this.tls = access.tls().map(TlsSockets::new);
+    this.watch = watch(kube, set, wakeup::release);
+    this.forwards = new Forwards(kube, set.namespace());
+    this.listening = new HelloListeners(set, forwards, access, wakeup::release);
     this.missingPods = new MissingPods(forwards::failure);
     this.proxies = ports.proxies();
     this.ports = ports;
-    this.wakeup = wakeup;
   }
 
   /**
@@ -74,12 +66,7 @@ public final class Connect implements AutoCloseable {
    * @throws IllegalArgumentException if a file that {@code access} names is not valid
    */
   public static Connect open(Kube kube, MongoSet set, MongodAccess access, Ports ports) {
-    Semaphore wakeup = new Semaphore(0);
-    Optional<TlsSockets> tls = access.tls().map(TlsSockets::new);
-    PodInformer watch = watch(kube, set, wakeup::release);
-    Forwards forwards = new Forwards(kube, set.namespace());
-    HelloListeners listening = new HelloListeners(set, forwards, access, wakeup::release);
-    return new Connect(set, tls, forwards, watch, listening, ports, wakeup);
+    return new Connect(kube, set, access, ports);
   }
 
   private static PodInformer watch(Kube kube, MongoSet set, Runnable onChange) {

@@ -16,23 +16,15 @@ final class ConnectJson {
     ObjectNode json = JsonMapper.shared().createObjectNode();
     json.put("set", membership.set());
     json.put("uri", view.uri().orElse(""));
-    membership
-        .primary()
-        .map(membership::name)
-        .ifPresentOrElse(pod -> json.put("primary", pod), () -> json.putNull("primary"));
+    json.put("primary", membership.primary().map(membership::name).orElse(null));
     var members = json.putArray("members");
     membership
         .pods()
         .forEach(
             (member, pod) -> {
               ObjectNode each = members.addObject().put("host", member.toString());
-              pod.ifPresentOrElse(name -> each.put("pod", name), () -> each.putNull("pod"));
-              Integer port = view.proxies().get(member);
-              if (port == null) {
-                each.putNull("port");
-              } else {
-                each.put("port", port);
-              }
+              each.put("pod", pod.orElse(null));
+              each.put("port", view.proxies().get(member));
               each.put("away", pod.map(view.away()::containsKey).orElse(false));
             });
     return json;

@@ -25,13 +25,9 @@ public final class Ports {
    * @throws Refusal if the port is out of bounds
    */
   public Ports(Optional<Integer> first) {
-    first
-        .filter(port -> port < 1 || port > LAST)
-        .ifPresent(
-            port -> {
-              throw new Refusal(
-                  "--port %d is not a valid port".formatted(port), "Use 1 to " + LAST);
-            });
+    if (first.isPresent() && (first.get() < 1 || first.get() > LAST)) {
+      throw new Refusal("--port %d is not a valid port".formatted(first.get()), "Use 1 to " + LAST);
+    }
     this.first = first;
     this.proxies = new ReplicaSetProxy(first.orElse(FIRST), Map.of());
   }

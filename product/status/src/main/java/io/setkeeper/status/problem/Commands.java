@@ -15,12 +15,6 @@ public record Commands(Place place, String namespace) {
     return "setkeeper logs %s -c %s%s".formatted(pod, container, place.options(namespace));
   }
 
-  /** Continues, finishes or reverts an upgrade. */
-  public String upgrade(String statefulSet, String option) {
-    return "setkeeper upgrade statefulset/%s %s%s"
-        .formatted(statefulSet, option, place.options(namespace));
-  }
-
   /** Prints an entry of a Secret. */
   public String secret(String name, String key) {
     return "kubectl get secret %s -o jsonpath='{.data.%s}' -n %s%s | base64 -d"

@@ -44,11 +44,4 @@ public record Problem(
   Problem with(List<String> lines) {
     return new Problem(object, container, cause, remedy, lines, lasting);
   }
-
-  /** The pod that has the problem; empty if another object has it. */
-  public Optional<String> pod() {
-    return object.startsWith("pod/")
-        ? Optional.of(object.substring("pod/".length()))
-        : Optional.empty();
-  }
 }

@@ -18,9 +18,7 @@ public final class ProblemJson {
 
   private static void put(ObjectNode json, Problem problem) {
     json.put("object", problem.object());
-    problem
-        .container()
-        .ifPresentOrElse(name -> json.put("container", name), () -> json.putNull("container"));
+    json.put("container", problem.container().orElse(null));
     json.put("cause", problem.cause());
     json.put("remedy", problem.remedy());
     ArrayNode log = json.putArray("log");

@@ -37,9 +37,9 @@ record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) 
 
   private Problem problem(String decision, boolean formed, String message) {
     String answer = message.substring(message.lastIndexOf(REFUSED) + REFUSED.length());
-    return Optional.<Problem>empty()
-        .or(() -> formed ? Optional.empty() : otherService())
-        .or(() -> formed ? Optional.empty() : otherDomain())
+    return otherService()
+        .or(this::otherDomain)
+        .filter(_ -> !formed)
         .orElseGet(
             () ->
                 Problem.of(

@@ -95,15 +95,13 @@ public final class Manifests {
 
   /** Checks that the sandbox does not have the object's kind in another version. */
   private static void checkVersion(Item item) {
-    Kind.named(item.kind())
-        .filter(_ -> !item.isCustom())
-        .ifPresent(
-            type -> {
-              throw new Refusal(
-                  "The %s in %s has apiVersion %s, which the sandbox does not support"
-                      .formatted(item, item.file(), item.apiVersion()),
-                  "Write apiVersion: " + String.join(" or ", type.apiVersions()));
-            });
+    Optional<Kind> type = Kind.named(item.kind());
+    if (type.isPresent() && !item.isCustom()) {
+      throw new Refusal(
+          "The %s in %s has apiVersion %s, which the sandbox does not support"
+              .formatted(item, item.file(), item.apiVersion()),
+          "Write apiVersion: " + String.join(" or ", type.get().apiVersions()));
+    }
   }
 
   private ObjectNode object(Item item) {

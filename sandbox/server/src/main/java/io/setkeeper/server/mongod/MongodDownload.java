@@ -19,7 +19,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** The download of an archive, from the answer of the publisher's server on. */
-final class MongodDownload implements AutoCloseable {
+record MongodDownload(String address, Environment environment, RemoteFile archive)
+    implements AutoCloseable {
   /** The variable with another address for MongoDB's releases, for mirrors and tests. */
   static final String SERVER_VARIABLE = "SETKEEPER_MONGODB_URL";
 
@@ -32,16 +33,6 @@ final class MongodDownload implements AutoCloseable {
 
   private static final Pattern CHECKSUM = Pattern.compile("^\\s*([0-9a-fA-F]{64})\\b");
   private static final Pattern PROGRAM = Pattern.compile("(?:.*/)?bin/(mongod|mongos)");
-
-  private final String address;
-  private final Environment environment;
-  private final RemoteFile archive;
-
-  private MongodDownload(String address, Environment environment, RemoteFile archive) {
-    this.address = address;
-    this.environment = environment;
-    this.archive = archive;
-  }
 
   /** The address of the mirror that the user has chosen. */
   static Optional<String> mirror(Environment environment) {

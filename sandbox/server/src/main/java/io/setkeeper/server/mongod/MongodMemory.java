@@ -26,11 +26,7 @@ public final class MongodMemory {
    * new sandbox it is the one in the environment, or else {@code auto}. An explicit {@code auto}
    * keeps the mongod that was used before, too.
    */
-  public static String word(StateFolder state, Optional<String> given) {
-    return word(state, given, Environment.ofProcess());
-  }
-
-  static String word(StateFolder state, Optional<String> given, Environment environment) {
+  public static String word(StateFolder state, Optional<String> given, Environment environment) {
     return given
         .filter(word -> !word.equals(MongodChoice.AUTO))
         .or(() -> read(state).map(p -> isGone(p) ? version(state).orElse(p) : p))
@@ -54,18 +50,15 @@ public final class MongodMemory {
    */
   public static void check(StateFolder state, MongodProgram program) {
     boolean standIn = program instanceof MongodProgram.StandIn;
-    read(state)
-        .filter(before -> before.equals(MongodProgram.STANDIN) != standIn)
-        .ifPresent(
-            before -> {
-              throw new Refusal(
-                  "The volumes in %s were written by %s, which %s can't read"
-                      .formatted(
-                          state.path(), named(before), standIn ? "the stand-in" : "a real mongod"),
-                  ("Use --mongod %s, delete the data with setkeeper down --volumes, or name another"
-                          + " folder: --state DIR")
-                      .formatted(before));
-            });
+    String before = read(state).orElse(program.toString());
+    if (before.equals(MongodProgram.STANDIN) != standIn) {
+      throw new Refusal(
+          "The volumes in %s were written by %s, which %s can't read"
+              .formatted(state.path(), named(before), standIn ? "the stand-in" : "a real mongod"),
+          ("Use --mongod %s, delete the data with setkeeper down --volumes, or name another"
+                  + " folder: --state DIR")
+              .formatted(before));
+    }
     checkRelease(state, program);
   }
 
@@ -101,16 +94,15 @@ public final class MongodMemory {
    * @throws Refusal if it is not
    */
   public static void checkRunning(StateFolder state, String word) {
-    read(state)
-        .filter(before -> !word.equals(MongodChoice.AUTO) && !word.equals(before))
-        .filter(_ -> version(state).filter(new WantedVersion(word)::accepts).isEmpty())
-        .ifPresent(
-            before -> {
-              throw new Refusal(
-                  "The sandbox in %s runs with %s, not with --mongod %s"
-                      .formatted(state.path(), named(before), word),
-                  "Omit --mongod, or stop the sandbox first: setkeeper down");
-            });
+    String before = read(state).orElse(word);
+    if (!word.equals(MongodChoice.AUTO)
+        && !word.equals(before)
+        && version(state).filter(new WantedVersion(word)::accepts).isEmpty()) {
+      throw new Refusal(
+          "The sandbox in %s runs with %s, not with --mongod %s"
+              .formatted(state.path(), named(before), word),
+          "Omit --mongod, or stop the sandbox first: setkeeper down");
+    }
   }
 
   /** The mongod that a running sandbox has recorded. */

@@ -20,6 +20,11 @@ public sealed interface MongodProgram {
    * @param version as the binary reports it: {@code 8.0.4}
    */
   record Native(Path binary, String version) implements MongodProgram {
+    /** The description for people. */
+    String described() {
+      return "mongod " + version + " at " + binary;
+    }
+
     @Override
     public String toString() {
       return binary.toString();
@@ -28,14 +33,6 @@ public sealed interface MongodProgram {
 
   /** The stand-in's name on the command line and in the sandbox's state. */
   String STANDIN = "standin";
-
-  /** The description for people. */
-  default String described() {
-    return switch (this) {
-      case StandIn() -> "the stand-in (for laptops and tests, never for production)";
-      case Native(Path binary, String version) -> "mongod " + version + " at " + binary;
-    };
-  }
 
   /**
    * Reads what {@code toString} has returned.

@@ -1,8 +1,6 @@
 package io.setkeeper.server.mongod;
 
 import io.setkeeper.remote.Environment;
-import java.io.Console;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The progress of a download, as the user sees it. Used by one thread. */
@@ -24,9 +22,8 @@ sealed interface Progress permits ProgressBar, ProgressLines {
    * @param out receives the lines
    */
   static Progress of(String what, Environment environment, Consumer<String> out) {
-    boolean terminal =
-        Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
-            && !environment.get("TERM").orElse("dumb").equals("dumb");
-    return terminal ? new ProgressBar(what, System.err) : new ProgressLines(what, out);
+    return environment.hasTerminal()
+        ? new ProgressBar(what, System.err)
+        : new ProgressLines(what, out);
   }
 }

@@ -27,16 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A file on a web server, with the connection to it open. */
-final class RemoteFile implements AutoCloseable {
+record RemoteFile(HttpURLConnection connection, Optional<Tunnel> tunnel) implements AutoCloseable {
   private static final Duration SILENCE = Duration.ofSeconds(30);
-
-  private final HttpURLConnection connection;
-  private final Optional<Tunnel> tunnel;
-
-  private RemoteFile(HttpURLConnection connection, Optional<Tunnel> tunnel) {
-    this.connection = connection;
-    this.tunnel = tunnel;
-  }
 
   /**
    * Asks for a file, through the environment's proxy if there is one, and waits for the server's

@@ -90,7 +90,8 @@ class MongodChoiceTest {
     StateFolder state = new StateFolder(folder);
     MongodMemory.write(state, new MongodProgram.StandIn());
 
-    assertThat(MongodMemory.word(state, Optional.empty())).isEqualTo("standin");
+    assertThat(MongodMemory.word(state, Optional.empty(), new Environment(Map.of())))
+        .isEqualTo("standin");
     MongodMemory.check(state, new MongodProgram.StandIn());
     MongodProgram real = new MongodProgram.Native(Path.of("/usr/bin/mongod"), "8.0.4");
     assertThatThrownBy(() -> MongodMemory.check(state, real)).hasMessageContaining("--volumes");

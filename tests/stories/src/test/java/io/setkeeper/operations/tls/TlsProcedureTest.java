@@ -149,7 +149,9 @@ class TlsProcedureTest {
 
   private static StepResult cantBegin(TlsMode mode, StepReason obstacle) {
     return new StepResult.Blocked(
-        TlsReason.CANT_BEGIN.with(mode, obstacle), false, List.of(TlsReason.SET_STAYS.with()));
+        TlsReason.CANT_BEGIN.with(mode, obstacle),
+        false,
+        List.of(OperationReason.SET_STAYS.with()));
   }
 
   /** Halts the step to allowTLS at the pod db-2. */
@@ -224,7 +226,8 @@ class TlsProcedureTest {
           new SetStatus.Keeping(Optional.of("db-0"), "Nothing to do", ""),
           List.of(),
           MongodVersion.UNKNOWN,
-          List.of());
+          List.of(),
+          Optional.empty());
 
   private ObjectNode with(TlsMode mode) {
     return new TlsGoal(mode, Optional.of(Template.SECRET), false)
