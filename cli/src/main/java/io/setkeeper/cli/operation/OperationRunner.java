@@ -61,6 +61,7 @@ public record OperationRunner(
     Instant since = Instant.now();
     LastingProblems problems = new LastingProblems();
     while (true) {
+      boolean wasUrgent = operation.isUrgent();
       StepResult result = operation.step();
       String line;
       switch (result) {
@@ -79,10 +80,16 @@ public record OperationRunner(
         }
         case StepResult.Waiting waiting -> line = "  " + wording.of(waiting.what());
       }
-      if (!line.equals(printed)) {
+      boolean isNew = !line.equals(printed);
+      if (isNew) {
         printed = line;
-        since = Instant.now();
         out.accept(line);
+      }
+      // Urgent steps share one timeout: errors that alternate with a wait are no progress.
+      boolean isSameWait =
+          wasUrgent && operation.isUrgent() && result instanceof StepResult.Waiting;
+      if (isNew && !isSameWait) {
+        since = Instant.now();
       } else if (Instant.now().isAfter(since.plus(timeout))
           && !(result instanceof StepResult.Waiting waiting && waiting.isUnbounded())) {
         throw standstill(operation, result, line);

@@ -55,9 +55,11 @@ class OperationRunnerTest {
   private final List<String> printed = new ArrayList<>();
   private Plan plan = new Plan(texts("state"), List.of(), List.of(), List.of(), texts("closing"));
   private List<Problem> problems = List.of();
+  private boolean isUrgent;
 
   /** A procedure with prepared results. */
-  private record Scripted(Plan plan, List<Problem> problems, Iterator<StepResult> results)
+  private record Scripted(
+      Plan plan, List<Problem> problems, boolean isUrgent, Iterator<StepResult> results)
       implements Procedure {
     @Override
     public ObservedSet read() {
@@ -83,6 +85,11 @@ class OperationRunnerTest {
     public StepResult step(ObservedSet set) {
       return results.next();
     }
+
+    @Override
+    public Optional<StepResult> urgentStep() {
+      return isUrgent ? Optional.of(results.next()) : Optional.empty();
+    }
   }
 
   /** A reason whose sentence is this text. */
@@ -99,7 +106,7 @@ class OperationRunnerTest {
   }
 
   private Operation operation(StepResult... results) {
-    return new Operation(() -> new Scripted(plan, problems, List.of(results).iterator()));
+    return new Operation(() -> new Scripted(plan, problems, isUrgent, List.of(results).iterator()));
   }
 
   @Test
@@ -143,6 +150,15 @@ class OperationRunnerTest {
         .run(operation(WAITING, new StepResult.Waiting(text("db-1 syncs")), WAITING, DONE));
 
     assertThat(printed).endsWith("done");
+  }
+
+  @Test
+  void urgentStepsThatAlternateWithErrorsRunIntoTheTimeout() {
+    isUrgent = true;
+    Operation operation = operation(WAITING, new StepResult.Waiting(text("error")), WAITING, DONE);
+
+    assertThatThrownBy(() -> runner(Duration.ZERO).run(operation))
+        .hasMessageContaining("The set makes no progress");
   }
 
   @Test

@@ -78,7 +78,7 @@ class PackingTest {
   }
 
   @Test
-  void aBaseThatCannotBeHadIsNamed() throws IOException {
+  void aBaseThatIsNotAvailableIsNamed() throws IOException {
     Path root = root("here", "cache");
     Order order = order("here", "base=tar://" + folder.resolve("none.tar"));
 

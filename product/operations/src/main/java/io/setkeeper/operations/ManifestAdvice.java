@@ -4,7 +4,8 @@ import io.setkeeper.core.plan.StepReason;
 
 /**
  * The advice on what to write into the manifest or the Helm values, so that the next apply changes
- * nothing back. {@code fields} names the fields of a manifest, and {@code values} those of the chart.
+ * nothing back. {@code fields} names the fields of a manifest, and {@code values} those of the
+ * chart.
  */
 public final class ManifestAdvice {
   private static final String RELEASE = "meta.helm.sh/release-name";

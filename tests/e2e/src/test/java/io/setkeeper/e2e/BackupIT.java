@@ -155,7 +155,7 @@ class BackupIT {
 
   @Test
   @Order(4)
-  void aSecondThatCantBeHadIsRefusedWithThoseThatCan() {
+  void aSecondThatIsNotAvailableIsRefusedWithThoseThatCan() {
     Run refused = Setkeeper.direct(set).run("restore", "--to", "2001-02-03 04:05:06");
 
     assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);

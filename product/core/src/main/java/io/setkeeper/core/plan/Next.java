@@ -1,8 +1,8 @@
 package io.setkeeper.core.plan;
 
-import java.util.function.Predicate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What a plan does next.
@@ -42,8 +42,7 @@ public sealed interface Next<S> {
           .<Next<S>>map(cause -> new Halt<>(RollOutReason.POD_FAILS.with(cause)))
           .orElseGet(
               () ->
-                  new Wait<>(
-                      RollOutReason.PODS_REPLACED.with(rollOut.replaced(), rollOut.pods())));
+                  new Wait<>(RollOutReason.PODS_REPLACED.with(rollOut.replaced(), rollOut.pods())));
     }
     Optional<String> obstacle = set.obstacle();
     if (obstacle.isPresent()) {

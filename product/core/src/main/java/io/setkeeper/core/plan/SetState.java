@@ -14,10 +14,14 @@ import java.util.Optional;
  *     the StatefulSet controller has not seen the present template
  */
 public record SetState(
-    Optional<RollOut> rollOut, Optional<Compatibility> versions, Optional<String> obstacle, Optional<StuckPod> stuck) {
+    Optional<RollOut> rollOut,
+    Optional<Compatibility> versions,
+    Optional<String> obstacle,
+    Optional<StuckPod> stuck) {
 
   /** The state of a set without a stuck pod. */
-  public SetState(Optional<RollOut> rollOut, Optional<Compatibility> versions, Optional<String> obstacle) {
+  public SetState(
+      Optional<RollOut> rollOut, Optional<Compatibility> versions, Optional<String> obstacle) {
     this(rollOut, versions, obstacle, Optional.empty());
   }
 

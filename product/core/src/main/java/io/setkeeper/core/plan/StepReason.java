@@ -1,11 +1,11 @@
 package io.setkeeper.core.plan;
 
-import java.util.TreeMap;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What an operation did, waits for or can't do: a code and its facts. It has no sentence. A front

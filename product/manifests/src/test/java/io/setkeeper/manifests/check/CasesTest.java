@@ -54,8 +54,7 @@ class CasesTest {
         "class-not-in-files | storage-class | storage-class",
         "no-volume | no-volume | no-volume"
       })
-  void theCauseIsFoundAndFixedOrNamed(String file, String before, String after)
-      throws IOException {
+  void theCauseIsFoundAndFixedOrNamed(String file, String before, String after) throws IOException {
     String text = Files.readString(FOLDER.resolve(file + ".yaml"));
     Bundle objects = new Bundle(List.of(ParsedFile.of(file, text)), "default");
     assertThat(names(Checks.run(Scope.ofFiles(objects, Optional.empty()))))

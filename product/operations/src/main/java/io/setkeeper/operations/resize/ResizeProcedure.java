@@ -31,6 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ResizeProcedure implements Procedure {
   private final OperationTarget target;
   private final ResizeRequest request;
+  private final ResizeGoal goal;
   private final SetClient client;
   private final StatefulSetRecreation recreation;
   private boolean hasWork;
@@ -38,8 +39,9 @@ public final class ResizeProcedure implements Procedure {
   private ResizeProcedure(OperationTarget target, ResizeRequest request) {
     this.target = target;
     this.request = request;
+    this.goal = new ResizeGoal(request);
     this.client = target.openAsUser(target.access());
-    this.recreation = new StatefulSetRecreation(target.kube(), target.set().ref(), request);
+    this.recreation = new StatefulSetRecreation(target.kube(), target.set().ref(), goal);
   }
 
   /** The operation that gives the members the requested volumes. */
@@ -55,7 +57,7 @@ public final class ResizeProcedure implements Procedure {
   private MemberVolumes volumes(ObservedSet set) {
     return new MemberVolumes(
         set,
-        request.of(set.statefulSet()),
+        goal.of(set.statefulSet()),
         target.kube().list(Kind.PERSISTENT_VOLUME_CLAIM, target.set().namespace()).stream()
             .collect(toUnmodifiableMap(Json::name, Function.identity())));
   }

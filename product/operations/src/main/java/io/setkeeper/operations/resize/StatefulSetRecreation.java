@@ -31,7 +31,7 @@ final class StatefulSetRecreation {
 
   private final Kube kube;
   private final Ref statefulSet;
-  private final ResizeRequest request;
+  private final ResizeGoal goal;
   private Phase phase = Phase.FINISHING;
 
   private enum Phase {
@@ -48,10 +48,10 @@ final class StatefulSetRecreation {
   private record Seen(
       Optional<ObjectNode> there, Optional<ObjectNode> saved, Recreation.State state) {}
 
-  StatefulSetRecreation(Kube kube, Ref statefulSet, ResizeRequest request) {
+  StatefulSetRecreation(Kube kube, Ref statefulSet, ResizeGoal goal) {
     this.kube = kube;
     this.statefulSet = statefulSet;
-    this.request = request;
+    this.goal = goal;
   }
 
   /** Lets the next steps replace the StatefulSet. */
@@ -96,8 +96,7 @@ final class StatefulSetRecreation {
         yield seen.there()
             .filter(_ -> isNews)
             .map(
-                live ->
-                    new StepResult.Applied(VolumeReason.REPLACED.with(request.of(live).asFact())));
+                live -> new StepResult.Applied(VolumeReason.REPLACED.with(goal.of(live).asFact())));
       }
     };
   }
@@ -152,7 +151,7 @@ final class StatefulSetRecreation {
         new Recreation.State(
             there.isPresent(),
             there.filter(Json::terminating).isPresent(),
-            there.filter(live -> request.of(live).isIn(live)).isPresent(),
+            there.filter(live -> goal.of(live).isIn(live)).isPresent(),
             there.filter(this::ownsClaims).isPresent(),
             saved
                 .map(manifest -> there.filter(live -> !isNext(manifest, live)).isEmpty())
@@ -165,7 +164,7 @@ final class StatefulSetRecreation {
   }
 
   private ObjectNode successor(JsonNode live) {
-    return NewStatefulSet.of(live, request.of(live));
+    return NewStatefulSet.of(live, goal.of(live));
   }
 
   private SavedStatefulSet saved() {

@@ -25,6 +25,7 @@ final class UpgradeProcedure implements Procedure {
   private final UpgradeClient client;
   private final UpgradeRequest request;
   private Optional<UpgradeTarget> target;
+  private boolean isChecked;
 
   UpgradeProcedure(UpgradeClient client, UpgradeRequest request) {
     this.client = client;
@@ -69,7 +70,10 @@ final class UpgradeProcedure implements Procedure {
 
   @Override
   public List<StepReason> begin(ObservedSet set) {
-    check(set);
+    // During a rollout, the primary may hand over after the plan was read. The steps wait for that.
+    if (!isChecked || set.primary().isPresent()) {
+      check(set);
+    }
     return List.of();
   }
 
@@ -85,6 +89,7 @@ final class UpgradeProcedure implements Procedure {
     if (refusal.isPresent()) {
       throw new BlockedException(refusal.get());
     }
+    isChecked = true;
   }
 
   @Override

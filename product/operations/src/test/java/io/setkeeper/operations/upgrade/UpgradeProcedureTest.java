@@ -1,21 +1,29 @@
 package io.setkeeper.operations.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UpgradePlanReason;
+import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
+import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -255,5 +263,27 @@ class UpgradeProcedureTest {
     assertThat(upgrade("6.0", true))
         .endsWith(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
     assertThat(set.history()).containsExactly(MONGO + "6.0");
+  }
+
+  @Test
+  void aSetWithoutAPrimaryIsRefusedUnlessThePlanHasSeenOne() throws IOException {
+    ObservedSet seen = set.read();
+    Snapshot nobody =
+        new Snapshot(
+            "db-0",
+            new StatefulSetView.Absent(),
+            List.of(),
+            List.of(),
+            new SetRecord.None(),
+            new LeaseView.Free(),
+            Map.of());
+    ObservedSet electing =
+        new ObservedSet(
+            seen.statefulSet(), seen.container(), nobody, SetStatus.unknown("rs0"), List.of());
+    UpgradeProcedure procedure = procedure("6.0", false);
+
+    assertThatThrownBy(() -> procedure.begin(electing)).isInstanceOf(BlockedException.class);
+    procedure.plan(seen);
+    assertThat(procedure.begin(electing)).isEmpty();
   }
 }

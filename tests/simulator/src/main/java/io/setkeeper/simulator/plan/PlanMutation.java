@@ -2,7 +2,6 @@ package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 

@@ -84,7 +84,9 @@ class StatefulSetRecreationTest {
     return new StatefulSetRecreation(
         kube,
         SET,
-        new ResizeRequest(Quantity.parse(size), Optional.empty(), Optional.empty(), false, false));
+        new ResizeGoal(
+            new ResizeRequest(
+                Quantity.parse(size), Optional.empty(), Optional.empty(), false, false)));
   }
 
   private static StatefulSetRecreation begun(Kube kube) {
