@@ -67,4 +67,10 @@ public record Environment(Map<String, String> variables) {
                     "Set HOME, or name a folder with --state DIR"))
         .resolve("setkeeper");
   }
+
+  /** Only the names, because a value may be a password. */
+  @Override
+  public String toString() {
+    return "Environment" + variables.keySet();
+  }
 }

@@ -49,4 +49,11 @@ class EnvironmentTest {
     assertThat(StateFolder.of(Optional.of(Path.of("/srv/x/../y")), of()).path())
         .isEqualTo(Path.of("/srv/y"));
   }
+
+  @Test
+  void aPrintedEnvironmentShowsNoPassword() {
+    assertThat(new Environment(Map.of("MONGO_PASSWORD", "hunter2")).toString())
+        .contains("MONGO_PASSWORD")
+        .doesNotContain("hunter2");
+  }
 }

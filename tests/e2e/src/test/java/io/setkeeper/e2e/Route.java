@@ -85,7 +85,8 @@ record Route(String uri, List<String> launcher, List<String> options, Optional<P
   Writer startWriter(String collection) {
     List<String> command = new ArrayList<>(launcher);
     command.addAll(Writer.command(options, uri, collection, Duration.ofMillis(100)));
-    return Writer.start(new ProcessBuilder(command), () -> proxies.ifPresent(Process::destroy));
+    return Writer.start(
+        new ProcessBuilder(command), TestSet.TIMEOUT, () -> proxies.ifPresent(Process::destroy));
   }
 
   private static String withLogin(TestSet set, String uri) {

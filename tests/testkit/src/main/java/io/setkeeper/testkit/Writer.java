@@ -18,10 +18,11 @@ import java.util.stream.Stream;
  */
 public final class Writer implements AutoCloseable {
   private static final Duration USUAL_PAUSE = Duration.ofMillis(10);
-  private static final Duration WRITES_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration USUAL_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration FINISH_TIMEOUT = Duration.ofMinutes(3);
 
   private final Background client;
+  private final Duration timeout;
   private final Runnable cleanUp;
 
   /**
@@ -35,7 +36,8 @@ public final class Writer implements AutoCloseable {
   public record Result(
       long acknowledged, List<Long> missing, List<String> failed, long longestStallMillis) {}
 
-  private Writer(Background client, Runnable cleanUp) {
+  private Writer(Background client, Duration timeout, Runnable cleanUp) {
+    this.timeout = timeout;
     this.client = client;
     this.cleanUp = cleanUp;
   }
@@ -47,12 +49,16 @@ public final class Writer implements AutoCloseable {
 
   /** Starts a client, and waits until it writes. */
   public static Writer start(ProcessBuilder client) {
-    return start(client, () -> {});
+    return start(client, USUAL_TIMEOUT, () -> {});
   }
 
-  /** Starts a client, and waits until it writes. Closing the writer also runs the clean-up. */
-  public static Writer start(ProcessBuilder client, Runnable cleanUp) {
-    Writer writer = new Writer(Background.start(client), cleanUp);
+  /**
+   * Starts a client, and waits until it writes. Closing the writer also runs the clean-up.
+   *
+   * @param timeout how long a wait for writes may take
+   */
+  public static Writer start(ProcessBuilder client, Duration timeout, Runnable cleanUp) {
+    Writer writer = new Writer(Background.start(client), timeout, cleanUp);
     try {
       writer.awaitAcknowledged(5);
     } catch (RuntimeException | AssertionError e) {
@@ -103,7 +109,7 @@ public final class Writer implements AutoCloseable {
 
   private void awaitAcknowledged(int writes) {
     await("acknowledged writes")
-        .atMost(WRITES_TIMEOUT)
+        .atMost(timeout)
         .until(
             () -> {
               require(client.process().isAlive(), "has exited");

@@ -3,6 +3,7 @@ package io.setkeeper.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,10 @@ class WriterTest {
   void aClientThatExitsFailsTheWaitAndIsCleanedUp() {
     AtomicBoolean cleanedUp = new AtomicBoolean();
 
-    assertThatThrownBy(() -> Writer.start(script("echo no login >&2"), () -> cleanedUp.set(true)))
+    assertThatThrownBy(
+            () ->
+                Writer.start(
+                    script("echo no login >&2"), Duration.ofMinutes(2), () -> cleanedUp.set(true)))
         .hasMessageContainingAll("has exited", "no login");
     assertThat(cleanedUp).isTrue();
   }

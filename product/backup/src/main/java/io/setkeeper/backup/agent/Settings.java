@@ -169,4 +169,10 @@ public record Settings(Map<String, String> environment) {
     }
     return value;
   }
+
+  /** Only the names, because a value may be a password. */
+  @Override
+  public String toString() {
+    return "Settings" + environment.keySet();
+  }
 }

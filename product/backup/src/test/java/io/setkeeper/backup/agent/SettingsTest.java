@@ -58,4 +58,11 @@ class SettingsTest {
         .contains(URI.create("http://127.0.0.1:9000/backup"));
     assertThat(new Settings(Map.of("SETKEEPER_HTTP_PORT", "0")).sidecar()).isEmpty();
   }
+
+  @Test
+  void printedSettingsShowNoPassword() {
+    assertThat(new Settings(Map.of("RESTIC_PASSWORD", "hunter2")).toString())
+        .contains("RESTIC_PASSWORD")
+        .doesNotContain("hunter2");
+  }
 }

@@ -55,8 +55,7 @@ record ServiceConnection(HttpClient http, URI address, Optional<Credentials.Key>
       try {
         return JSON.readTree(text);
       } catch (JacksonException e) {
-        throw new VolumeFailure(
-            "the volume service answers with something else than JSON: " + text, e);
+        throw new VolumeFailure("the answer of the volume service is not JSON", e);
       }
     }
   }

@@ -39,4 +39,10 @@ public record ServiceSettings(
     String host = address.getHostAddress();
     return "http://%s:%d".formatted(host.contains(":") ? "[" + host + "]" : host, port);
   }
+
+  /** Without the key. */
+  @Override
+  public String toString() {
+    return "ServiceSettings[listen=%s, bricks=%s]".formatted(listen, bricks);
+  }
 }
