@@ -2,6 +2,7 @@ package io.setkeeper.cli;
 
 import io.setkeeper.cli.install.Installation;
 import io.setkeeper.remote.Environment;
+import io.setkeeper.server.StateFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,6 +25,6 @@ final class UninstallVerb implements Runnable {
         .printf(
             "setkeeper is removed from %s. What it has written stays: sandboxes in %s, downloads in"
                 + " %s%n",
-            installation.prefix(), environment.stateHome(), environment.cacheHome());
+            installation.prefix(), StateFolder.usual(environment), environment.cacheHome());
   }
 }

@@ -1,6 +1,5 @@
 package io.setkeeper.remote;
 
-import io.setkeeper.server.StateFolder;
 import io.setkeeper.system.SearchPath;
 import java.io.Console;
 import java.nio.file.Path;
@@ -38,14 +37,9 @@ public record Environment(Map<String, String> variables) {
     return SearchPath.find(get("PATH").orElse(""), name);
   }
 
-  /**
-   * The state folder of the sandbox that is used without {@code --state}: the one in the variable
-   * {@link StateFolder#VARIABLE}, or else as the XDG base directory specification defines it.
-   */
+  /** The folder for state, as the XDG base directory specification defines it. */
   public Path stateHome() {
-    return get(StateFolder.VARIABLE)
-        .map(Path::of)
-        .orElseGet(() -> under("XDG_STATE_HOME", ".local/state"));
+    return under("XDG_STATE_HOME", ".local/state");
   }
 
   /** The folder for downloads and the error log, as the same specification defines it. */

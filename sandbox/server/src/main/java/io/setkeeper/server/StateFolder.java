@@ -24,7 +24,12 @@ public record StateFolder(Path path) {
 
   /** The folder given by the user, or else the default one. */
   public static StateFolder of(Optional<Path> given, Environment environment) {
-    return new StateFolder(given.orElseGet(environment::stateHome));
+    return new StateFolder(given.orElseGet(() -> usual(environment)));
+  }
+
+  /** The folder that is used without {@code --state}. */
+  public static Path usual(Environment environment) {
+    return environment.get(VARIABLE).map(Path::of).orElseGet(environment::stateHome);
   }
 
   /**
@@ -53,7 +58,7 @@ public record StateFolder(Path path) {
 
   private boolean isDefault(Environment environment) {
     try {
-      return environment.stateHome().toAbsolutePath().normalize().equals(path);
+      return usual(environment).toAbsolutePath().normalize().equals(path);
     } catch (Refusal noHome) {
       return false;
     }

@@ -3,7 +3,6 @@ package io.setkeeper.server.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.remote.cluster.Creation;
 import io.setkeeper.remote.cluster.Manifest;
 import java.io.IOException;
@@ -44,13 +43,25 @@ class ManifestsTest {
     return of(List.of(SourceFile.made("f.yaml", text)));
   }
 
+  private static List<SourceFile> filesIn(String folder) throws IOException {
+    List<SourceFile> read = new ArrayList<>();
+    try (Stream<Path> files = Files.list(Path.of(folder))) {
+      for (Path file : files.sorted().toList()) {
+        if (file.toString().endsWith(".yaml") && !file.endsWith("kustomization.yaml")) {
+          read.add(SourceFile.made(file.toString(), Files.readString(file)));
+        }
+      }
+    }
+    return read;
+  }
+
   private static List<String> names(List<Manifest> manifests) {
     return manifests.stream().map(manifest -> manifest.ref().toString()).toList();
   }
 
   @Test
-  void theExamplesObjectsAreInTheOrderOfTheirCreation() {
-    assertThat(names(of(SourceReader.read(List.of("../../examples/mongo")))))
+  void theExamplesObjectsAreInTheOrderOfTheirCreation() throws IOException {
+    assertThat(names(of(filesIn("../../examples/mongo"))))
         .containsExactly(
             "storageclass.storage.k8s.io/fast", "service/mongo", "statefulset.apps/mongo");
     assertThat(said).isEmpty();
@@ -58,11 +69,8 @@ class ManifestsTest {
 
   @Test
   void theSandboxSupportsAllObjectsOfTheDeployedManifests() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("../../deploy/manifests"))) {
-      List<String> objects =
-          files.filter(f -> !f.endsWith("kustomization.yaml")).map(Path::toString).toList();
-      assertThat(Manifests.of(SourceReader.read(objects), image -> true, said::add)).hasSize(8);
-    }
+    assertThat(Manifests.of(filesIn("../../deploy/manifests"), image -> true, said::add))
+        .hasSize(8);
   }
 
   @Test
