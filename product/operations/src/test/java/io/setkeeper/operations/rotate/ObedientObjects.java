@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
@@ -134,7 +135,8 @@ final class ObedientObjects implements Members {
 
   @Override
   public List<Optional<CertificateView>> served(ObservedSet set) {
-    CertificateText certificate = new CertificateText("mongod", readByMongod.get("tls.pem"));
+    CertificateText certificate =
+        new CertificateText("mongod", Objects.requireNonNull(readByMongod.get("tls.pem")));
     return List.of(Optional.of(certificate.view(certificate)));
   }
 
