@@ -130,13 +130,15 @@ final class TlsProcedure implements Procedure {
   /** A step that is under way was checked when it began, and its way back needs no check. */
   private StepResult replacePods(ObservedSet set, PodTemplate template, TlsUse use) {
     Optional<ObjectNode> patch = goal.patch(template, use);
+    boolean isOff = patch.isEmpty() && goal.mode() == TlsMode.DISABLED;
+    List<StepReason> obstacles =
+        isMoving(set) || isOff ? List.of() : obstacles(set, template, use.mode());
+    if (!obstacles.isEmpty()) {
+      return StepResult.Blocked.before(obstacles, it -> TlsReason.CANT_BEGIN.with(use.mode(), it));
+    }
     if (patch.isEmpty()) {
       // The sidecars do not use TLS, and there is no Secret whose files they could get.
       return new StepResult.Done(summary(set, template));
-    }
-    List<StepReason> obstacles = isMoving(set) ? List.of() : obstacles(set, template, use.mode());
-    if (!obstacles.isEmpty()) {
-      return StepResult.Blocked.before(obstacles, it -> TlsReason.CANT_BEGIN.with(use.mode(), it));
     }
     List<StepReason> warnings = isMoving(set) ? List.of() : reader.warnings(set);
     patches.replacePods(set, patch.get(), Map.of());
