@@ -62,7 +62,8 @@ class ExamplesIT {
   void theJavaTestsPassWithTheJUnitExtension() throws IOException {
     var maven = List.of("mvn", "-B", "-ntp");
     var install = new ArrayList<>(maven);
-    install.addAll(List.of("-pl", "junit", "-am", "validate", "jar:jar", "install:install"));
+    install.addAll(
+        List.of("-pl", "sandbox/junit", "-am", "validate", "jar:jar", "install:install"));
     Run.of(Checkout.ROOT, Map.of(), install).succeeded();
     copy("retry-java");
     var test = new ArrayList<>(maven);

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.FieldSource;
  * trains a real cache with a program's flags, and asks a JVM what is in it.
  */
 class MachineCodeIT {
-  private static final Dist SOURCES = new Dist(Path.of("src/main/dist"), Optional.empty());
+  private static final Dist SOURCES =
+      new Dist(Path.of("../../cli/src/main/dist"), Optional.empty());
   private static final String WITH_CODE = "-XX:+AOTAdapterCaching";
   private static final String CODE_FOUND = "Loaded [1-9][0-9]* AOT code entries";
 
