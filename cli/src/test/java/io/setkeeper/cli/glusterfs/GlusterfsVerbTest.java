@@ -55,7 +55,7 @@ class GlusterfsVerbTest {
     List<String> lines = out.toString().lines().toList();
     assertThat(lines).hasSize(4);
     assertThat(lines.get(1))
-        .matches("vol_a +100Gi +10\\.0\\.0\\.1 +\\d+[dy]\\w* +shop/data-mongo-0");
+        .matches("vol_a +100Gi +10\\.0\\.0\\.1 +(\\d+d(\\d+h)?|\\d+y(\\d+d)?) +shop/data-mongo-0");
     assertThat(lines.get(2)).matches("vol_b .* shop/data-mongo-1");
     assertThat(lines.get(3)).startsWith("vol_c ").endsWith(VolumeTable.ORPHAN + "c");
   }

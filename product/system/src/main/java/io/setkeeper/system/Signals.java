@@ -3,7 +3,7 @@ package io.setkeeper.system;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Signals to processes. Java itself can send only those that end one. */
+/** Sends signals to processes. Java itself can send only SIGTERM and SIGKILL. */
 public final class Signals {
   private Signals() {}
 

@@ -40,7 +40,7 @@ public record ServiceSettings(
     return "http://%s:%d".formatted(host.contains(":") ? "[" + host + "]" : host, port);
   }
 
-  /** Without the key. */
+  /** Leaves out the key, which is a secret. */
   @Override
   public String toString() {
     return "ServiceSettings[listen=%s, bricks=%s]".formatted(listen, bricks);
