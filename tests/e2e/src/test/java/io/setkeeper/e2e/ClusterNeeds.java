@@ -45,6 +45,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
      * log.
      */
     NODE,
+    /**
+     * The three further nodes of {@link Nodes}, and the taint for a node that is out of service.
+     */
+    WORKERS,
     /** Pods on this machine, to kill their processes and to reach them by their names. */
     LOCAL_PODS,
     /** A GlusterFS pool beside the node, whose volumes the machine can mount. */
@@ -93,6 +97,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
         case POD_SECURITY ->
             unless(!isSandbox && target.minorVersion() >= 29, "Kubernetes 1.29 or later");
         case NODE, TARBALLS -> unless(hasNode, "the node of e2e/cluster");
+        case WORKERS ->
+            unless(
+                hasNode && target.minorVersion() >= 28,
+                "the workers of e2e/cluster, with Kubernetes 1.28 or later");
         case LOCAL_PODS, GROWTH -> unless(hasNode || isSandbox, "e2e/cluster or a sandbox");
         case STORAGE ->
             unless(
