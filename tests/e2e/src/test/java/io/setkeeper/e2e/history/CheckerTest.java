@@ -1,0 +1,160 @@
+package io.setkeeper.e2e.history;
+
+import static io.setkeeper.e2e.history.Event.Outcome.ACKNOWLEDGED;
+import static io.setkeeper.e2e.history.Event.Outcome.FAILED;
+import static io.setkeeper.e2e.history.Event.Outcome.UNKNOWN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.setkeeper.e2e.history.Event.Outcome;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Small histories. {@code "a 1 2"} is the list with the key a and the numbers 1 and 2. */
+class CheckerTest {
+  @Test
+  void writesThatAreAppliedOnceInAnyOrderAreCorrect() {
+    assertThat(
+            check(
+                write(1, ACKNOWLEDGED, "a"),
+                write(2, ACKNOWLEDGED, "a", "b"),
+                write(3, FAILED, "a", "b"),
+                read("a 2", "b 2"),
+                end("a 2 1", "b 2")))
+        .isEmpty();
+  }
+
+  @Test
+  void anUnknownWriteMayBeAppliedOrNot() {
+    assertThat(
+            check(
+                write(1, UNKNOWN, "a"),
+                write(2, UNKNOWN, "a"),
+                write(3, UNKNOWN, "a", "b"),
+                write(4, UNKNOWN, "a", "c"),
+                end("a 1 3", "b 3")))
+        .isEmpty();
+  }
+
+  @Test
+  void aReadMayBeOlderThanTheOneBeforeIt() {
+    assertThat(
+            check(
+                write(1, ACKNOWLEDGED, "a"),
+                write(2, ACKNOWLEDGED, "a"),
+                read("a 1 2"),
+                read("a 1"),
+                read("a"),
+                end("a 1 2")))
+        .isEmpty();
+  }
+
+  @Test
+  void aReadOfOneListSaysNothingAboutTheOtherListOfATransaction() {
+    assertThat(check(write(1, ACKNOWLEDGED, "a", "b"), read("a 1"), end("a 1", "b 1"))).isEmpty();
+  }
+
+  @Test
+  void anAcknowledgedWriteThatIsMissingIsLost() {
+    assertThat(check(write(1, ACKNOWLEDGED, "a"), write(2, ACKNOWLEDGED, "a"), end("a 2")))
+        .containsExactly("LOST 1");
+  }
+
+  @Test
+  void anAcknowledgedTransactionWhoseDocumentsAreGoneIsLost() {
+    assertThat(check(write(1, ACKNOWLEDGED, "a", "b"), end())).containsExactly("LOST 1");
+  }
+
+  @Test
+  void noWriteMayBeAppliedTwiceNotEvenAnUnknownOne() {
+    assertThat(check(write(1, ACKNOWLEDGED, "a"), write(2, UNKNOWN, "a"), end("a 1 2 1 2")))
+        .containsExactly("APPLIED_TWICE 1", "APPLIED_TWICE 2");
+  }
+
+  @Test
+  void aFailedWriteMustNotBeApplied() {
+    assertThat(check(write(1, FAILED, "a"), end("a 1"))).containsExactly("FAILED_BUT_APPLIED 1");
+  }
+
+  @Test
+  void aNumberThatNobodyAppendedToThisListIsFound() {
+    assertThat(check(write(1, UNKNOWN, "a"), end("b 1 7")))
+        .containsExactly("NEVER_WRITTEN 1", "NEVER_WRITTEN 7");
+  }
+
+  @Test
+  void anUnknownTransactionMustBeAppliedWholeOrNotAtAll() {
+    assertThat(check(write(1, UNKNOWN, "a", "b"), end("a 1"))).containsExactly("APPLIED_IN_PART 1");
+  }
+
+  @Test
+  void halfOfAnAcknowledgedTransactionIsAlsoALoss() {
+    assertThat(check(write(1, ACKNOWLEDGED, "a", "b"), end("b 1")))
+        .containsExactly("LOST 1", "APPLIED_IN_PART 1");
+  }
+
+  @Test
+  void aSnapshotWithHalfOfATransactionIsFoundAlthoughTheEndIsWhole() {
+    assertThat(check(write(1, ACKNOWLEDGED, "a", "b"), read("a 1", "b"), end("a 1", "b 1")))
+        .containsExactly("APPLIED_IN_PART 1");
+  }
+
+  @Test
+  void anUnknownWriteThatWasReadMustStay() {
+    assertThat(
+            check(write(1, ACKNOWLEDGED, "a"), write(2, UNKNOWN, "a"), read("a 1 2"), end("a 1")))
+        .containsExactly("READ_TAKEN_BACK 2");
+  }
+
+  @Test
+  void theOrderThatWasReadMustStay() {
+    assertThat(
+            check(
+                write(1, ACKNOWLEDGED, "a"),
+                write(2, ACKNOWLEDGED, "a"),
+                read("a 1 2"),
+                end("a 2 1")))
+        .containsExactly("READ_TAKEN_BACK 1");
+  }
+
+  @Test
+  void aReadOfAnAbortedTransactionIsTakenBack() {
+    assertThat(check(write(1, FAILED, "a", "b"), read("a 1"), end()))
+        .containsExactly("READ_TAKEN_BACK 1");
+  }
+
+  @Test
+  void aHistoryWithoutAnEndIsNotJudged() {
+    assertThatIllegalArgumentException().isThrownBy(() -> check(write(1, UNKNOWN, "a")));
+  }
+
+  private static List<String> check(Event... events) {
+    return Checker.check(new History(List.of(events))).stream()
+        .map(anomaly -> anomaly.kind() + " " + anomaly.number())
+        .toList();
+  }
+
+  private static Event write(long number, Outcome outcome, String... keys) {
+    return new Event.Write(0, 0, number, List.of(keys), outcome, "mongo-0", "");
+  }
+
+  private static Event read(String... lists) {
+    return new Event.Read(0, 0, "mongo-1", parse(lists));
+  }
+
+  private static Event end(String... lists) {
+    return new Event.End(0, parse(lists));
+  }
+
+  private static Map<String, List<Long>> parse(String... lists) {
+    Map<String, List<Long>> parsed = new TreeMap<>();
+    for (String list : lists) {
+      String[] words = list.split(" ", -1);
+      parsed.put(words[0], Stream.of(words).skip(1).map(Long::valueOf).toList());
+    }
+    return parsed;
+  }
+}
