@@ -31,6 +31,11 @@ final class ClusterRights {
           + " persistentvolumeclaims, get, list and delete on pods, get on"
           + " leases.coordination.k8s.io, and get and create on pods/portforward";
 
+  static final String TO_REPLACE =
+      "get, list and patch on statefulsets.apps, get, list, create and delete on"
+          + " persistentvolumeclaims, get, list and delete on pods, get on configmaps and"
+          + " leases.coordination.k8s.io, and get and create on pods/portforward";
+
   private static final String TO_COPY =
       "get, create and delete on namespaces; in the set's namespace get and list on"
           + " statefulsets.apps, services, configmaps, secrets, serviceaccounts, roles,"

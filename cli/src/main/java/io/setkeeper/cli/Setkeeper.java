@@ -25,6 +25,7 @@ final class Setkeeper {
           ScaleVerb.class,
           UpgradeVerb.class,
           ResizeVerb.class,
+          ReplaceVerb.class,
           TlsVerb.class,
           RotateVerb.class,
           DeleteVerb.class,

@@ -35,7 +35,7 @@ public final class Resize {
   private static final Duration ONLINE_GROWTH = Duration.ofMinutes(1);
 
   /** How long the StatefulSet may take to make a claim. */
-  private static final Duration NEW_CLAIM = Duration.ofSeconds(30);
+  static final Duration NEW_CLAIM = Duration.ofSeconds(30);
 
   /** The primary comes last. Taking its vote makes it hand over. */
   private static final Comparator<Volume> ORDER =

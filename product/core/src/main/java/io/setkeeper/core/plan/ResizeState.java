@@ -40,8 +40,11 @@ public record ResizeState(List<Member> members, List<Replica> replicas) {
    * @param isMoving the pods whose members count although they have no vote now
    */
   public Optional<StepReason> tooFewVoters(Predicate<Replica> isMoving) {
-    List<Member> moving =
-        replicas.stream().filter(isMoving).flatMap(it -> it.member().stream()).toList();
+    return tooFewVoters(
+        members, replicas.stream().filter(isMoving).flatMap(it -> it.member().stream()).toList());
+  }
+
+  static Optional<StepReason> tooFewVoters(List<Member> members, List<Member> moving) {
     long voters =
         members.stream()
             .filter(member -> !member.arbiterOnly() && member.delaySecs() == 0)

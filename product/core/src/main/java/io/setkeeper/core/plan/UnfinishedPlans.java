@@ -13,14 +13,18 @@ public final class UnfinishedPlans {
   /** The annotation of the StatefulSet while a member moves. Its ordinal follows. */
   public static final String HELD_MEMBER = "resize.setkeeper.io/former-member-";
 
+  /** The annotation of the StatefulSet while a member is replaced. Its ordinal follows. */
+  public static final String REPLACED_MEMBER = "replace.setkeeper.io/old-uids-";
+
   /** The annotation of the pods with the {@linkplain KeyRotation#mark mark} of their key file. */
   public static final String KEY_FILE = "rotate.setkeeper.io/key-file";
 
   private static final String RESIZE = "resize";
+  private static final String REPLACE = "replace";
   private static final String ROTATE = "rotate key-file";
 
   /** The commands that make these plans. */
-  public static final List<String> COMMANDS = List.of(RESIZE, ROTATE);
+  public static final List<String> COMMANDS = List.of(RESIZE, REPLACE, ROTATE);
 
   private UnfinishedPlans() {}
 
@@ -32,8 +36,13 @@ public final class UnfinishedPlans {
    */
   public static Set<String> of(Set<String> annotations, String keyFile) {
     Set<String> commands = new HashSet<>();
-    if (annotations.stream().anyMatch(name -> name.startsWith(HELD_MEMBER))) {
-      commands.add(RESIZE);
+    for (String name : annotations) {
+      if (name.startsWith(REPLACED_MEMBER)) {
+        commands.add(REPLACE);
+      } else if (name.startsWith(HELD_MEMBER)
+          && !annotations.contains(REPLACED_MEMBER + name.substring(HELD_MEMBER.length()))) {
+        commands.add(RESIZE);
+      }
     }
     if (keyFile.endsWith(KeyRotation.WITH_FORMER)) {
       commands.add(ROTATE);

@@ -1,9 +1,11 @@
 package io.setkeeper.operations.resize;
 
+import io.setkeeper.core.plan.Resize;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.ObservedSet;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -11,25 +13,28 @@ import tools.jackson.databind.node.ObjectNode;
  * The check for a voter with settings that are only in the replica set's config. The sidecars would
  * give it the defaults with its vote, or no vote at all if it is hidden or delayed. Pure.
  */
-record ConfigOnlySettings(MemberVolumes volumes) {
+public final class ConfigOnlySettings {
+  private ConfigOnlySettings() {}
 
   /** The first such voter; empty if there is none. */
-  Optional<StepReason> obstacle() {
+  static Optional<StepReason> obstacle(MemberVolumes volumes) {
     return volumes.renewing().stream()
         .filter(volume -> volume.votes() && !volume.held())
-        .flatMap(volume -> obstacle(volume.ordinal()).stream())
+        .map(Resize.Volume::ordinal)
+        .flatMap(at -> volumes.member(at).flatMap(it -> obstacle(volumes.set(), at, it)).stream())
         .findFirst();
   }
 
-  private Optional<StepReason> obstacle(int ordinal) {
+  /** The obstacle if this voter has such settings. */
+  public static Optional<StepReason> obstacle(ObservedSet set, int ordinal, Member member) {
     String name = Annotations.MEMBER + ordinal;
-    ObjectNode annotation = volumes.set().annotation(name).map(Json::parse).orElseGet(Json::object);
+    ObjectNode annotation = set.annotation(name).map(Json::parse).orElseGet(Json::object);
     ObjectNode complete = annotation.deepCopy();
-    volumes.member(ordinal).ifPresent(member -> complete(complete, member));
+    complete(complete, member);
+    String pod = Json.name(set.statefulSet()) + "-" + ordinal;
     return complete.equals(annotation)
         ? Optional.empty()
-        : Optional.of(
-            VolumeReason.ONLY_IN_CONFIG.with(volumes.pod(ordinal), name, complete.toString()));
+        : Optional.of(VolumeReason.ONLY_IN_CONFIG.with(pod, name, complete.toString()));
   }
 
   /** Adds the member's settings that the annotation lacks. */

@@ -13,13 +13,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The estimate of an initial sync, by which a member gets its data onto a new volume. Pure.
  *
  * @param data what the primary has
  */
-record InitialSync(StoredData data) {
+public record InitialSync(StoredData data) {
   /** A careful figure for a copy over the network that also builds the indexes. */
   private static final long BYTES_A_SECOND = 30L << 20;
 
@@ -30,14 +31,27 @@ record InitialSync(StoredData data) {
   private static final int REPORTED_MINUTES = 5;
 
   /** The time for one member. */
-  Duration time() {
+  public Duration time() {
     return Duration.ofSeconds(data.bytes() / BYTES_A_SECOND).plusSeconds(30);
   }
 
+  /** The size of the largest of some claim templates. */
+  public static Quantity largest(List<? extends JsonNode> templates) {
+    return templates.stream()
+        .map(WantedVolume::requested)
+        .max(Quantity::compareTo)
+        .orElse(Quantity.NONE);
+  }
+
+  /** Whether a volume of this size has enough space for the data. */
+  public boolean fits(Quantity size) {
+    return data.bytes() * NEEDED <= size.bytes();
+  }
+
   /** What keeps a member from getting its data onto a volume of this size. */
-  List<StepReason> obstacles(Quantity size) {
+  public List<StepReason> obstacles(Quantity size) {
     List<StepReason> found = new ArrayList<>();
-    if (data.bytes() * NEEDED > size.bytes()) {
+    if (!fits(size)) {
       found.add(VolumeReason.VOLUME_TOO_SMALL.with(Quantity.of(data.bytes()), size));
     }
     if (data.oplogWindow().isPositive() && data.oplogWindow().compareTo(time()) < 0) {
@@ -52,7 +66,7 @@ record InitialSync(StoredData data) {
   }
 
   /** The wait for a member that is in its initial sync; empty if none is. */
-  static Optional<StepResult> underWay(ObservedSet set, Instant now) {
+  public static Optional<StepResult> underWay(ObservedSet set, Instant now) {
     return set.status().members().stream()
         .filter(member -> member.state().equals(MemberState.STARTUP2.name()))
         .flatMap(member -> member.pod().stream())

@@ -104,6 +104,6 @@ record Requirements(
                     .findFirst()
                     .map(replica -> VolumeReason.NOT_IN_CONFIG.with(replica.pod())))
         .or(() -> state.tooFewVoters(ResizeState.Replica::held))
-        .or(new ConfigOnlySettings(volumes)::obstacle);
+        .or(() -> ConfigOnlySettings.obstacle(volumes));
   }
 }

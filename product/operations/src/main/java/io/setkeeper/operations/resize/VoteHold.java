@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  * the member's own annotation. Another one remembers what a person has written there. It is not
  * among the sidecars' annotations, so that older sidecars do not object to it. Pure.
  */
-final class VoteHold {
+public final class VoteHold {
   /** The former value of a member's annotation. An ordinal follows the key. */
   static final String FORMER = UnfinishedPlans.HELD_MEMBER;
 
@@ -21,12 +21,24 @@ final class VoteHold {
 
   private VoteHold() {}
 
-  static boolean isOn(ObservedSet set, int ordinal) {
+  /** Whether a plan has taken the vote, and has not given it back. */
+  public static boolean isOn(ObservedSet set, int ordinal) {
     return set.annotation(FORMER + ordinal).isPresent();
   }
 
-  /** The annotations that take the vote. A member without a vote can't have a priority either. */
-  static Map<String, Optional<String>> begun(ObservedSet set, int ordinal) {
+  /** Whether the hold is on, and nobody has changed the member's annotation to let it vote. */
+  public static boolean isInForce(ObservedSet set, int ordinal) {
+    return isOn(set, ordinal)
+        && set.annotation(Annotations.MEMBER + ordinal)
+            .filter(text -> Json.parse(text).path("votes").asInt(1) == 0)
+            .isPresent();
+  }
+
+  /**
+   * The annotations that take the vote. A member without a vote can't have a priority either. A
+   * hold that is on keeps what it remembers.
+   */
+  public static Map<String, Optional<String>> begun(ObservedSet set, int ordinal) {
     Optional<String> former = set.annotation(Annotations.MEMBER + ordinal);
     ObjectNode held = former.map(Json::parse).orElseGet(Json::object);
     held.remove("priority");
@@ -35,11 +47,11 @@ final class VoteHold {
         Annotations.MEMBER + ordinal,
         Optional.of(held.toString()),
         FORMER + ordinal,
-        Optional.of(former.orElse(NONE)));
+        Optional.of(set.annotation(FORMER + ordinal).or(() -> former).orElse(NONE)));
   }
 
   /** The annotations that let the member vote again. */
-  static Map<String, Optional<String>> ended(ObservedSet set, int ordinal) {
+  public static Map<String, Optional<String>> ended(ObservedSet set, int ordinal) {
     return Map.of(
         Annotations.MEMBER + ordinal,
         set.annotation(FORMER + ordinal).filter(former -> !former.equals(NONE)),

@@ -164,6 +164,13 @@ public final class Kube implements AutoCloseable {
     send(pod.path(), "DELETE", "{\"gracePeriodSeconds\":0}");
   }
 
+  /** Does the same, if the pod is still the one that was read. */
+  public void deleteNow(Ref pod, JsonNode seen) {
+    ObjectNode options = Json.object().put("gracePeriodSeconds", 0);
+    options.putObject("preconditions").put("uid", Json.uid(seen));
+    send(pod.path(), "DELETE", options.toString());
+  }
+
   /**
    * Sets the number of replicas, whatever else changes in the object meanwhile. The controller
    * updates the object's status all the time, and that must not make this request fail, so the

@@ -1,0 +1,52 @@
+package io.setkeeper.cli;
+
+import io.setkeeper.cli.operation.OperationRunner;
+import io.setkeeper.cli.operation.Wording;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationTarget;
+import java.time.Duration;
+import java.util.function.Function;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that say how an operation is run. */
+final class RunOptions {
+  @Mixin private Streams streams = new Streams();
+
+  @Option(names = "--dry-run", description = "Prints the steps, and changes nothing.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = Timeout.class,
+      description = "How long to wait for a set that makes no progress. The default is 10m.")
+  private Duration timeout = Duration.ofMinutes(10);
+
+  boolean isDryRun() {
+    return dryRun;
+  }
+
+  /**
+   * Runs an operation on a set, or prints its plan.
+   *
+   * @return the exit code
+   */
+  int run(SetOption.Opened opened, Function<OperationTarget, Operation> of)
+      throws InterruptedException {
+    OperationRunner runner =
+        new OperationRunner(
+            new Wording(opened.place(), opened.set()),
+            Duration.ofSeconds(1),
+            timeout,
+            streams::println);
+    try (Operation operation = of.apply(opened.target())) {
+      if (dryRun) {
+        runner.printPlan(operation);
+      } else {
+        runner.run(operation);
+      }
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,80 @@
+package io.setkeeper.operations.replace;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The reader of a member's claims, node and volumes. Many accounts may not read the last two,
+ * because they belong to no namespace. Then they are unknown.
+ */
+record MemberReader(Kube kube, String namespace) {
+  MemberObjects read(ObservedSet set, int ordinal) {
+    MemberObjects bare = new MemberObjects(set, ordinal, List.of(), false);
+    List<JsonNode> claims =
+        set.view().claimTemplates().stream()
+            .map(template -> Json.name(template) + "-" + bare.name())
+            .map(name -> Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, name))
+            .<JsonNode>flatMap(ref -> kube.find(ref).stream())
+            .toList();
+    boolean isSilent =
+        bare.node()
+            .flatMap(
+                node -> ask(Kind.NODE, node, it -> it.map(MemberReader::isSilent).orElse(true)))
+            .orElse(false);
+    return new MemberObjects(set, ordinal, claims, isSilent);
+  }
+
+  private static boolean isSilent(JsonNode node) {
+    return Fields.objects(node, "status", "conditions").stream()
+        .filter(it -> Json.text(it, "type").equals("Ready"))
+        .anyMatch(it -> Json.text(it, "status").equals("Unknown"));
+  }
+
+  /** Whether another node can mount all of the member's volumes; empty if that is not known. */
+  Optional<Boolean> canFollow(MemberObjects member) {
+    for (JsonNode claim : member.claims()) {
+      String volume = Json.text(claim, "spec", "volumeName");
+      Optional<Boolean> can =
+          volume.isEmpty() || Json.terminating(claim)
+              ? Optional.of(false)
+              : ask(Kind.PERSISTENT_VOLUME, volume, it -> it.filter(v -> !isLocal(v)).isPresent());
+      if (!can.orElse(false)) {
+        return can;
+      }
+    }
+    return Optional.of(!member.claims().isEmpty());
+  }
+
+  /** A volume that is bound only to a zone or a region is not local. */
+  private static boolean isLocal(JsonNode volume) {
+    return Json.has(volume, "spec", "hostPath")
+        || Fields.objects(volume, "spec", "nodeAffinity", "required", "nodeSelectorTerms").stream()
+            .anyMatch(
+                term ->
+                    Json.has(term, "matchFields")
+                        || Fields.objects(term, "matchExpressions").stream()
+                            .anyMatch(it -> !Json.text(it, "key").matches(".*/(zone|region)")));
+  }
+
+  private Optional<Boolean> ask(Kind kind, String name, Predicate<Optional<ObjectNode>> question) {
+    try {
+      return Optional.of(question.test(kube.find(Ref.to(kind, "", name))));
+    } catch (ApiRefusal e) {
+      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,208 @@
+package io.setkeeper.operations.replace;
+
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.Replace;
+import io.setkeeper.core.plan.ReplaceState;
+import io.setkeeper.core.plan.ReplaceState.Stage;
+import io.setkeeper.core.plan.ReplaceStep;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.resize.ClaimDeletion;
+import io.setkeeper.operations.resize.InitialSync;
+import io.setkeeper.operations.resize.VolumeReason;
+import io.setkeeper.operations.resize.VoteHold;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** The replacement of one member's volumes. {@link Replace} decides each step. */
+public final class ReplaceProcedure implements Procedure {
+  private final ReplaceClient client;
+  private final StatefulSetPatches patches;
+  private final InstantSource clock;
+  private final ReplaceRequest request;
+  private final MemberReader reader;
+  private final ClaimDeletion deletion;
+
+  /** How far this call has seen the replacement come. One call replaces the member once. */
+  private Stage reached = Stage.NOT_BEGUN;
+
+  ReplaceProcedure(
+      ReplaceClient client,
+      StatefulSetPatches patches,
+      InstantSource clock,
+      ReplaceRequest request) {
+    this.client = client;
+    this.patches = patches;
+    this.clock = clock;
+    this.request = request;
+    this.reader = new MemberReader(patches.kube(), patches.statefulSet().namespace());
+    this.deletion = new ClaimDeletion(patches.kube(), patches.statefulSet().namespace());
+  }
+
+  /** The operation that gives a member new volumes. */
+  public static Operation of(OperationTarget target, ReplaceRequest request) {
+    return new Operation(
+        () ->
+            new ReplaceProcedure(
+                ReplaceClient.of(target.openAsUser(target.access())),
+                target.patches(),
+                target.clock(),
+                request));
+  }
+
+  @Override
+  public ObservedSet read() {
+    return client.read();
+  }
+
+  private MemberObjects member(ObservedSet set) {
+    MemberObjects member = reader.read(set, request.ordinal());
+    if (!member.isWanted()) {
+      throw new BlockedException(ReplaceReason.NOT_WANTED.with(member.name()));
+    }
+    if (set.view().claimTemplates().isEmpty()) {
+      throw new BlockedException(ReplaceReason.NO_CLAIMS.with(member.name()));
+    }
+    return member;
+  }
+
+  /** If the node of the new volume has died too, the next call begins again. */
+  private ReplaceState state(MemberObjects member) {
+    Stage stage = member.stage();
+    boolean again = reached == Stage.NOT_BEGUN && stage == Stage.RENEWED && member.isNodeSilent();
+    return member.forPlan(again ? Stage.NOT_BEGUN : stage, clock.instant());
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    MemberObjects member = member(set);
+    ReplaceState state = state(member);
+    ReplacePlan plan =
+        new ReplacePlan(
+            member, state, client.storedData(set).map(InitialSync::new), reader.canFollow(member));
+    List<ReplaceStep> left = Replace.left(state);
+    List<StepReason> obstacles = new ArrayList<>();
+    switch (Replace.next(set.forPlan(), left, state)) {
+      case Next.Refuse<ReplaceStep>(StepReason why) -> obstacles.add(why);
+      case Next.Halt<ReplaceStep>(StepReason why) -> obstacles.add(why);
+      default -> {}
+    }
+    if (state.stage() == Stage.NOT_BEGUN) {
+      obstacles.addAll(plan.obstacles(request));
+    }
+    return new Plan(
+        List.of(),
+        left.stream().flatMap(step -> plan.of(step).stream()).map(Plan.Step::new).toList(),
+        List.copyOf(obstacles),
+        state.stage() == Stage.RENEWED ? List.of() : plan.notes(),
+        List.of(ReplaceReason.WHEN_STEPS_BEGIN.with()));
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet set) {
+    MemberObjects member = member(set);
+    ReplaceState state = state(member);
+    if (Replace.next(set.forPlan(), Replace.left(state), state)
+        instanceof Next.Halt<ReplaceStep>(StepReason why)) {
+      throw new BlockedException(new StepResult.Blocked(why, true, List.of()));
+    }
+    Plan plan = plan(set);
+    if (!plan.obstacles().isEmpty()) {
+      throw new BlockedException(plan.obstacles().getFirst());
+    }
+    if (state.stage() == Stage.NOT_BEGUN) {
+      deletion.askForSuccessors(set.statefulSet(), member.name());
+    }
+    return plan.notes();
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    MemberObjects member = member(set);
+    ReplaceState state = state(member);
+    if (state.stage() == Stage.NOT_BEGUN && reached != Stage.NOT_BEGUN) {
+      return reached == Stage.RENEWED
+          ? new StepResult.Done(summary(member))
+          : new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of());
+    }
+    reached = state.stage();
+    Next<ReplaceStep> next = Replace.next(set.forPlan(), Replace.left(state), state);
+    StepResult result =
+        carryOut(next, set, patches, step -> apply(step, member), () -> summary(member));
+    return switch (next) {
+      case Next.Wait<ReplaceStep> _ when reached == Stage.RENEWED ->
+          InitialSync.underWay(set, clock.instant()).orElse(result);
+      case Next.DeletePod<ReplaceStep>(String pod) ->
+          new StepResult.Applied(VolumeReason.POD_WITHOUT_CLAIM.with(pod));
+      default -> result;
+    };
+  }
+
+  private StepResult apply(ReplaceStep step, MemberObjects member) {
+    ObservedSet set = member.set();
+    return switch (step) {
+      case TAKE_VOTE -> {
+        patches.annotate(set, member.begun());
+        reached = Stage.BEGUN;
+        yield new StepResult.Applied(VolumeReason.TAKING_VOTE.with(member.name()));
+      }
+      case DELETE_VOLUME -> delete(member);
+      case FORCE_DELETE_POD -> {
+        member.pod().ifPresent(deletion::forceDelete);
+        yield new StepResult.Applied(
+            ReplaceReason.FORCE_DELETING.with(member.name(), member.node().orElse("")));
+      }
+      case RETURN_VOTE -> {
+        patches.annotate(set, VoteHold.ended(set, member.ordinal()));
+        yield new StepResult.Applied(VolumeReason.RETURNING_VOTE.with(member.name()));
+      }
+      case END -> {
+        patches.annotate(set, member.ended());
+        yield new StepResult.Done(summary(member));
+      }
+    };
+  }
+
+  private StepResult delete(MemberObjects member) {
+    List<JsonNode> claims = member.claims();
+    deletion.delete(claims, member.name());
+    return new StepResult.Applied(
+        ReplaceReason.DELETING.with(member.name(), claims.stream().map(Json::name).toList()),
+        claims.stream()
+            .filter(claim -> !Json.terminating(claim))
+            .map(claim -> Json.text(claim, "spec", "volumeName"))
+            .filter(volume -> !volume.isEmpty())
+            .map(ReplaceReason.VOLUME_MAY_STAY::with)
+            .toList());
+  }
+
+  private static List<StepReason> summary(MemberObjects member) {
+    StepReason replaced = ReplaceReason.REPLACED.with(member.name());
+    Optional<String> obstacle = member.set().forPlan().obstacle();
+    return obstacle
+        .map(it -> List.of(replaced, ReplaceReason.NOT_HEALTHY_YET.with(it)))
+        .orElse(List.of(replaced));
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet set) {
+    return List.of(VolumeReason.READ_STATUS.with(OperationReason.RUN_AGAIN.with()));
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

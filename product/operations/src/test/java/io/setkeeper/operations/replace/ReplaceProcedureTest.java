@@ -1,0 +1,184 @@
+package io.setkeeper.operations.replace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.ReplacePlanReason;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.resize.VolumeReason;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReplaceProcedureTest {
+  private static final String MEMBER = "setkeeper.io/member-2";
+  private static final StepResult DONE =
+      new StepResult.Done(List.of(ReplaceReason.REPLACED.with("db-2")));
+  private static final List<String> DELETIONS =
+      List.of(
+          "DELETE " + DeadNodeSet.CLAIM + " {\"preconditions\":{\"uid\":\"old-claim\"}}",
+          "DELETE " + DeadNodeSet.POD + " {\"preconditions\":{\"uid\":\"pod-2\"}}",
+          "DELETE "
+              + DeadNodeSet.POD
+              + " {\"gracePeriodSeconds\":0,\"preconditions\":{\"uid\":\"pod-2\"}}");
+
+  private final Trial trial = new Trial();
+  private final DeadNodeSet set = new DeadNodeSet(trial.api());
+  private StatefulSetPatches patches;
+  private Instant now = Instant.parse(DeadNodeSet.DEADLINE);
+
+  @BeforeEach
+  void connect(@TempDir Path folder) throws IOException {
+    patches = trial.patches(folder);
+  }
+
+  @AfterEach
+  void close() {
+    trial.close();
+  }
+
+  @Test
+  void theMemberOfADeadNodeGetsANewVolumeAndItsSettingsBack() {
+    set.annotations.put(MEMBER, "{\"priority\":2}");
+
+    assertThat(run(false)).endsWith(DONE);
+
+    assertThat(deletions()).isEqualTo(DELETIONS);
+    set.read();
+    assertThat(set.annotations).isEqualTo(Json.object().put(MEMBER, "{\"priority\":2}"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 5})
+  void anInterruptedReplacementGoesOnAndDeletesNothingTwice(int steps) {
+    try (Operation first = operation()) {
+      for (int i = 0; i < steps; i++) {
+        assertThat(first.step()).isNotEqualTo(DONE);
+      }
+    }
+
+    assertThat(run(false)).endsWith(DONE);
+    assertThat(deletions()).isEqualTo(DELETIONS);
+  }
+
+  @Test
+  void thePlanNamesTheStepsAndChangesNothing() {
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().steps())
+          .extracting(Plan.Step::what)
+          .containsExactly(
+              VolumeReason.TAKE_VOTE.with("db-2"),
+              VolumeReason.RENEW.with("db-2"),
+              ReplaceReason.FORCE_DELETE.with("db-2", "c"),
+              VolumeReason.RETURN_VOTE.with("db-2"));
+    }
+    assertThat(trial.api().requests()).allMatch(request -> request.startsWith("GET"));
+  }
+
+  @Test
+  void aVolumeThatCanFollowItsPodIsDeletedOnlyOnRequest() {
+    trial.api().with(DeadNodeSet.VOLUME, "{\"spec\": {\"csi\": {}}}");
+
+    isRefused(ReplaceReason.VOLUME_CAN_FOLLOW);
+    assertThat(run(true)).endsWith(DONE);
+  }
+
+  @Test
+  void aVolumeOfAZoneIsKeptAlsoBeforeKubernetesNoticesTheDeadNode() {
+    trial.api().with(DeadNodeSet.VOLUME, DeadNodeSet.volume("topology.kubernetes.io/zone"));
+    trial.api().with(DeadNodeSet.NODE, DeadNodeSet.node("True"));
+
+    isRefused(ReplaceReason.VOLUME_CAN_FOLLOW);
+  }
+
+  @Test
+  void withoutTheRightToReadNodesThePodIsForcedOnlyAfterItsGracePeriod() {
+    trial.api().forbidding(DeadNodeSet.NODE, "no").forbidding(DeadNodeSet.VOLUME, "no");
+    assertThat(run(false))
+        .endsWith(new StepResult.Waiting(ReplacePlanReason.OLD_POD_ENDING.with("db-2")));
+
+    now = now.plusSeconds(31);
+    assertThat(run(false)).endsWith(DONE);
+  }
+
+  @Test
+  void aPodThatKubernetesWouldNotCreateAgainStays() {
+    set.pods.get(1).remove("status");
+
+    isRefused(ReplaceReason.LOWER_POD_NOT_READY);
+  }
+
+  @Test
+  void aClaimTemplateThatIsTooSmallIsRefused() {
+    set.bytes = 9L << 30;
+
+    isRefused(ReplaceReason.TEMPLATE_TOO_SMALL);
+  }
+
+  @Test
+  void aFullQuotaIsFoundBeforeTheVoteIsTaken() {
+    trial.api().forbidding("POST " + DeadNodeSet.CLAIMS, "exceeded quota: storage");
+
+    isRefused(VolumeReason.QUOTA_EXCEEDED);
+  }
+
+  @Test
+  void aVoteThatSomebodyGivesBackStopsTheCommand() {
+    try (Operation operation = operation()) {
+      operation.step();
+      operation.step();
+      set.read();
+      set.annotations.remove(MEMBER);
+
+      assertThat(operation.step())
+          .isEqualTo(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
+    }
+    assertThat(deletions()).isEmpty();
+  }
+
+  @Test
+  void aMemberThatAnInterruptedResizeHasLeftWithoutItsVoteGetsItBack() {
+    set.annotations.put(MEMBER, "{\"votes\":0}").put("resize.setkeeper.io/former-member-2", "none");
+
+    assertThat(run(false)).endsWith(DONE);
+    set.read();
+    assertThat(set.annotations).isEmpty();
+  }
+
+  private void isRefused(StepReason.Code code) {
+    assertThat(run(false))
+        .singleElement()
+        .isInstanceOfSatisfying(
+            StepResult.Blocked.class, it -> assertThat(it.why().code()).isEqualTo(code));
+    assertThat(trial.api().requests()).noneMatch(it -> it.matches("(PATCH|DELETE) .*"));
+  }
+
+  private List<String> deletions() {
+    return trial.api().requests().stream().filter(it -> it.startsWith("DELETE")).toList();
+  }
+
+  private List<StepResult> run(boolean discardsVolume) {
+    return Trial.results(procedure(discardsVolume));
+  }
+
+  private Operation operation() {
+    return new Operation(() -> procedure(false));
+  }
+
+  private ReplaceProcedure procedure(boolean discardsVolume) {
+    return new ReplaceProcedure(set, patches, () -> now, new ReplaceRequest(2, discardsVolume));
+  }
+}
