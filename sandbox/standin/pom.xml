@@ -81,11 +81,33 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The tests with live members mostly wait for elections, so they run in parallel. -->
-          <forkCount>2</forkCount>
           <argLine>${test.jvm} @{jacoco.agent} -Djdk.net.hosts.file=${project.basedir}/src/test/resources/replay/hosts</argLine>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The tests with live members mostly wait for elections, so they run in parallel when -Dtags selects them.
+           `mvn verify` runs none of them, and with several forks Failsafe warns about that. -->
+      <id>parallel</id>
+      <activation>
+        <property>
+          <name>tags</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <forkCount>2</forkCount>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
