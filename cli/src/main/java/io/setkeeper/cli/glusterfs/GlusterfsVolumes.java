@@ -67,9 +67,8 @@ public final class GlusterfsVolumes implements Callable<Integer> {
       return VolumeServiceClient.list(service, key.key());
     } catch (VolumeFailure e) {
       throw new Refusal(
-          "The volume service at %s does not list its volumes: %s"
-              .formatted(service, e.getMessage()),
-          "Its log says more, on the machine where setkeeper glusterfs serve runs");
+          "The volumes can't be listed: " + e.getMessage(),
+          "Check --resturl, and the log of setkeeper glusterfs serve on that machine");
     } catch (IllegalArgumentException e) {
       throw new Refusal(String.valueOf(e.getMessage()), "Give the StorageClass's: --resturl URL");
     }

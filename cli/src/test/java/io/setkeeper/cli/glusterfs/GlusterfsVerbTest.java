@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.cli.ExitCode;
 import io.setkeeper.cli.Main;
+import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -86,6 +87,28 @@ class GlusterfsVerbTest {
       assertThat(run("glusterfs", "volumes", "--resturl", url(service))).isEqualTo(ExitCode.WRONG);
     }
     assertThat(err.toString()).contains("does not list its volumes: 404").doesNotContain("\tat ");
+  }
+
+  @Test
+  void aServiceThatCantBeReachedIsNamedOnce() {
+    try (ClosedPort port = ClosedPort.reserve()) {
+      String url = "http://127.0.0.1:" + port.number();
+
+      assertThat(run("glusterfs", "volumes", "--resturl", url)).isEqualTo(ExitCode.WRONG);
+      assertThat(err.toString())
+          .contains(url + " can't be reached", "Check --resturl")
+          .containsOnlyOnce(url)
+          .containsOnlyOnce("volume service");
+    }
+  }
+
+  @Test
+  void heketiIsRefusedWithoutAStackTrace() throws IOException {
+    try (FakeApi heketi =
+        service().with("GET /volumes/a", "{\"id\":\"a\",\"name\":\"vol_a\",\"size\":1}")) {
+      assertThat(run("glusterfs", "volumes", "--resturl", url(heketi))).isEqualTo(ExitCode.WRONG);
+    }
+    assertThat(err.toString()).contains("is not Setkeeper's", "vol_a").doesNotContain("\tat ");
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,23 +94,37 @@ public record VolumeServiceClient(ServiceConnection service, Duration timeout) {
               http,
               URI.create(url.toString().replaceAll("/+$", "")),
               key.map(secret -> new Credentials.Key(TokenCheck.USER, secret)));
+      String refused =
+          "the volume service at %s does not list its volumes: ".formatted(service.address());
       List<Volume> volumes = new ArrayList<>();
-      for (JsonNode id : service.get("/volumes").result("").path("volumes")) {
-        volumes.add(withBricks(service.get("/volumes/" + id.asString("")).result("")));
+      for (JsonNode id : service.get("/volumes").result(refused).path("volumes")) {
+        volumes.add(withBricks(service.get("/volumes/" + id.asString("")).result(refused)));
       }
       return volumes;
     }
   }
 
-  private static Volume withBricks(JsonNode json) {
+  private static Volume withBricks(JsonNode json) throws VolumeFailure {
     List<Brick> bricks = new ArrayList<>();
     for (JsonNode brick : json.path("bricks")) {
       bricks.add(new Brick(text(brick, "node"), text(brick, "host"), text(brick, "path")));
     }
-    Instant created = Instant.parse(text(json, "created"));
+    Instant created = created(json);
     int size = json.path("size").asInt(0);
     return new Volume(
         text(json, "id"), text(json, "name"), size, json.path("gid").asInt(0), created, bricks);
+  }
+
+  /** Only Setkeeper's service gives this time. heketi does not. */
+  private static Instant created(JsonNode volume) throws VolumeFailure {
+    try {
+      return Instant.parse(text(volume, "created"));
+    } catch (DateTimeParseException e) {
+      throw new VolumeFailure(
+          "the volume service is not Setkeeper's: it does not say when volume %s was created"
+              .formatted(text(volume, "name")),
+          e);
+    }
   }
 
   private static String text(JsonNode json, String field) {
