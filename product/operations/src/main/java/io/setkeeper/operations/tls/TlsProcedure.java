@@ -130,8 +130,12 @@ final class TlsProcedure implements Procedure {
   /** A step that is under way was checked when it began, and its way back needs no check. */
   private StepResult replacePods(ObservedSet set, PodTemplate template, TlsUse use) {
     Optional<ObjectNode> patch = goal.patch(template, use);
-    // TLS is off already, so no pod is replaced and nothing needs a check.
-    boolean isOff = patch.isEmpty() && goal.mode() == TlsMode.DISABLED;
+    // TLS is off already, so no pod is replaced and nothing needs a check. A set without a sidecar
+    // has no patch either, whatever its mongods use.
+    boolean isOff =
+        patch.isEmpty()
+            && goal.mode() == TlsMode.DISABLED
+            && PresentTls.of(template).use().mode() == TlsMode.DISABLED;
     List<StepReason> obstacles =
         isMoving(set) || isOff ? List.of() : obstacles(set, template, use.mode());
     if (!obstacles.isEmpty()) {

@@ -354,6 +354,34 @@ class TlsProcedureTest {
   }
 
   @Test
+  void tlsThatIsOffAlreadyNeedsNoSidecar() {
+    template.withArray("/spec/containers").remove(1);
+
+    assertThat(change(TlsMode.DISABLED)).isInstanceOf(StepResult.Done.class);
+    assertThat(history).isEmpty();
+  }
+
+  @Test
+  void switchingOffNeedsNoCheckIfItReplacesNoPod() {
+    template.withArray("/spec/containers").remove(0);
+    ObjectNode sidecar = (ObjectNode) template.at("/spec/containers/0");
+    sidecar.remove("readinessProbe");
+    sidecar.withArray("env").addObject().put("name", "MONGO_SSL_ENABLED").put("value", "true");
+
+    assertThat(change(TlsMode.DISABLED)).isInstanceOf(StepResult.Done.class);
+    assertThat(history).isEmpty();
+  }
+
+  @Test
+  void tlsThatStaysOnWithoutASidecarIsNotReportedAsOff() {
+    template = with(TlsMode.ALLOW);
+    template.withArray("/spec/containers").remove(1);
+
+    assertThat(change(TlsMode.DISABLED))
+        .isEqualTo(cantBegin(TlsMode.DISABLED, OperationReason.NO_SIDECAR.with()));
+  }
+
+  @Test
   void thePlanNamesAnObstacleOnceAndChangesNothing() {
     try (Operation operation = operation(TlsMode.REQUIRE, "it has expired")) {
       assertThat(operation.plan().steps())
