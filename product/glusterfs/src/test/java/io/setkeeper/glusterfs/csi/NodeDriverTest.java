@@ -51,6 +51,17 @@ class NodeDriverTest {
   }
 
   @Test
+  void aDriverThatCantRegisterLeavesNoSocket(@TempDir Path kubelet) throws IOException {
+    Files.createFile(kubelet.resolve("plugins_registry"));
+    Node node = new Node(host, host.process(), new MountProbe(Duration.ofMinutes(1)));
+
+    assertThatThrownBy(() -> NodeDriver.start("node-1", kubelet, "1.2", node).close())
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("plugins_registry");
+    assertThat(kubelet.resolve("plugins/glusterfs.setkeeper.io")).isEmptyDirectory();
+  }
+
+  @Test
   void theKubeletFindsTheDriverInItsRegistry() {
     Path socket = folder.resolve("plugins_registry/glusterfs.setkeeper.io-reg.sock");
     try (DriverClient kubelet = new DriverClient(socket)) {
@@ -116,6 +127,23 @@ class NodeDriverTest {
   void anotherVolumeAtTheSamePathIsRefused() {
     publish("data");
     assertRefused(() -> publish("other"), Status.Code.ALREADY_EXISTS, "volume data already");
+  }
+
+  @Test
+  void aMountOfAnotherFileSystemIsNotHidden() throws IOException {
+    Files.writeString(
+        host.process().resolve("mountinfo"), "45 1 8:2 / " + TARGET + " rw - xfs /dev/sdb rw\n");
+
+    assertRefused(() -> publish("data"), Status.Code.ALREADY_EXISTS, "a mount of type xfs");
+    assertThat(host.commands()).isEmpty();
+  }
+
+  @Test
+  void aVolumeThatStaysMountedIsNotReportedAsUnpublished() {
+    publish("data");
+    host.failsWith(0, "");
+
+    assertRefused(this::unpublish, Status.Code.UNAVAILABLE, "is still mounted after umount");
   }
 
   @Test

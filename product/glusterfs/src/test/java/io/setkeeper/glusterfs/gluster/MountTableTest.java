@@ -2,6 +2,7 @@ package io.setkeeper.glusterfs.gluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class MountTableTest {
@@ -39,5 +40,19 @@ class MountTableTest {
         new MountTable.Mount("/mnt", "fuse.glusterfs", "10.0.0.1:vol_a", false);
     assertThat(mount.isVolume("vol_a")).isTrue();
     assertThat(mount.isVolume("a")).isFalse();
+  }
+
+  /** These are unmounted when a sandbox ends. */
+  @Test
+  void onlyVolumesInsideAFolderAreBelowIt() {
+    MountTable table =
+        MountTable.parse(
+            """
+            45 27 0:40 / /box/data rw - fuse.glusterfs 10.0.0.1:a rw
+            46 27 0:41 / /box/tmp rw - tmpfs none rw
+            47 27 0:42 / /box-2/data rw - fuse.glusterfs 10.0.0.1:b rw
+            """);
+
+    assertThat(table.volumesBelow(Path.of("/box"))).containsExactly(Path.of("/box/data"));
   }
 }
