@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OptionsTest {
   @Test
@@ -46,5 +48,27 @@ class OptionsTest {
   void aMissingFeatureIsRefusedWithTheRemedy() {
     assertThatThrownBy(() -> Options.parse(List.of("--replSet", "rs0", "--auth")))
         .hasMessageContaining("no authentication (--auth): run the set with a real mongod");
+  }
+
+  @Test
+  void optionsWithoutAnEffectAreSkippedWithTheirValues() throws Options.BadOption {
+    var options =
+        Options.parse(List.of("--oplogSize", "128", "--quiet", "--replSet=rs0", "--bind_ip_all"));
+
+    assertThat(options.setName()).isEqualTo("rs0");
+    assertThat(options.bindTo()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--port 27017, set --replSet NAME",
+    "--replSet, argument for option '--replSet' is missing",
+    "--replSet rs0 --port 55536, must be between 1 and 55535",
+    "--replSet rs0 --port $PORT, Bad value for --port: '$PORT'"
+  })
+  void aWrongCommandLineIsExplained(String line, String explanation) {
+    assertThatThrownBy(() -> Options.parse(List.of(line.split(" ", -1))))
+        .isInstanceOf(Options.BadOption.class)
+        .hasMessageContaining(explanation);
   }
 }
