@@ -410,3 +410,29 @@
   send: {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {x: z}}
   code: 200
   body: {data: {x: z}}
+
+- name: a Secret's stringData replaces the entry in data
+  ask: POST /api/v1/namespaces/NS/secrets
+  send: {metadata: {name: a}, data: {user: b25l, password: b25l}, stringData: {password: two}}
+  code: 201
+  body: {type: Opaque, data: {user: b25l, password: dHdv}}
+
+- name: a Secret keeps its type
+  given:
+    - ask: POST /api/v1/namespaces/NS/secrets
+      send: {metadata: {name: a}}
+  ask: PATCH /api/v1/namespaces/NS/secrets/a
+  type: application/merge-patch+json
+  send: {type: kubernetes.io/glusterfs}
+  code: 422
+  body: {reason: Invalid, details: {causes: [{field: type}]}}
+
+- name: an immutable Secret keeps its data
+  given:
+    - ask: POST /api/v1/namespaces/NS/secrets
+      send: {metadata: {name: a}, immutable: true, stringData: {password: one}}
+  ask: PATCH /api/v1/namespaces/NS/secrets/a
+  type: application/merge-patch+json
+  send: {stringData: {password: two}}
+  code: 422
+  body: {reason: Invalid, details: {causes: [{reason: FieldValueForbidden, field: data}]}}

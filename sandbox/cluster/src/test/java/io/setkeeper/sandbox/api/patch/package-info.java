@@ -1,0 +1,4 @@
+@NullMarked
+package io.setkeeper.sandbox.api.patch;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.setkeeper.sandbox.kinds;
+
+import org.jspecify.annotations.NullMarked;
