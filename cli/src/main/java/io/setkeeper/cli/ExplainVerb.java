@@ -1,6 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.core.reconcile.Decision;
+import io.setkeeper.core.reconcile.NodeFailure;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.check.Checks;
@@ -108,12 +109,18 @@ final class ExplainVerb implements Callable<Integer> {
   }
 
   private static List<Problem> problems(SetOption.Opened opened, SetExplanation explanation) {
-    if (explanation.explanation().decision() instanceof Decision.Converged) {
+    if (explanation.explanation().decision() instanceof Decision.Converged
+        && NodeFailure.of(explanation.snapshot(), explanation.at()).isEmpty()) {
       return List.of();
     }
     try {
       return new ProblemReader(opened.kube(), opened.place(), opened.set().namespace())
-          .of(opened.set(), explanation.reason().what(), explanation.config().isPresent());
+          .of(
+              opened.set(),
+              explanation.reason().what(),
+              explanation.config().isPresent(),
+              explanation.snapshot(),
+              explanation.at());
     } catch (ApiRefusal notAllowed) {
       return List.of();
     }

@@ -35,6 +35,7 @@ public final class Table {
       lines.add(colours.waiting(Changes.health(snapshot)));
     }
     ProblemText.of(snapshot.status().problems()).forEach(text -> lines.addAll(text.lines()));
+    snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
     snapshot.status().backup().map(BackupStatus::sentence).ifPresent(lines::add);
     if (!snapshot.status().mongodb().toString().isEmpty()) {
       lines.add(snapshot.status().mongodb().toString());

@@ -98,6 +98,8 @@ record ControllerWiring(
       EventRecorder setEvents = setEvents(events);
       listeners.add(decisionReporter(setEvents, ownPod, meters));
       listeners.add(meters);
+      listeners.add(
+          new NodeReporter(scope.namespace(), setEvents::record, meters::nodesFailed, clock));
       listeners.add(podTermination);
       listeners.add(hook);
       listeners.add(userCreation(mongods));

@@ -14,6 +14,7 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
@@ -64,6 +65,13 @@ public final class Sets {
 
   public static List<Pod> pods() {
     return List.of(pod(0), pod(1), pod(2));
+  }
+
+  /** A pod on each of these nodes. */
+  public static List<Pod> podsOn(String... nodes) {
+    return IntStream.range(0, nodes.length)
+        .mapToObj(i -> pod(i).placed(Placement.on(nodes[i])))
+        .toList();
   }
 
   /** A mongod of the set, with the states in which it sees the three members. */

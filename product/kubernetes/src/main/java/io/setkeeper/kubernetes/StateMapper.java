@@ -82,7 +82,8 @@ final class StateMapper {
             grace(pod),
             Zones.of(pod.tree()).or(() -> pod.node().flatMap(zoneOf)),
             pod.isReady() && pod.label(OwnPod.ROLE).equals(PRIMARY),
-            Containers.mongod(pod)));
+            Containers.mongod(pod),
+            Placements.of(pod)));
   }
 
   /** The pod's grace period; empty while the pod is not terminating. */

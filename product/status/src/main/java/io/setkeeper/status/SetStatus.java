@@ -2,6 +2,7 @@ package io.setkeeper.status;
 
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.risk.Risks;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,6 +20,7 @@ import java.util.OptionalLong;
  * @param mongodb the version of MongoDB
  * @param problems why the set is not healthy, as far as its objects show it
  * @param backup empty if the set has no backups
+ * @param risks its single points of failure
  */
 public record SetStatus(
     String set,
@@ -31,13 +33,42 @@ public record SetStatus(
     List<PodProcess> processes,
     MongodVersion mongodb,
     List<Problem> problems,
-    Optional<BackupStatus> backup) {
+    Optional<BackupStatus> backup,
+    Risks risks) {
 
   public SetStatus {
     issues = List.copyOf(issues);
     members = List.copyOf(members);
     processes = List.copyOf(processes);
     problems = List.copyOf(problems);
+  }
+
+  /** A status without known risks. */
+  public SetStatus(
+      String set,
+      boolean whole,
+      List<String> issues,
+      Optional<String> primary,
+      Optional<ConfigVersion> config,
+      List<MemberStatus> members,
+      Keeping keeper,
+      List<PodProcess> processes,
+      MongodVersion mongodb,
+      List<Problem> problems,
+      Optional<BackupStatus> backup) {
+    this(
+        set,
+        whole,
+        issues,
+        primary,
+        config,
+        members,
+        keeper,
+        processes,
+        mongodb,
+        problems,
+        backup,
+        Risks.NONE);
   }
 
   /** The status of a set of which only the name is known. */
@@ -59,20 +90,29 @@ public record SetStatus(
   /** The same status, with the version of MongoDB. */
   public SetStatus with(MongodVersion version) {
     return new SetStatus(
-        set, whole, issues, primary, config, members, keeper, processes, version, problems, backup);
+        set, whole, issues, primary, config, members, keeper, processes, version, problems, backup,
+        risks);
   }
 
   /** The same status, with the problems. */
   public SetStatus with(List<Problem> found) {
     return new SetStatus(
-        set, whole, issues, primary, config, members, keeper, processes, mongodb, found, backup);
+        set, whole, issues, primary, config, members, keeper, processes, mongodb, found, backup,
+        risks);
   }
 
   /** The same status, with the state of the backups. */
   public SetStatus with(Optional<BackupStatus> backups) {
     return new SetStatus(
-        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems,
-        backups);
+        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backups,
+        risks);
+  }
+
+  /** The same status, with the single points of failure. */
+  public SetStatus with(Risks found) {
+    return new SetStatus(
+        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
+        found);
   }
 
   /** Whether the set is whole, each member's pod is ready, and its data is that of the primary. */

@@ -41,6 +41,7 @@ public final class StatusJson {
     status.mongodb().versions().forEach(versions::add);
     mongodb.put("standIn", status.mongodb().standIn());
     json.set("problems", ProblemJson.of(status.problems()));
+    json.set("risks", status.risks().json());
     status.backup().ifPresent(backup -> put(json.putObject("backup"), backup.report()));
     return json;
   }

@@ -3,6 +3,9 @@ package io.setkeeper.status;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import io.setkeeper.backup.report.ReportText;
+import io.setkeeper.core.reconcile.DryRun;
+import io.setkeeper.core.reconcile.NodeFailure;
+import io.setkeeper.core.reconcile.Policy;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -21,6 +24,8 @@ import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.ProblemReader;
+import io.setkeeper.status.risk.Risks;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
@@ -79,7 +84,7 @@ public final class StatusReader implements AutoCloseable {
         wanted,
         pods,
         claims,
-        withProblems(status),
+        withProblems(status, snapshot).with(risks(status, snapshot, own)),
         place.connection(set, pods.stream().map(PodInfo::name).toList()));
   }
 
@@ -106,16 +111,31 @@ public final class StatusReader implements AutoCloseable {
         new ReportText(clock.instant(), ZoneId.systemDefault()));
   }
 
-  /** A healthy set has no problems, so nothing more is read about it. */
-  private SetStatus withProblems(SetStatus status) {
-    if (status.healthy()) {
+  /** A sandbox is one machine by design. */
+  private Risks risks(SetStatus status, Snapshot snapshot, List<JsonNode> own) {
+    if (place.isLocal()) {
+      return Risks.NONE;
+    }
+    Snapshot seen =
+        status
+            .primary()
+            .map(snapshot::seenFrom)
+            .orElseGet(
+                () -> DryRun.ofSet(snapshot, Policy.of(set.setName()), clock.instant()).snapshot());
+    return Risks.read(kube, set.namespace(), seen, own);
+  }
+
+  /** Nothing more is read about a healthy set, unless the node of a member does not report. */
+  private SetStatus withProblems(SetStatus status, Snapshot snapshot) {
+    Instant now = clock.instant();
+    if (status.healthy() && NodeFailure.of(snapshot, now).isEmpty()) {
       return status;
     }
     boolean formed = !status.members().isEmpty();
     return status.with(
         Stream.concat(
                 reader.lacksLogin() ? Stream.of(LoginProblem.of(set)) : Stream.empty(),
-                problems.of(set, status.keeper().decision(), formed).stream())
+                problems.of(set, status.keeper().decision(), formed, snapshot, now).stream())
             .toList());
   }
 

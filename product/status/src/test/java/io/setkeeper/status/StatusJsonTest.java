@@ -46,7 +46,8 @@ class StatusJsonTest {
                 + "\"votes\":1,\"priority\":1.0,\"health\":1,\"lagSeconds\":0}],"
                 + "\"keeper\":{\"writer\":\"mongo-0\",\"decision\":\"Nothing to do\",\"reason\":\"all well\"},"
                 + "\"processes\":[{\"pod\":\"mongo-0\",\"container\":\"mongo\",\"pid\":42,\"rssMiB\":130,\"restarts\":0}],"
-                + "\"mongodb\":{\"versions\":[\"8.0.4\"],\"standIn\":false},\"problems\":[]}");
+                + "\"mongodb\":{\"versions\":[\"8.0.4\"],\"standIn\":false},\"problems\":[],"
+                + "\"risks\":{\"singlePoints\":[],\"zoneUnknown\":[]}}");
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.Optional;
  *     mongod as primary
  * @param mongod the mongod container; empty if it does not run, or if it is not known which one it
  *     is
+ * @param placement its node, and what its status shows of that node
  */
 public record Pod(
     String name,
@@ -30,7 +31,34 @@ public record Pod(
     Optional<Duration> grace,
     Optional<String> zone,
     boolean isPrimary,
-    Optional<MongodContainer> mongod) {
+    Optional<MongodContainer> mongod,
+    Placement placement) {
+  /** A pod whose node is not known. */
+  public Pod(
+      String name,
+      int ordinal,
+      String uid,
+      HostPort host,
+      Optional<String> address,
+      boolean running,
+      Optional<Duration> grace,
+      Optional<String> zone,
+      boolean isPrimary,
+      Optional<MongodContainer> mongod) {
+    this(
+        name,
+        ordinal,
+        uid,
+        host,
+        address,
+        running,
+        grace,
+        zone,
+        isPrimary,
+        mongod,
+        Placement.UNKNOWN);
+  }
+
   /** A pod whose mongod container is not known. */
   public Pod(
       String name,
@@ -61,17 +89,35 @@ public record Pod(
   /** This pod, terminating with this grace period. */
   public Pod ending(Duration time) {
     return new Pod(
-        name, ordinal, uid, host, address, running, Optional.of(time), zone, isPrimary, mongod);
+        name,
+        ordinal,
+        uid,
+        host,
+        address,
+        running,
+        Optional.of(time),
+        zone,
+        isPrimary,
+        mongod,
+        placement);
   }
 
   /** The same pod, with this role of its mongod. */
   public Pod as(boolean primary) {
-    return new Pod(name, ordinal, uid, host, address, running, grace, zone, primary, mongod);
+    return new Pod(
+        name, ordinal, uid, host, address, running, grace, zone, primary, mongod, placement);
   }
 
   /** The same pod, with another mongod container. */
   public Pod with(Optional<MongodContainer> container) {
-    return new Pod(name, ordinal, uid, host, address, running, grace, zone, isPrimary, container);
+    return new Pod(
+        name, ordinal, uid, host, address, running, grace, zone, isPrimary, container, placement);
+  }
+
+  /** The same pod, with another placement. */
+  public Pod placed(Placement other) {
+    return new Pod(
+        name, ordinal, uid, host, address, running, grace, zone, isPrimary, mongod, other);
   }
 
   /** Whether the pod has a deletionTimestamp. */

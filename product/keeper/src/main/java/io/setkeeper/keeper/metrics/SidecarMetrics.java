@@ -5,7 +5,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.reconcile.Decision;
+import io.setkeeper.core.reconcile.NodeFailure;
 import io.setkeeper.core.reconcile.Reconciliation;
+import io.setkeeper.core.reconcile.SinglePoint;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.kubernetes.exit.ExitReason;
@@ -29,6 +31,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private final MeterRegistry registry;
   private final InstantSource clock;
   private final Timer steps;
+  private final PlacementMetrics placement;
   private volatile Instant lastStep;
   private volatile boolean loginRefused;
   private volatile SetMeasurements latest = SetMeasurements.UNKNOWN;
@@ -40,6 +43,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   public SidecarMetrics(MeterRegistry registry, InstantSource clock, Supplier<Number> waiting) {
     this.registry = registry;
     this.clock = clock;
+    this.placement = new PlacementMetrics(registry);
     this.lastStep = clock.instant();
     this.steps =
         Timer.builder("setkeeper.steps")
@@ -130,6 +134,12 @@ public final class SidecarMetrics implements ControlLoop.Listener {
       registry.counter("setkeeper.actions", "action", action, "outcome", outcome).increment();
     }
     latest = latest.next(step.snapshot());
+    placement.showPoints(SinglePoint.of(step.snapshot()));
+  }
+
+  /** Shows the members whose nodes have failed. */
+  public void nodesFailed(List<NodeFailure> failures) {
+    placement.showFailures(failures);
   }
 
   /** Shows whether this pod is ready. */

@@ -5,6 +5,7 @@ import static io.setkeeper.core.state.MemberState.SECONDARY;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.setkeeper.core.reconcile.NodeFailure;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.keeper.Sets;
 import io.setkeeper.kubernetes.exit.ExitReason;
@@ -34,8 +35,10 @@ final class Scrape {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     SidecarMetrics meters = new SidecarMetrics(registry, () -> NOW, () -> 0);
     meters.readiness(() -> true);
-    Snapshot snapshot = Sets.snapshot(Sets.pods(), Sets.inSet(0, PRIMARY, SECONDARY));
+    Snapshot snapshot = Sets.snapshot(Sets.podsOn("a", "b"), Sets.inSet(0, PRIMARY, SECONDARY));
     meters.taken(Sets.stepsDown(snapshot), NOW);
+    meters.nodesFailed(
+        List.of(new NodeFailure("mongo-1", Optional.of("b"), NOW, NodeFailure.State.SILENT)));
     meters.refused("pod-metadata");
     meters.mongodEnded(ExitReason.Kind.DISK_FULL);
     meters.certificateExpires(NOW);

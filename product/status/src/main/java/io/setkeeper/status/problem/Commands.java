@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.reconcile.NodeFailure;
 import io.setkeeper.remote.cluster.Place;
 
 /**
@@ -25,6 +26,12 @@ public record Commands(Place place, String namespace) {
   String scale(String statefulSet) {
     return "setkeeper scale statefulset/%s --replicas=3%s"
         .formatted(statefulSet, place.options(namespace));
+  }
+
+  /** What a person can do about the failure of a pod's node, a sentence in each line. */
+  String remedy(NodeFailure failure, NodeFailure.Volume volume) {
+    return String.join(
+        "\n", failure.remedy(volume, namespace, place.kubectlOptions(), place.options(namespace)));
   }
 
   /** Lets a cordoned node take pods again. */

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param object the object that has the problem, as kubectl names it: {@code pod/mongo-0}
  * @param container the container whose log says more; empty if none does
  * @param cause one sentence, without the object's name
- * @param remedy one sentence
+ * @param remedy one sentence, or several in a line each
  * @param log the lines of the container's log that matter most
  * @param lasting whether it stays until a person changes something
  */

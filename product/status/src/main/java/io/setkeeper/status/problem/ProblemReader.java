@@ -1,15 +1,21 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.reconcile.NodeFailure;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -32,7 +38,7 @@ public final class ProblemReader {
 
   /** The problems of a StatefulSet's own objects: claims, pods and containers. */
   public List<Problem> of(SetObjects set) {
-    return ofObjects(set).toList();
+    return ofObjects(set, List.of()).toList();
   }
 
   /**
@@ -40,10 +46,17 @@ public final class ProblemReader {
    *
    * @param decision what the sidecar does now
    * @param formed whether the set is initiated
+   * @param snapshot what the members reported
    */
-  public List<Problem> of(MongoSet mongo, String decision, boolean formed) {
+  public List<Problem> of(
+      MongoSet mongo, String decision, boolean formed, Snapshot snapshot, Instant now) {
     return SetObjects.read(kube, namespace, mongo.name())
-        .map(set -> Stream.concat(ofObjects(set), refusal(set, mongo, decision, formed)).toList())
+        .map(
+            set ->
+                Stream.concat(
+                        ofObjects(set, ofNodes(set, snapshot, now)),
+                        refusal(set, mongo, decision, formed))
+                    .toList())
         .orElseGet(List::of);
   }
 
@@ -57,17 +70,46 @@ public final class ProblemReader {
     return new RefusalProblems(set, mongo, place.domain()).of(decision, formed).stream();
   }
 
-  private Stream<Problem> ofObjects(SetObjects set) {
+  /** The node of a sandbox is this machine. */
+  private List<Problem> ofNodes(SetObjects set, Snapshot snapshot, Instant now) {
+    if (place.isLocal()) {
+      return List.of();
+    }
+    Set<String> heard =
+        snapshot.pods().stream()
+            .filter(pod -> NodeFailure.isHeard(snapshot, pod))
+            .map(Pod::name)
+            .collect(Collectors.toSet());
+    NodeProblems nodes =
+        new NodeProblems(set, this::ifAllowed, heard, new Commands(place, namespace), now);
+    return set.pods().stream().flatMap(pod -> nodes.of(pod).stream()).toList();
+  }
+
+  private Optional<JsonNode> ifAllowed(Kind kind, String name) {
+    try {
+      return kube.find(Ref.to(kind, "", name)).map(JsonNode.class::cast);
+    } catch (ApiRefusal notAllowed) {
+      return Optional.empty();
+    }
+  }
+
+  /** The status of a pod on a failed node is out of date, and its log can't be read. */
+  private Stream<Problem> ofObjects(SetObjects set, List<Problem> ofNodes) {
+    List<JsonNode> pods =
+        set.pods().stream()
+            .filter(
+                pod -> ofNodes.stream().noneMatch(it -> it.object().equals(SetObjects.name(pod))))
+            .toList();
     Commands commands = new Commands(place, namespace);
     ContainerProblems containers = new ContainerProblems(set, this::log, commands);
     ProbeProblems probes = new ProbeProblems(set, commands);
     return Stream.of(
+            ofNodes.stream(),
             ClaimProblems.of(set),
             PodProblems.missing(set, commands).stream(),
-            set.pods().stream()
-                .flatMap(pod -> PodProblems.unscheduled(set, pod, commands).stream()),
-            set.pods().stream().flatMap(containers::of),
-            set.pods().stream().flatMap(probes::of))
+            pods.stream().flatMap(pod -> PodProblems.unscheduled(set, pod, commands).stream()),
+            pods.stream().flatMap(containers::of),
+            pods.stream().flatMap(probes::of))
         .flatMap(problems -> problems);
   }
 

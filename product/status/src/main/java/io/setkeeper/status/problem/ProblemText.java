@@ -42,6 +42,6 @@ public record ProblemText(String cause, List<String> log, String remedy) {
 
   /** The whole text: cause, log and remedy. */
   public List<String> lines() {
-    return (causeAndLog() + "\n  " + remedy).lines().toList();
+    return (causeAndLog() + "\n  " + remedy.replace("\n", "\n  ")).lines().toList();
   }
 }
