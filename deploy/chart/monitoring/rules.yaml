@@ -38,6 +38,71 @@ groups:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/monitoring.md, SetkeeperNoVoterToSpare)
 
+  # A node that restarts is back within minutes. A pod that waits for the node of its volume has no label `member_node`.
+  - alert: SetkeeperNodeDead
+    expr: |-
+      min by (cluster, namespace, statefulset, member, member_node) (
+        label_replace(setkeeper_node_dead_timestamp_seconds, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      )
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: >-
+        The node {{ with $labels.member_node }}{{ . }}{{ else }}with the volume{{ end }} of
+        {{ $labels.namespace }}/{{ $labels.member }} has been away since {{ $value | humanizeTimestamp }}
+      description: |-
+        The member does not come back without that node, unless you help.
+        If its volume is local: setkeeper replace pod/{{ $labels.member }} --context CONTEXT -n {{ $labels.namespace }}
+        {{- with $labels.member_node }}
+        If its volume can follow it, make sure that the machine is really off, or two mongods may write to one volume.
+        Then: kubectl taint node {{ . }} node.kubernetes.io/out-of-service=off:NoExecute
+        When the node is back: kubectl taint node {{ . }} node.kubernetes.io/out-of-service-
+        {{- end }}
+        This command says which applies: setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/monitoring.md, SetkeeperNodeDead)
+
+  # A set that grows or shrinks passes through two voters.
+  - alert: SetkeeperSinglePointOfFailure
+    expr: |-
+      max by (cluster, namespace, statefulset, kind, name) (
+        label_replace(setkeeper_single_point_votes{kind!="drain"}, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      )
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      summary: >-
+        The replica set {{ $labels.namespace }}/{{ $labels.statefulset }} can't lose the {{ $labels.kind }} {{ $labels.name }}
+      description: >-
+        It has {{ $value }} of the votes, and without them the set can't acknowledge writes by a majority. Spread three or more
+        voters with data over three {{ $labels.kind }}s. This command says which members are there:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/monitoring.md, SetkeeperSinglePointOfFailure)
+
+  # A node that the set can never lose has the alert above. The sidecars can't read PodDisruptionBudgets.
+  - alert: SetkeeperDrainWouldStopWrites
+    expr: |-
+      max by (cluster, namespace, statefulset, name) (
+        label_replace(setkeeper_single_point_votes{kind="drain"}, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      )
+      unless
+      max by (cluster, namespace, statefulset, name) (
+        label_replace(setkeeper_single_point_votes{kind="node"}, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      )
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: >-
+        A drain of the node {{ $labels.name }} would stop the writes of the replica set
+        {{ $labels.namespace }}/{{ $labels.statefulset }}
+      description: >-
+        A voter on another node is away. Bring it back first. This command says which one it is, and whether a
+        PodDisruptionBudget holds the drain back:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/monitoring.md, SetkeeperDrainWouldStopWrites)
+
   - alert: SetkeeperMemberLags
     expr: |-
       label_replace(setkeeper_lag_seconds, "statefulset", "$1", "pod", "(.+)-[0-9]+") > 60

@@ -54,6 +54,79 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperNoVoterToSpare", alertstate="firing", severity="warning", namespace="three", statefulset="mongo"}', value: 1}
 
+- name: a dead node is named once with its time and the commands, and one that restarts is not
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_node_dead_timestamp_seconds{namespace="shop", pod="mongo-0", member="mongo-2", member_node="c"}', values: '1796126400x10'}
+  - {series: 'setkeeper_node_dead_timestamp_seconds{namespace="shop", pod="mongo-1", member="mongo-2", member_node="c"}', values: '1796126400x10'}
+  - {series: 'setkeeper_node_dead_timestamp_seconds{namespace="shop", pod="orders-0", member="orders-1", member_node="b"}', values: '1796126400x3 stale'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 5m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperNodeDead", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo", member="mongo-2", member_node="c"}', value: 1}
+  alert_rule_test:
+  - alertname: SetkeeperNodeDead
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: shop, statefulset: mongo, member: mongo-2, member_node: c}
+      exp_annotations:
+        summary: The node c of shop/mongo-2 has been away since 2026-12-01 12:00:00 +0000 UTC
+        description: |-
+          The member does not come back without that node, unless you help.
+          If its volume is local: setkeeper replace pod/mongo-2 --context CONTEXT -n shop
+          If its volume can follow it, make sure that the machine is really off, or two mongods may write to one volume.
+          Then: kubectl taint node c node.kubernetes.io/out-of-service=off:NoExecute
+          When the node is back: kubectl taint node c node.kubernetes.io/out-of-service-
+          This command says which applies: setkeeper status --context CONTEXT -n shop mongo
+          (docs/monitoring.md, SetkeeperNodeDead)
+
+- name: a pod that waits for the node of its volume gets no taint
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_node_dead_timestamp_seconds{namespace="shop", pod="mongo-0", member="mongo-2"}', values: '1796126400x10'}
+  alert_rule_test:
+  - alertname: SetkeeperNodeDead
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: shop, statefulset: mongo, member: mongo-2}
+      exp_annotations:
+        summary: The node with the volume of shop/mongo-2 has been away since 2026-12-01 12:00:00 +0000 UTC
+        description: |-
+          The member does not come back without that node, unless you help.
+          If its volume is local: setkeeper replace pod/mongo-2 --context CONTEXT -n shop
+          This command says which applies: setkeeper status --context CONTEXT -n shop mongo
+          (docs/monitoring.md, SetkeeperNodeDead)
+
+- name: a node or a zone that keeps too many votes has one alert, and a set that grows has none
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_single_point_votes{namespace="shop", pod="mongo-0", kind="node", name="a"}', values: '2x70'}
+  - {series: 'setkeeper_single_point_votes{namespace="shop", pod="mongo-1", kind="node", name="a"}', values: '2x70'}
+  - {series: 'setkeeper_single_point_votes{namespace="shop", pod="mongo-0", kind="drain", name="a"}', values: '2x70'}
+  - {series: 'setkeeper_single_point_votes{namespace="shop", pod="orders-0", kind="zone", name="x"}', values: '3x70'}
+  - {series: 'setkeeper_single_point_votes{namespace="shop", pod="users-0", kind="node", name="a"}', values: '1x30 stale'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 59m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 1h
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperSinglePointOfFailure", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo", kind="node", name="a"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperSinglePointOfFailure", alertstate="firing", severity="warning", namespace="shop", statefulset="orders", kind="zone", name="x"}', value: 1}
+
+- name: a drain matters while a voter stays away, and not during a restart
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_single_point_votes{namespace="shop", pod="mongo-0", kind="drain", name="a"}', values: '2x20'}
+  - {series: 'setkeeper_single_point_votes{namespace="shop", pod="orders-0", kind="drain", name="a"}', values: '1x3 stale'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 14m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 15m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperDrainWouldStopWrites", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo", name="a"}', value: 1}
+
 - name: a member that stays behind lags, and one that catches up does not
   interval: 1m
   input_series:
