@@ -106,8 +106,8 @@ podManagementPolicy: OrderedReady
 terminationGracePeriodSeconds: 60
 
 zones:
-  # Whether the members are spread over nodes and zones: "preferred" (if there are enough), "required" (otherwise a
-  # member is not scheduled), or "none" (use your own `affinity`).
+  # Whether the members are spread over nodes and zones: "preferred" (if there are enough), "required" (a node for each
+  # member and at least three zones, or a member is not scheduled), or "none". Your own `affinity` applies as well.
   spread: preferred
   # Whether each member gets its zone as a tag in the config. For that, a ClusterRole allows the sidecars to read nodes.
   tags: false

@@ -11,3 +11,7 @@
 - op: replace
   path: /spec/template/spec/topologySpreadConstraints/0/whenUnsatisfiable
   value: DoNotSchedule
+# Without this, the scheduler spreads over the zones that have nodes now, even if that is only one.
+- op: add
+  path: /spec/template/spec/topologySpreadConstraints/0/minDomains
+  value: 3

@@ -8,6 +8,7 @@ import io.setkeeper.testkit.Needs;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,6 +43,13 @@ class KustomizeIT {
   void withASecretForItThereAreBackups() {
     assertThat(Chart.render("mongo", "1.31.0", "backup.secret=mongo-backup"))
         .isEqualTo(kustomized("overlays/backup"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.31.0, overlays/zones", "1.27.16, overlays/zones-before-1.28"})
+  void theOverlaysForZonesSpreadAsTheChartDoes(String version, String overlay) {
+    assertThat(Documents.pod(Chart.render("mongo", version, "zones.spread=required")))
+        .isEqualTo(Documents.pod(kustomized(overlay)));
   }
 
   @Test
