@@ -66,6 +66,11 @@ public final class ExpectedMarks {
   /** A member has lost its vote, and then its volume. */
   public static final String VOLUME_RENEWED = "a member moves onto a new volume";
 
+  /**
+   * A member whose machine is off has lost its vote and its claim, and its pod is force-deleted.
+   */
+  public static final String DEAD_MEMBER_REPLACED = "a member on a dead node is replaced";
+
   private ExpectedMarks() {}
 
   /** Returns the mark of a run in which a rule made a decision. */
@@ -80,6 +85,7 @@ public final class ExpectedMarks {
     marks.addAll(List.of(ELECTION_HELD_AGAIN, LEFT_OUT_IS_BACK, ROLLOUT_STOPS, OLD_VIEW));
     marks.addAll(
         List.of(FEATURES_RAISED, FORMER_KEY_REMOVED, CA_CHANGED, TLS_USED, VOLUME_RENEWED));
+    marks.add(DEAD_MEMBER_REPLACED);
     LegacyFailure.ofDecisions().forEach(failure -> marks.add(failure.mark()));
     return marks;
   }

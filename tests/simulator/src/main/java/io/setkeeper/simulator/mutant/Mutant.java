@@ -2,6 +2,7 @@ package io.setkeeper.simulator.mutant;
 
 import io.setkeeper.core.plan.CertificateStep;
 import io.setkeeper.core.plan.KeyStep;
+import io.setkeeper.core.plan.ReplaceStep;
 import io.setkeeper.core.plan.ResizeStep;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.TlsMode;
@@ -282,7 +283,11 @@ public enum Mutant implements KeeperMutation {
   RENEWS_A_VOTER(
       "deletes a member's volume without taking its vote",
       "voters-keep-their-volumes",
-      PlanMutation.skipping(ResizeStep.TakeVote.class::isInstance));
+      PlanMutation.skipping(ResizeStep.TakeVote.class::isInstance)),
+  REPLACES_A_VOTER(
+      "replaces a member without taking its vote",
+      "voters-keep-their-volumes",
+      PlanMutation.skipping(ReplaceStep.TAKE_VOTE::equals));
 
   private final String does;
   private final String caughtBy;

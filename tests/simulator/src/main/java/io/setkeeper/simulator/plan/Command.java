@@ -31,7 +31,8 @@ public final class Command {
     ROTATE_KEY_FILE,
     CHANGE_CA,
     SWITCH_TLS,
-    RENEW_VOLUMES
+    RENEW_VOLUMES,
+    REPLACE_MEMBER
   }
 
   /** Calls a command after some time, as one of many different users would. */
@@ -44,6 +45,7 @@ public final class Command {
           case CHANGE_CA -> new CaChange(cluster, new MemberAccess(cluster, random));
           case SWITCH_TLS -> new TlsChange(cluster, new MemberAccess(cluster, random), random);
           case RENEW_VOLUMES -> new VolumeChange(cluster);
+          case REPLACE_MEMBER -> new MemberReplacement(cluster, random);
         };
     Command command = new Command(cluster, random, mutation, task);
     cluster.after(random.between(15_000, 60_000), command::run);

@@ -1,0 +1,113 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tests of {@code ./setkeeper replace} on members whose nodes work. */
+@Tag("long")
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ReplaceIT {
+  private TestSet set;
+  private Cli setkeeper;
+
+  @BeforeAll
+  void apply(@TempDir Path folder) throws IOException {
+    set = Recipe.applied("replace", folder);
+    setkeeper = Setkeeper.direct(set);
+  }
+
+  @BeforeEach
+  void awaitTheSet() {
+    set.awaitWhole(3, 3);
+    set.awaitReady(3);
+  }
+
+  @AfterAll
+  void end() {
+    if (set != null) {
+      set.close();
+    }
+  }
+
+  @Test
+  void thePrimaryHandsOverAndGetsANewVolumeAlthoughTheCommandIsKilled() throws Exception {
+    String primary = set.primary();
+    String[] replace = {"replace", "pod/" + primary};
+    Map<String, Integer> ids = set.ids();
+    List<String> claims = claimUids();
+
+    Story.underAWriter(
+        set,
+        "replace",
+        () -> {
+          setkeeper.killAt("Deleting the pod", replace);
+          assertThat(setkeeper.ok(replace)).contains(primary + " has its data on a new volume");
+        });
+
+    set.awaitWhole(3, 3);
+    assertThat(set.ids()).isEqualTo(ids);
+    assertThat(claimUids()).hasSize(3).filteredOn(claims::contains).hasSize(2);
+    hasNoAnnotationOfAReplacement();
+  }
+
+  @Test
+  void aMemberIsNotReplacedWhileAnotherOneIsOutOfService() {
+    String primary = set.primary();
+    List<String> secondaries =
+        Stream.of("mongo-0", "mongo-1", "mongo-2").filter(pod -> !pod.equals(primary)).toList();
+    List<String> claims = claimUids();
+
+    maintain(secondaries.getLast(), true);
+    try {
+      Run refused = setkeeper.run("replace", "pod/" + secondaries.getFirst());
+
+      assertThat(refused.err()).contains("too few voters with data are healthy");
+      assertThat(refused.exitCode()).isEqualTo(1);
+    } finally {
+      maintain(secondaries.getLast(), false);
+    }
+    assertThat(claimUids()).isEqualTo(claims);
+    hasNoAnnotationOfAReplacement();
+  }
+
+  @Test
+  void aPodThatIsNoMemberIsRefusedWithTheNamesOfTheMembers() {
+    Run refused = setkeeper.run("replace", "pod/mongo-3");
+
+    assertThat(refused.err()).contains("pod/mongo-3 is no member", "mongo-0, mongo-1, mongo-2");
+    assertThat(refused.exitCode()).isEqualTo(2);
+  }
+
+  /** A member in maintenance is RECOVERING. */
+  private void maintain(String pod, boolean isOn) {
+    Document ignored = set.mongods().run(set.pod(pod), new Document("replSetMaintenance", isOn));
+  }
+
+  private void hasNoAnnotationOfAReplacement() {
+    assertThat(set.statefulSet().get().getMetadata().getAnnotations().keySet())
+        .noneMatch(name -> name.contains("member-") || name.startsWith("replace."));
+  }
+
+  private List<String> claimUids() {
+    return set.client().persistentVolumeClaims().inNamespace(set.namespace()).list().getItems().stream()
+        .map(claim -> claim.getMetadata().getUid())
+        .sorted()
+        .toList();
+  }
+}

@@ -1,0 +1,130 @@
+package io.setkeeper.simulator.plan;
+
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.Replace;
+import io.setkeeper.core.plan.ReplaceState;
+import io.setkeeper.core.plan.ReplaceState.Stage;
+import io.setkeeper.core.plan.ReplaceStep;
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.simulator.kubernetes.ClusterState;
+import io.setkeeper.simulator.kubernetes.Names;
+import io.setkeeper.simulator.kubernetes.PodRun;
+import io.setkeeper.simulator.mark.ExpectedMarks;
+import io.setkeeper.simulator.mongod.SimulatedMongod;
+import io.setkeeper.simulator.run.SimulatedCluster;
+import io.setkeeper.simulator.time.SeededRandom;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The task of {@code setkeeper replace}. For most users, the member's machine has gone off. It may
+ * come back at any step.
+ */
+final class MemberReplacement implements Task<ReplaceStep> {
+  private final SimulatedCluster cluster;
+  private final SeededRandom random;
+  private final VolumeMoves moves;
+  private OptionalInt chosen = OptionalInt.empty();
+  private boolean hasEnded;
+
+  MemberReplacement(SimulatedCluster cluster, SeededRandom random) {
+    this.cluster = cluster;
+    this.random = random;
+    this.moves = new VolumeMoves(cluster);
+  }
+
+  /** Chooses the member, as soon as there is a set. */
+  @Override
+  public void actAsUser() {
+    if (chosen.isPresent() || hasEnded || cluster.primary().isEmpty()) {
+      return;
+    }
+    PodRun pod = random.oneOf(List.copyOf(cluster.nodes().pods()));
+    chosen = OptionalInt.of(pod.ordinal());
+    if (random.happens(0.7)) {
+      cluster.nodes().powerOff(pod);
+      cluster.after(random.between(5_000, 120_000), () -> cluster.nodes().powerOn(pod));
+    }
+  }
+
+  @Override
+  public List<ReplaceStep> left(SetState set) {
+    boolean isWanted = chosen.stream().anyMatch(cluster.statefulSet()::wants);
+    return isWanted && !hasEnded ? Replace.left(state()) : List.of();
+  }
+
+  @Override
+  public Next<ReplaceStep> next(SetState set, List<ReplaceStep> left) {
+    return left.isEmpty() ? new Next.Finished<>() : Replace.next(set, left, state());
+  }
+
+  @Override
+  public void begin(ReplaceStep step) {
+    int ordinal = chosen.orElseThrow();
+    switch (step) {
+      case TAKE_VOTE -> moves.takeVote(ordinal);
+      case DELETE_VOLUME -> moves.delete(ordinal);
+      case FORCE_DELETE_POD -> {
+        lostPod().ifPresent(cluster.nodes()::forceDelete);
+        cluster.marks().reached(ExpectedMarks.DEAD_MEMBER_REPLACED);
+      }
+      case RETURN_VOTE -> moves.returnVote(ordinal);
+      case END -> hasEnded = true;
+    }
+  }
+
+  @Override
+  public void giveUp() {
+    hasEnded = true;
+    moves.returnVotes();
+  }
+
+  /** A simulated pod always has its claim. */
+  private ReplaceState state() {
+    int ordinal = chosen.orElseThrow();
+    return new ReplaceState(
+        snapshot(),
+        ordinal,
+        Names.pod(ordinal),
+        stage(ordinal),
+        moves.held(),
+        lostPod().isPresent(),
+        Duration.ZERO);
+  }
+
+  private Optional<PodRun> lostPod() {
+    return cluster.nodes().pod(chosen.orElseThrow()).filter(PodRun::lost);
+  }
+
+  private Stage stage(int ordinal) {
+    if (moves.isRenewed(ordinal)) {
+      return Stage.RENEWED;
+    }
+    if (moves.isDeleted(ordinal)) {
+      return Stage.DELETED;
+    }
+    return moves.held().contains(ordinal) ? Stage.BEGUN : Stage.NOT_BEGUN;
+  }
+
+  /** As the command does, it takes the first writable member for the primary. */
+  private Snapshot snapshot() {
+    Map<String, Mongod> answers = new HashMap<>();
+    String self = "";
+    for (PodRun pod : cluster.nodes().pods()) {
+      Optional<SimulatedMongod> mongod = pod.mongod().filter(it -> !it.frozen());
+      mongod.ifPresent(it -> answers.put(pod.name(), it.ask()));
+      if (self.isEmpty() && mongod.filter(SimulatedMongod::writable).isPresent()) {
+        self = pod.name();
+      }
+    }
+    ClusterState api = cluster.api().state();
+    return new Snapshot(
+        self, api.statefulSet(), api.pods(), api.claims(), api.record(), api.lease(), answers);
+  }
+}
