@@ -116,6 +116,13 @@ class CommandLineTest {
   }
 
   @Test
+  void onlyAPodIsReplaced() {
+    assertThat(run("replace", "statefulset/mongo", "--state", folder.toString()))
+        .isEqualTo(ExitCode.WRONG);
+    assertThat(err.toString()).contains("does not work on a statefulset", "Write pod/NAME");
+  }
+
+  @Test
   void volumesWithoutASizeAreRefused() {
     assertThat(run("resize", "--state", folder.toString())).isEqualTo(ExitCode.WRONG);
     assertThat(err.toString()).contains("--storage 200Gi");
