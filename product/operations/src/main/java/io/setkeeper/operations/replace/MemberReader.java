@@ -1,8 +1,10 @@
 package io.setkeeper.operations.replace;
 
+import io.setkeeper.kubernetes.Placements;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
@@ -16,7 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The reader of a member's claims, node and volumes. Many accounts may not read the last two,
- * because they belong to no namespace. Then they are unknown.
+ * because they belong to no namespace. Then the pod's own status tells about its node, and the
+ * volumes are unknown.
  */
 record MemberReader(Kube kube, String namespace) {
   MemberObjects read(ObservedSet set, int ordinal) {
@@ -31,8 +34,12 @@ record MemberReader(Kube kube, String namespace) {
         bare.node()
             .flatMap(
                 node -> ask(Kind.NODE, node, it -> it.map(MemberReader::isSilent).orElse(true)))
-            .orElse(false);
+            .orElseGet(() -> bare.pod().filter(MemberReader::isUnreported).isPresent());
     return new MemberObjects(set, ordinal, claims, isSilent);
+  }
+
+  private static boolean isUnreported(JsonNode pod) {
+    return Placements.of(new PodObject(pod)).unreportedSince().isPresent();
   }
 
   private static boolean isSilent(JsonNode node) {
@@ -64,7 +71,7 @@ record MemberReader(Kube kube, String namespace) {
                 term ->
                     Json.has(term, "matchFields")
                         || Fields.objects(term, "matchExpressions").stream()
-                            .anyMatch(it -> !Json.text(it, "key").matches(".*/(zone|region)")));
+                            .anyMatch(it -> !Json.text(it, "key").matches(".*[/.](zone|region)")));
   }
 
   private Optional<Boolean> ask(Kind kind, String name, Predicate<Optional<ObjectNode>> question) {

@@ -105,12 +105,25 @@ class ReplaceProcedureTest {
   }
 
   @Test
-  void withoutTheRightToReadNodesThePodIsForcedOnlyAfterItsGracePeriod() {
+  void aPodOfAnUnknownNodeIsForcedOnlyAfterItsGracePeriod() {
     trial.api().forbidding(DeadNodeSet.NODE, "no").forbidding(DeadNodeSet.VOLUME, "no");
     assertThat(run(false))
         .endsWith(new StepResult.Waiting(ReplacePlanReason.OLD_POD_ENDING.with("db-2")));
 
     now = now.plusSeconds(31);
+    assertThat(run(false)).endsWith(DONE);
+  }
+
+  @Test
+  void withoutTheRightToReadNodesThePodsStatusShowsTheDeadNode() {
+    trial.api().forbidding(DeadNodeSet.NODE, "no");
+    String status =
+        """
+        {"conditions": [{"type": "ContainersReady", "status": "True"},
+          {"type": "Ready", "status": "False", "lastTransitionTime": "2026-12-31T23:00:00Z"}]}
+        """;
+    set.pods.get(2).set("status", Json.parse(status));
+
     assertThat(run(false)).endsWith(DONE);
   }
 
