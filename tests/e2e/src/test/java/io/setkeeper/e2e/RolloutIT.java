@@ -55,6 +55,7 @@ class RolloutIT {
 
   @Test
   @Tag("long")
+  @Tag("cluster") // a sandbox runs the command mongod in any image
   void anImageThatDoesNotExistStopsTheRollout() throws Exception {
     String image = mongod().getImage();
     new BadRollout(set)
