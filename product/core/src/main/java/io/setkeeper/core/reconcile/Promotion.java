@@ -43,14 +43,17 @@ final class Promotion {
   }
 
   /**
-   * The voter that has one vote too many, even when all others are ready. The primary comes last.
+   * The voter that has one vote too many, even when all others are ready. One whose annotation
+   * takes its vote comes first, and the primary last.
    */
   private static Optional<Member> loser(
       PrimaryView view, List<Member> managed, List<Member> holders) {
     List<Member> atLast = VoteAssignment.holders(view, managed);
     return managed.reversed().stream()
         .filter(m -> m.voting() && !holders.contains(m) && !atLast.contains(m))
-        .min(Comparator.comparing(view::isSelf));
+        .min(
+            Comparator.comparing(view::isSelf)
+                .thenComparing(m -> VoteAssignment.settings(view, m).votes().orElse(1)));
   }
 
   private static Decision promote(PrimaryView view, Member member) {

@@ -157,6 +157,13 @@ class VoteAssignmentTest {
   }
 
   @Test
+  void ofTwoDeadVotersTheAnnotatedOneLosesItsVoteBeforeAHealthyOne() {
+    var config =
+        Expect.reconfig(Scene.wholeSetOf(5).down(1).down(2).annotations(Asked.votes(1, 0)));
+    assertThat(Expect.voterIds(config)).containsExactly(0, 2, 3, 4);
+  }
+
+  @Test
   void aPrimaryThatIsWishedWithoutAVoteStepsDown() {
     Expect.action(Scene.wholeSetOf(3).annotations(Asked.votes(0, 0)), Action.StepDown.class);
   }
