@@ -18,6 +18,9 @@ mongod:
   pullPolicy: ""
   # Additional arguments for mongod, such as ["--wiredTigerCacheSizeGB", "2"].
   args: []
+  # Whether mongod gets two parameters with which a secondary soon gives up a primary whose machine has died
+  # (docs/node-failure.md). A parameter of the same name in `args` wins.
+  failoverParameters: true
   # Without a memory limit, mongod uses about half of its node's memory for its cache.
   resources: {}
   # The security context of mongod's container, as the Pod Security Standard "restricted" demands it. 999 is the user in

@@ -52,6 +52,9 @@ spec:
         - "--replSet"
         - rs0
         - "--bind_ip_all"
+        # With these two parameters, a secondary soon gives up a primary whose machine has died.
+        - "--setParameter=oplogNetworkTimeoutBufferSeconds=1"
+        - "--setParameter=oplogFetcherSteadyStateMaxFetcherRestarts=0"
         # For authentication, add --keyFile with a copy of the key that only mongod's user can read. mongod refuses the
         # file of a Secret, because fsGroup lets the group read it. For TLS, add --tlsMode requireTLS,
         # --tlsCertificateKeyFile and --tlsCAFile. docs/deploy.md says how to print these manifests with both.

@@ -66,6 +66,13 @@ spec:
         - "--replSet"
         - {{ .Values.replicaSet | quote }}
         - "--bind_ip_all"
+        {{- if .Values.mongod.failoverParameters }}
+        {{- range list "oplogNetworkTimeoutBufferSeconds=1" "oplogFetcherSteadyStateMaxFetcherRestarts=0" }}
+        {{- if not (contains (first (splitList "=" .)) (join " " $.Values.mongod.args)) }}
+        - {{ printf "--setParameter=%s" . | quote }}
+        {{- end }}
+        {{- end }}
+        {{- end }}
         {{- if .Values.auth.secret }}
         - "--keyFile"
         - /etc/mongod/key/key

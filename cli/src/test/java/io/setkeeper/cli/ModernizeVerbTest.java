@@ -64,7 +64,7 @@ class ModernizeVerbTest {
   void ordinaryChangesAreASummaryAndAWarningStandsOut() {
     assertThat(run(recipe.toString())).isZero();
     assertThat(err.toString())
-        .contains("StatefulSet mongo in ", NAME + ": 17 changes\n", "Added: ServiceAccount")
+        .contains("StatefulSet mongo in ", NAME + ": 19 changes\n", "Added: ServiceAccount")
         .containsPattern("(?m)^WARNING .*storageclass-fast.yaml: StorageClass fast: from")
         .doesNotContain("--smallfiles");
   }

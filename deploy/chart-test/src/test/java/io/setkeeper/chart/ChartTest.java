@@ -7,6 +7,9 @@ import com.marcnuri.helm.LintResult;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +61,26 @@ class ChartTest {
     public Boolean hasAnyGetter(MapperConfig<?> config, Annotated annotated) {
       return false;
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replicas=3, BufferSeconds=1 Restarts=0",
+    "mongod.args[0]=--setParameter=oplogNetworkTimeoutBufferSeconds=9, Restarts=0 BufferSeconds=9",
+    "mongod.failoverParameters=false, ''"
+  })
+  void mongodGetsEachParameterForAQuickFailoverOnce(String value, String expected) {
+    String command =
+        Documents.pod(Chart.render("mongo", "1.31.0", value))
+            .at("/containers/0/command")
+            .toString();
+    assertThat(
+            Pattern.compile("(BufferSeconds|Restarts)=\\d")
+                .matcher(command)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest

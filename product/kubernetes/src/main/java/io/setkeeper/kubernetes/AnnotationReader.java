@@ -30,7 +30,8 @@ final class AnnotationReader {
           Annotations.RECOVER_FROM,
           Annotations.START_AFRESH,
           Annotations.REMOVE_MEMBERS,
-          Annotations.COMPATIBILITY);
+          Annotations.COMPATIBILITY,
+          Annotations.ELECTION_TIMEOUT);
   private static final String PREFIX = "setkeeper.io/";
 
   /** A time as in {@code after 24h}. */
@@ -57,9 +58,18 @@ final class AnnotationReader {
     Optional<String> startAfresh = startAfresh();
     Set<HostPort> removals = removals();
     CompatibilityOrder compatibility = compatibility();
+    Optional<Duration> electionTimeout = electionTimeout();
     unknownNames();
     return new AnnotationSpec(
-        paused, size, members, recoverFrom, startAfresh, removals, compatibility, faults);
+        paused,
+        size,
+        members,
+        recoverFrom,
+        startAfresh,
+        removals,
+        compatibility,
+        electionTimeout,
+        faults);
   }
 
   private boolean paused() {
@@ -175,6 +185,19 @@ final class AnnotationReader {
     return version
         .<CompatibilityOrder>map(CompatibilityOrder.Exactly::new)
         .orElseGet(CompatibilityOrder.Unasked::new);
+  }
+
+  private Optional<Duration> electionTimeout() {
+    Optional<String> text = text(Annotations.ELECTION_TIMEOUT);
+    Optional<Duration> timeout =
+        text.filter(t -> t.matches("([3-9]|10)s")).map(t -> Duration.parse("PT" + t));
+    if (text.isPresent() && timeout.isEmpty()) {
+      fault(
+          Annotations.ELECTION_TIMEOUT,
+          "'%s' is not a time from 3s to 10s; write whole seconds, such as 5s"
+              .formatted(text.get()));
+    }
+    return timeout;
   }
 
   /**

@@ -66,6 +66,20 @@ class AnnotationReaderTest {
         .satisfies(fault -> assertThat(fault.why()).contains("'8' is not a version such as 8.0"));
   }
 
+  @Test
+  void theElectionTimeoutIsThreeToTenWholeSeconds() {
+    String key = "setkeeper.io/election-timeout";
+    assertThat(AnnotationReader.read(Map.of(key, "3s")).electionTimeout())
+        .contains(Duration.ofSeconds(3));
+    assertThat(AnnotationReader.read(Map.of(key, " 10s")).electionTimeout())
+        .contains(Duration.ofSeconds(10));
+    for (String wrong : new String[] {"2s", "11s", "4", "4000", "3.5s", ""}) {
+      assertThat(AnnotationReader.read(Map.of(key, wrong)).faults())
+          .singleElement()
+          .satisfies(fault -> assertThat(fault.why()).contains("is not a time from 3s to 10s"));
+    }
+  }
+
   private static CompatibilityOrder compatibility(String text) {
     return AnnotationReader.read(Map.of(COMPATIBILITY, text)).compatibility();
   }

@@ -1,5 +1,6 @@
 package io.setkeeper.mongodb;
 
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import java.util.Map;
@@ -38,9 +39,10 @@ final class ConfigDocuments {
   }
 
   /**
-   * The next config. Where {@code from} and {@code to} differ, the member with the same {@code _id}
-   * is changed in the server's document. Everything else in the document stays as it is, except for
-   * {@code newlyAdded}, which only mongod may set.
+   * The next config. Where {@code from} and {@code to} differ, the member with the same {@code
+   * _id}, or the election timeout and the heartbeats, are changed in the server's document.
+   * Everything else in the document stays as it is, except for {@code newlyAdded}, which only
+   * mongod may set.
    */
   static BsonDocument next(BsonDocument current, ReplicaSetConfig from, ReplicaSetConfig to) {
     Map<Integer, BsonDocument> byId =
@@ -50,7 +52,17 @@ final class ConfigDocuments {
     BsonDocument next = current.clone();
     next.put("version", new BsonInt64(Replies.integer(current, "version", 1) + 1));
     next.put("members", array(to.members().stream().map(m -> member(byId, from, m, delay))));
+    if (!to.failover().equals(from.failover())) {
+      next.put("settings", change(next.getDocument("settings", new BsonDocument()), to.failover()));
+    }
     return next;
+  }
+
+  private static BsonDocument change(BsonDocument settings, FailoverSettings to) {
+    return settings
+        .append("electionTimeoutMillis", new BsonInt32((int) to.electionTimeout().toMillis()))
+        .append("heartbeatIntervalMillis", new BsonInt32((int) to.heartbeatInterval().toMillis()))
+        .append("heartbeatTimeoutSecs", new BsonInt32((int) to.heartbeatTimeout().toSeconds()));
   }
 
   private static BsonDocument member(

@@ -1,6 +1,7 @@
 package io.setkeeper.mongodb;
 
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -36,7 +37,22 @@ final class Replies {
         config.getString("_id").getValue(),
         new ConfigVersion(integer(config, "term", -1), integer(config, "version", 1)),
         documents(config, "members").map(m -> member(m, newlyAdded)).toList(),
-        replicaSetId(config));
+        replicaSetId(config),
+        document(config, "settings").map(Replies::failover).orElse(FailoverSettings.MONGODB));
+  }
+
+  private static FailoverSettings failover(BsonDocument settings) {
+    FailoverSettings usual = FailoverSettings.MONGODB;
+    return new FailoverSettings(
+        Duration.ofMillis(
+            integer(settings, "electionTimeoutMillis", usual.electionTimeout().toMillis())),
+        Duration.ofMillis(
+            integer(settings, "heartbeatIntervalMillis", usual.heartbeatInterval().toMillis())),
+        Duration.ofSeconds(
+            integer(settings, "heartbeatTimeoutSecs", usual.heartbeatTimeout().toSeconds())),
+        Optional.of(integer(settings, "catchUpTimeoutMillis", -1))
+            .filter(millis -> millis >= 0)
+            .map(Duration::ofMillis));
   }
 
   static Optional<String> replicaSetId(BsonDocument config) {

@@ -8,6 +8,7 @@ import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +45,27 @@ class ReplSetCommandsTest {
     promoted.put("votes", new BsonInt32(1));
     promoted.put("priority", new BsonDouble(1));
     assertThat(sent(mongod)).isEqualTo(expected);
+  }
+
+  @Test
+  void aReconfigOfTheTimeoutsKeepsTheOtherSettings() {
+    BsonDocument current = CURRENT.clone();
+    current.put(
+        "settings", BsonDocument.parse("{chainingAllowed: false, catchUpTimeoutMillis: 60000}"));
+    ReplicaSetConfig from = Replies.config(current, Set.of());
+    ReplicaSetConfig to = from.with(from.failover().waiting(Duration.ofSeconds(4)));
+
+    BsonDocument next = ConfigDocuments.next(current, from, to);
+
+    assertThat(next.getDocument("settings"))
+        .isEqualTo(
+            BsonDocument.parse(
+                """
+                {chainingAllowed: false, catchUpTimeoutMillis: 60000, electionTimeoutMillis: 4000,
+                 heartbeatIntervalMillis: 200, heartbeatTimeoutSecs: 1}
+                """));
+    assertThat(Replies.config(next, Set.of()).failover()).isEqualTo(to.failover());
+    assertThat(to.failover().catchUpTimeout()).contains(Duration.ofMinutes(1));
   }
 
   @Test

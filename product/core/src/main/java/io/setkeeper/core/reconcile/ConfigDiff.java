@@ -1,5 +1,6 @@
 package io.setkeeper.core.reconcile;
 
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import java.util.ArrayList;
@@ -34,7 +35,31 @@ public final class ConfigDiff {
                     member.arbiterOnly() ? ", arbiter" : ""));
       }
     }
+    List<String> settings = fields(before.failover(), after.failover());
+    if (!settings.isEmpty()) {
+      lines.add("settings: " + String.join(", ", settings));
+    }
     return lines;
+  }
+
+  private static List<String> fields(FailoverSettings before, FailoverSettings after) {
+    List<String> fields = new ArrayList<>();
+    change(
+        fields,
+        "electionTimeoutMillis",
+        before.electionTimeout().toMillis(),
+        after.electionTimeout().toMillis());
+    change(
+        fields,
+        "heartbeatIntervalMillis",
+        before.heartbeatInterval().toMillis(),
+        after.heartbeatInterval().toMillis());
+    change(
+        fields,
+        "heartbeatTimeoutSecs",
+        before.heartbeatTimeout().toSeconds(),
+        after.heartbeatTimeout().toSeconds());
+    return fields;
   }
 
   private static List<String> fields(Member before, Member after) {

@@ -134,11 +134,8 @@ public record DryRun(
     return snapshot.ownMongod() instanceof Mongod.InSet own
         ? ConfigDiff.between(
             own.config(),
-            new ReplicaSetConfig(
-                own.config().setName(),
-                own.config().version(),
-                end.members().stream().map(DesiredMembers.Wanted::member).toList(),
-                own.config().replicaSetId()))
+            own.config()
+                .withMembers(end.members().stream().map(DesiredMembers.Wanted::member).toList()))
         : List.of();
   }
 }

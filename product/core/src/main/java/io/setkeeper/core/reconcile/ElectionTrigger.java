@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The rule that starts an election at once, instead of after MongoDB's time-out (10 s), when there
- * is nothing to wait for:
+ * The rule that starts an election at once, instead of after the election timeout, when there is
+ * nothing to wait for:
  *
  * <ul>
  *   <li>The set was just initiated, and every voter follows. (Recorded: the first primary takes 11
@@ -22,7 +22,7 @@ import java.util.OptionalLong;
  *   <li>The process of the last primary is known to be gone: its address refuses the sidecar's
  *       connections, <em>and</em> the heartbeats of the sidecar's mongod to it fail. (Recorded:
  *       writes continue after 1.1 s.) A silent primary may be alive behind a broken network, so it
- *       is left to MongoDB.
+ *       is left to MongoDB ({@link QuickFailover}).
  *   <li>The last primary itself reports that it is no longer primary, because it was restarted or
  *       stepped down, and no other member has taken over within a second. (At a step-down, the
  *       primary asks a successor to run for election, and that must not be disturbed.)

@@ -47,8 +47,8 @@ import java.util.stream.IntStream;
  *       as described below.
  *   <li>One sidecar is enough. Heartbeats carry the forced config to all members that are back,
  *       even if their sidecars don't run. It is on their volumes, so it survives restarts.
- *   <li>A sidecar is faster than mongod, which runs for election 10 s after its start at the
- *       earliest.
+ *   <li>A sidecar is faster than mongod, which runs for election one election timeout after its
+ *       start at the earliest.
  *   <li>A sidecar may not know of an order yet if it has just started, or if its member has had no
  *       majority since the record was read ({@link SidecarMemory#ordersKnown}). It reads the record
  *       again. While the API server does not answer, it freezes its mongod: a frozen mongod votes,
@@ -91,7 +91,7 @@ final class Fencing {
 
   /**
    * The interval at which a freeze is renewed. A restarted mongod is no longer frozen, and may run
-   * for election after 10 s.
+   * for election after the election timeout.
    */
   private static final Duration RENEWED = Duration.ofSeconds(4);
 

@@ -26,7 +26,8 @@ import java.util.function.Function;
  *       old name would be taken for a new one.
  *   <li>New members are added before votes are given, so they sync while the others get their votes
  *       one by one.
- *   <li>Attributes that change no vote come last. Then the resulting config is recorded.
+ *   <li>Attributes and settings, which change no vote, come last. Then the resulting config is
+ *       recorded.
  *   <li>The feature compatibility version is raised only when there is nothing else to do.
  * </ol>
  *
@@ -46,6 +47,7 @@ final class PrimaryReconciler {
           MemberAddition::decide,
           Promotion::decide,
           MemberAttributes::decide,
+          QuickFailover::decide,
           RecordMaintenance::noteConfig,
           ConvergenceStatus::decide);
 

@@ -9,6 +9,8 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -51,7 +53,10 @@ public record Readiness(
     Optional<String> objection, Optional<Instant> primarySeen, Optional<Instant> unreadSince) {
   private static final String NO_MEMBER = "this pod's mongod is not a member of the set yet";
 
-  /** After so many heartbeats that did not come, the primary counts as unable to reach this pod. */
+  /**
+   * After so many heartbeats that did not come, the primary counts as unable to reach this pod.
+   * Heartbeats that are more frequent than MongoDB's default don't shorten that time.
+   */
   private static final int MISSED_HEARTBEATS = 5;
 
   /** How long a set may be between two primaries: an election, and the new primary's label. */
@@ -152,7 +157,9 @@ public record Readiness(
           : Optional.of("the set has a primary, but this pod's mongod does not reach it");
     }
     Optional<PeerView> seen = own.peer(primary.get().id());
-    Duration longest = own.heartbeatInterval().multipliedBy(MISSED_HEARTBEATS);
+    Duration longest =
+        Collections.max(List.of(own.heartbeatInterval(), Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL))
+            .multipliedBy(MISSED_HEARTBEATS);
     if (seen.filter(p -> p.unheard().compareTo(longest) > 0).isPresent()) {
       return Optional.of("the set has a primary that can't reach this pod's mongod");
     }

@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Set;
  *     that is given up ({@link SetRecord#identity})
  * @param removals members to remove that are not pods, as {@code host:port}
  * @param compatibility the FCV that the set should have
+ * @param electionTimeout how long the set waits for a silent primary
  * @param faults annotations that can't be understood, each with the reason and the remedy. Their
  *     meaning is not guessed: see {@link #sizeIsKnown} and {@link #isKnown}
  */
@@ -28,6 +30,7 @@ public record AnnotationSpec(
     Optional<String> startAfresh,
     Set<HostPort> removals,
     CompatibilityOrder compatibility,
+    Optional<Duration> electionTimeout,
     List<Fault> faults) {
 
   /** No annotations. */
@@ -40,6 +43,7 @@ public record AnnotationSpec(
           Optional.empty(),
           Set.of(),
           new CompatibilityOrder.Unasked(),
+          Optional.empty(),
           List.of());
 
   /**
@@ -56,7 +60,7 @@ public record AnnotationSpec(
     faults = List.copyOf(faults);
   }
 
-  /** Annotations that ask for no FCV. */
+  /** Annotations that ask for no FCV and no election timeout. */
   public AnnotationSpec(
       boolean paused,
       OptionalInt size,
@@ -73,19 +77,34 @@ public record AnnotationSpec(
         startAfresh,
         removals,
         new CompatibilityOrder.Unasked(),
+        Optional.empty(),
         faults);
   }
 
   /** The same annotations, except for the one that pauses the set. */
   public AnnotationSpec pausing(boolean pause) {
     return new AnnotationSpec(
-        pause, size, members, recoverFrom, startAfresh, removals, compatibility, faults);
+        pause,
+        size,
+        members,
+        recoverFrom,
+        startAfresh,
+        removals,
+        compatibility,
+        electionTimeout,
+        faults);
   }
 
   /** The same annotations with another order for the FCV. */
   public AnnotationSpec with(CompatibilityOrder order) {
     return new AnnotationSpec(
-        paused, size, members, recoverFrom, startAfresh, removals, order, faults);
+        paused, size, members, recoverFrom, startAfresh, removals, order, electionTimeout, faults);
+  }
+
+  /** The same annotations with another election timeout, or without one. */
+  public AnnotationSpec withElectionTimeout(Optional<Duration> timeout) {
+    return new AnnotationSpec(
+        paused, size, members, recoverFrom, startAfresh, removals, compatibility, timeout, faults);
   }
 
   /** The settings of the member with this ordinal. */
@@ -103,6 +122,11 @@ public record AnnotationSpec(
    */
   public boolean isKnown(int ordinal) {
     return isUnderstood(Annotations.MEMBER + ordinal);
+  }
+
+  /** Whether the wanted election timeout is known. If it is not, the settings stay as they are. */
+  public boolean electionTimeoutIsKnown() {
+    return isUnderstood(Annotations.ELECTION_TIMEOUT);
   }
 
   private boolean isUnderstood(String annotation) {

@@ -39,5 +39,11 @@ public final class Annotations {
    */
   public static final String COMPATIBILITY = "setkeeper.io/feature-compatibility-version";
 
+  /**
+   * How long the set waits for a silent primary before it elects another: {@code 3s} to {@code
+   * 10s}.
+   */
+  public static final String ELECTION_TIMEOUT = "setkeeper.io/election-timeout";
+
   private Annotations() {}
 }

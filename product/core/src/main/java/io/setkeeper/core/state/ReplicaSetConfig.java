@@ -13,12 +13,23 @@ import java.util.function.UnaryOperator;
  * @param version the (term, version) of the config
  * @param members 1 to 50 members, in the config's order
  * @param replicaSetId {@code settings.replicaSetId}, in hex; empty before the initiation
+ * @param failover the settings that decide how long the set waits for a silent member
  */
 public record ReplicaSetConfig(
-    String setName, ConfigVersion version, List<Member> members, Optional<String> replicaSetId) {
+    String setName,
+    ConfigVersion version,
+    List<Member> members,
+    Optional<String> replicaSetId,
+    FailoverSettings failover) {
 
   public ReplicaSetConfig {
     members = List.copyOf(members);
+  }
+
+  /** A config with MongoDB's default settings. */
+  public ReplicaSetConfig(
+      String setName, ConfigVersion version, List<Member> members, Optional<String> replicaSetId) {
+    this(setName, version, members, replicaSetId, FailoverSettings.MONGODB);
   }
 
   /** The config that initiates a set. */
@@ -96,11 +107,21 @@ public record ReplicaSetConfig(
 
   /** This config with another version and the same term. */
   public ReplicaSetConfig withVersion(long number) {
-    return new ReplicaSetConfig(
-        setName, new ConfigVersion(version.term(), number), members, replicaSetId);
+    return with(new ConfigVersion(version.term(), number));
   }
 
-  private ReplicaSetConfig withMembers(List<Member> changed) {
-    return new ReplicaSetConfig(setName, version, changed, replicaSetId);
+  /** This config with another term and version. */
+  public ReplicaSetConfig with(ConfigVersion other) {
+    return new ReplicaSetConfig(setName, other, members, replicaSetId, failover);
+  }
+
+  /** This config with other settings. */
+  public ReplicaSetConfig with(FailoverSettings other) {
+    return new ReplicaSetConfig(setName, version, members, replicaSetId, other);
+  }
+
+  /** This config with other members. */
+  public ReplicaSetConfig withMembers(List<Member> changed) {
+    return new ReplicaSetConfig(setName, version, changed, replicaSetId, failover);
   }
 }

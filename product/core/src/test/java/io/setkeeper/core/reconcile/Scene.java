@@ -5,6 +5,7 @@ import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.DefaultWriteConcern;
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
@@ -13,6 +14,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
@@ -71,6 +73,7 @@ final class Scene {
   private Optional<String> setId = Optional.of(SET_ID);
   private long term = 1;
   private long configTerm = 1;
+  private FailoverSettings failover = FailoverSettings.MONGODB;
 
   static HostPort host(int ordinal) {
     return new HostPort("mongo-" + ordinal + ".mongo.default.svc.cluster.local", 27017);
@@ -159,6 +162,16 @@ final class Scene {
                 p.running(),
                 p.grace(),
                 Optional.of(zone)));
+  }
+
+  Scene onNodes(String... nodes) {
+    pods.replaceAll(p -> p.placed(Placement.on(nodes[p.ordinal()])));
+    return this;
+  }
+
+  Scene failover(FailoverSettings now) {
+    failover = now;
+    return this;
   }
 
   private Scene change(int ordinal, UnaryOperator<Pod> to) {
@@ -433,7 +446,7 @@ final class Scene {
   }
 
   ReplicaSetConfig config() {
-    return new ReplicaSetConfig("rs0", new ConfigVersion(configTerm, 5), members, setId);
+    return new ReplicaSetConfig("rs0", new ConfigVersion(configTerm, 5), members, setId, failover);
   }
 
   private static Pod pod(int ordinal, boolean terminating) {

@@ -27,7 +27,7 @@ record ScriptText(JsonPointer at, String text) {
   private static final Pattern FLAG = Pattern.compile("--\\w+");
 
   /** A word that means the same to a shell without quotes. */
-  private static final Pattern PLAIN = Pattern.compile("[\\w./-]+");
+  private static final Pattern PLAIN = Pattern.compile("[\\w./=-]+");
 
   boolean startsMember() {
     return MEMBER.matcher(text).find();

@@ -36,6 +36,7 @@ public interface Rule {
           new RemovedProvisioners(),
           each(new RefusedOptions()),
           each(new BindAll()),
+          each(new FailoverParameters()),
           each(new SidecarContainer()),
           each(new SidecarVariables()),
           each(new SidecarFiles()),

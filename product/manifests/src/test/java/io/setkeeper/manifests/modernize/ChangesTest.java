@@ -176,7 +176,7 @@ class ChangesTest {
             --dbpath /data/db
         """;
     String set = with("[mongod, --replSet, rs0]", script.indent(8).strip());
-    assertThat(Runs.text(set))
+    assertThat(withoutParameters(Runs.text(set)))
         .contains(
             "          # The members.\n          exec mongod --bind_ip_all --replSet rs0 \\\n")
         .contains("            --dbpath /data/db\n")
@@ -187,8 +187,11 @@ class ChangesTest {
   void onlyTheMongodOfTheMemberIsChangedInAScript() {
     String script = "mongod --fork --bind_ip 127.0.0.1; mongod --shutdown; pgrep mongod ; ";
     assertThat(
-            Runs.text(
-                with("[mongod, --replSet, rs0]", "[sh, -c, '" + script + "mongod --replSet rs0']")))
+            withoutParameters(
+                Runs.text(
+                    with(
+                        "[mongod, --replSet, rs0]",
+                        "[sh, -c, '" + script + "mongod --replSet rs0']"))))
         .contains("'" + script + "mongod --bind_ip_all --replSet rs0'");
   }
 
@@ -231,7 +234,35 @@ class ChangesTest {
         "[sh, -c, 'mongod --replSet rs0 --bind_ip_all']"
       })
   void aGivenListenAddressStays(String command) {
-    assertThat(Runs.text(with("[mongod, --replSet, rs0]", command))).contains(command);
+    assertThat(withoutParameters(Runs.text(with("[mongod, --replSet, rs0]", command))))
+        .contains(command);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[mongod, --replSet, rs0]", "[sh, -c, 'exec mongod --replSet rs0']"})
+  void mongodGetsTheParametersForAQuickFailover(String command) {
+    assertThat(Runs.text(with("[mongod, --replSet, rs0]", command)))
+        .containsOnlyOnce("--setParameter=oplogNetworkTimeoutBufferSeconds=1")
+        .containsOnlyOnce("--setParameter=oplogFetcherSteadyStateMaxFetcherRestarts=0");
+  }
+
+  @Test
+  void aUsersOwnValueOfAParameterStays() {
+    String command = "[mongod, --replSet, rs0, --setParameter, oplogNetworkTimeoutBufferSeconds=9]";
+    assertThat(Runs.text(with("[mongod, --replSet, rs0]", command)))
+        .containsOnlyOnce("oplogNetworkTimeoutBufferSeconds")
+        .contains("oplogNetworkTimeoutBufferSeconds=9", "MaxFetcherRestarts=0");
+  }
+
+  @Test
+  void aMongodThatIsTooOldOrHasAnUnseenConfigFileGetsNoParameter() {
+    assertThat(Runs.text(with("mongo:7.0", "mongo:4.4"))).doesNotContain("setParameter");
+    assertThat(Runs.text(with("[mongod, --replSet, rs0]", "[mongod, --config, /etc/mongod.conf]")))
+        .doesNotContain("setParameter");
+  }
+
+  private static String withoutParameters(String text) {
+    return text.replaceAll(",? \"?--setParameter=oplog\\w+=\\d\"?", "");
   }
 
   @Test
@@ -296,7 +327,9 @@ class ChangesTest {
             .indent(8)
             .strip();
     Result result = Runs.of(with("command: [mongod, --replSet, rs0]", own));
-    assertThat(result.files().getFirst().text()).contains(own).doesNotContain("prestop");
+    assertThat(withoutParameters(result.files().getFirst().text()))
+        .contains(own)
+        .doesNotContain("prestop");
     assertThat(Runs.notes(result)).contains("a preStop hook of its own");
   }
 

@@ -49,7 +49,7 @@ class LineEndsTest {
     assertThat(text)
         .contains("# the set\r\n")
         .contains("metadata: {name: db}\r")
-        .contains("          mongod --bind_ip_all --replSet rs0\r          echo ended\r\n");
+        .contains(" --bind_ip_all --replSet rs0\r          echo ended\r\n");
     assertThat(text.replaceAll("\r\n?", "\n")).isEqualTo(Runs.text(SET));
   }
 }

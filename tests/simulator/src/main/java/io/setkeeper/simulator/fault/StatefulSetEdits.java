@@ -84,6 +84,7 @@ public final class StatefulSetEdits {
           draft.startAfresh,
           draft.removals,
           before.compatibility(),
+          before.electionTimeout(),
           draft.faults);
     };
   }

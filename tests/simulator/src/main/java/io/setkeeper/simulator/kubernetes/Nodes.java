@@ -70,6 +70,7 @@ public final class Nodes {
 
   private int addresses;
   private int uids;
+  private boolean namesNodes;
 
   public Nodes(
       ApiServer api,
@@ -86,6 +87,11 @@ public final class Nodes {
     this.trace = trace;
     this.settings = settings;
     this.sidecars = sidecars;
+  }
+
+  /** Lets the pods show their nodes. Without that, the sidecars leave MongoDB's timeouts alone. */
+  public void showNames() {
+    namesNodes = true;
   }
 
   /** Starts the StatefulSet controller. */
@@ -149,7 +155,7 @@ public final class Nodes {
     // This pod was missing, so the lower pods had to be ready until now.
     pods.headMap(ordinal).values().forEach(lower -> lower.uselessSince = -1);
     trace(pod, " created");
-    api.change(api.state().with(pod.asObject()));
+    api.change(api.state().with(pod.asObject(namesNodes)));
     timeline.after(
         random.between(settings.quickestStart(), settings.slowestStart()), () -> start(pod));
   }
@@ -163,7 +169,7 @@ public final class Nodes {
               pod.grace = Optional.of(settings.grace());
 
               trace(pod, " is terminating");
-              api.change(api.state().with(pod.asObject()));
+              api.change(api.state().with(pod.asObject(namesNodes)));
               timeline.after(random.between(10, 300), () -> end(pod, settings.grace().toMillis()));
             });
   }
@@ -422,7 +428,7 @@ public final class Nodes {
 
   private void show(PodRun pod) {
     if (!pod.gone) {
-      api.change(api.state().with(pod.asObject()));
+      api.change(api.state().with(pod.asObject(namesNodes)));
     }
   }
 

@@ -2,6 +2,7 @@ package io.setkeeper.simulator.kubernetes;
 
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.MongodContainer;
+import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.mongod.Volume;
@@ -109,8 +110,8 @@ public final class PodRun {
     return release;
   }
 
-  /** Returns the pod as the API server shows it. */
-  Pod asObject() {
+  /** Returns the pod as the API server shows it, with the name of its node or without. */
+  Pod asObject(boolean namesNode) {
     return new Pod(
         name(),
         ordinal,
@@ -121,6 +122,7 @@ public final class PodRun {
         grace,
         Optional.empty(),
         ready && isPrimary,
-        mongod().map(running -> new MongodContainer("mongo:" + release, since)));
+        mongod().map(running -> new MongodContainer("mongo:" + release, since)),
+        namesNode ? Placement.on("node-" + ordinal) : Placement.UNKNOWN);
   }
 }

@@ -23,6 +23,7 @@ public final class ExpectedMarks {
           "own-mongod",
           "paused",
           "primary-acts",
+          "quick-failover",
           "record-first",
           "recover-by-order",
           "remove-what-was-scaled-away",
@@ -50,6 +51,9 @@ public final class ExpectedMarks {
    * The watch on the StatefulSet is disconnected, and the StatefulSet can't be read or has changed.
    */
   static final String OLD_VIEW = "a reconfig decided on an old view is dropped";
+
+  /** The former primary is frozen, and has closed no socket. */
+  static final String QUICK_FAILOVER = "writes go on within 7 s after a primary went silent";
 
   /** An upgrade has replaced all pods, and the FCV follows. */
   static final String FEATURES_RAISED = "the feature compatibility version is raised";
@@ -82,7 +86,8 @@ public final class ExpectedMarks {
   public static List<String> marks() {
     List<String> marks = new ArrayList<>();
     RULES.forEach(rule -> marks.add(rule(rule)));
-    marks.addAll(List.of(ELECTION_HELD_AGAIN, LEFT_OUT_IS_BACK, ROLLOUT_STOPS, OLD_VIEW));
+    marks.addAll(
+        List.of(ELECTION_HELD_AGAIN, LEFT_OUT_IS_BACK, ROLLOUT_STOPS, OLD_VIEW, QUICK_FAILOVER));
     marks.addAll(
         List.of(FEATURES_RAISED, FORMER_KEY_REMOVED, CA_CHANGED, TLS_USED, VOLUME_RENEWED));
     marks.add(DEAD_MEMBER_REPLACED);

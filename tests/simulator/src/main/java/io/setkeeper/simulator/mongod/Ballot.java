@@ -36,7 +36,7 @@ final class Ballot {
     check();
     if (!over) {
       self.later(
-          self.all.timing.electionTimeout(),
+          self.configs.electionTimeout(),
           () -> {
             waiting = 0;
             check();

@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.mongod;
 
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -14,6 +15,22 @@ record Configs(MongodContext self) {
   /** Returns the version of the config, or {@link Peer#NO_CONFIG}. */
   ConfigVersion version() {
     return self.config == null ? Peer.NO_CONFIG : self.config.version();
+  }
+
+  FailoverSettings failover() {
+    return self.config == null ? FailoverSettings.MONGODB : self.config.failover();
+  }
+
+  long electionTimeout() {
+    return failover().electionTimeout().toMillis();
+  }
+
+  long heartbeatInterval() {
+    return failover().heartbeatInterval().toMillis();
+  }
+
+  long heartbeatTimeout() {
+    return failover().heartbeatTimeout().toMillis();
   }
 
   /**

@@ -68,7 +68,7 @@ final class Elections {
   }
 
   private long timeout() {
-    return self.all.timing.electionTimeout();
+    return self.configs.electionTimeout();
   }
 
   private long offset() {

@@ -80,7 +80,7 @@ final class Heartbeats {
     self.replication.check();
     self.primacy.checkMajority();
     boolean seeking = !self.isPrimary() && !self.replication.hasSource();
-    long interval = self.all.timing.heartbeatInterval();
+    long interval = self.configs.heartbeatInterval();
     schedule(seeking && self.state != MemberState.ARBITER ? interval / 4 : interval);
   }
 
@@ -104,14 +104,14 @@ final class Heartbeats {
     HostPort host = peer.member.host();
     String there = self.reachable(host);
     if (there == null) {
-      failed(peer);
+      failed(peer, false);
       return;
     }
     long now = self.now();
     if (peer.unansweredSince == Peer.NEVER) {
       peer.unansweredSince = now;
-    } else if (now - peer.unansweredSince >= self.all.timing.heartbeatTimeout()) {
-      failed(peer);
+    } else if (now - peer.unansweredSince >= self.configs.heartbeatTimeout()) {
+      failed(peer, true);
       peer.unansweredSince = now;
     }
     ask(there, host, request);
@@ -195,7 +195,7 @@ final class Heartbeats {
     if (answer.refused()) {
       if (peer != null) {
         peer.unansweredSince = Peer.NEVER;
-        failed(peer);
+        failed(peer, false);
       }
       return;
     }
@@ -214,8 +214,8 @@ final class Heartbeats {
     }
   }
 
-  private void failed(Peer peer) {
-    peer.failed(self.now());
+  private void failed(Peer peer, boolean timedOut) {
+    peer.failed(self.now(), timedOut);
     changed(peer);
   }
 

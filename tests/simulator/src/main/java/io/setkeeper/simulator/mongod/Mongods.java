@@ -31,6 +31,10 @@ public final class Mongods {
   final SeededRandom random;
   final Trace trace;
   final Timing timing;
+
+  /** Whether the mongods run with the manifests' two parameters for the oplog fetcher. */
+  boolean hasQuickFetcher;
+
   final List<Observer> observers = new ArrayList<>();
   private final Map<HostPort, String> names = new HashMap<>();
   private final Map<String, SimulatedMongod> processes = new LinkedHashMap<>();
@@ -189,5 +193,10 @@ public final class Mongods {
             : writeConcernSet
                 ? DefaultWriteConcern.Source.FIXED
                 : DefaultWriteConcern.Source.CONFIG);
+  }
+
+  /** Gives the mongods the two parameters for the oplog fetcher that the manifests have. */
+  public void useQuickFetcher() {
+    hasQuickFetcher = true;
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.mongod;
 
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.ReplicaSetConfig;
 
@@ -29,6 +30,9 @@ public interface Observer {
 
   /** A member won an election. */
   default void becamePrimary(SimulatedMongod mongod, long term) {}
+
+  /** A new primary ends its catch-up, although this member answers and has newer entries. */
+  default void leftBehind(SimulatedMongod primary, Member newer) {}
 
   /** A primary has caught up and accepts writes. */
   default void becameWritable(SimulatedMongod mongod, long term) {}

@@ -45,6 +45,12 @@ final class Peer {
   /** When the last message from the member arrived. */
   long lastUpdate;
 
+  /** When the member last answered a heartbeat. */
+  long lastAnswer = NEVER;
+
+  /** Whether the last heartbeat timed out. If it was refused, the member's sockets are closed. */
+  boolean silent;
+
   /** Since when the member has not answered heartbeats. */
   long unansweredSince = NEVER;
 
@@ -71,6 +77,8 @@ final class Peer {
     peer.electable = electable;
     peer.lastHeartbeat = lastHeartbeat;
     peer.lastReceived = lastReceived;
+    peer.lastAnswer = lastAnswer;
+    peer.silent = silent;
     peer.unansweredSince = unansweredSince;
     peer.knownSinceElection = knownSinceElection;
     return peer;
@@ -85,12 +93,15 @@ final class Peer {
     electable = answer.electable();
     lastHeartbeat = now;
     lastUpdate = now;
+    lastAnswer = now;
+    silent = false;
     unansweredSince = NEVER;
     knownSinceElection = true;
     reached(answer.applied());
   }
 
-  void failed(long now) {
+  void failed(long now, boolean timedOut) {
+    silent = timedOut;
     up = false;
     state = MemberState.DOWN;
     applied = OpTime.NONE;

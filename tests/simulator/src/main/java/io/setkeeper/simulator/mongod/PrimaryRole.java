@@ -43,6 +43,26 @@ final class PrimaryRole {
     if (self.peers.length == 0) {
       catchUp();
     }
+    long term = self.term;
+    self.configs
+        .failover()
+        .catchUpTimeout()
+        .ifPresent(limit -> self.later(limit.toMillis(), () -> catchUpTimesOut(term)));
+  }
+
+  private void catchUpTimesOut(long term) {
+    if (catchingUp && self.term == term) {
+      endCatchUp();
+    }
+  }
+
+  private void endCatchUp() {
+    for (Peer peer : self.peers) {
+      if (peer.up && peer.applied.compareTo(self.volume.oplog.at()) > 0) {
+        self.all.observers.forEach(o -> o.leftBehind(self.mongod, peer.member));
+      }
+    }
+    drain();
   }
 
   boolean isCatchingUp() {
@@ -67,7 +87,7 @@ final class PrimaryRole {
       }
     }
     if (latest.compareTo(self.volume.oplog.at()) <= 0) {
-      drain();
+      endCatchUp();
     } else {
       self.replication.check();
     }
@@ -105,13 +125,7 @@ final class PrimaryRole {
     // A forced config has no term, and gets none (recorded: majority_lost, 224).
     if (config != null && config.version().term() >= 0) {
       self.reconfiguration.write(
-          config,
-          new ReplicaSetConfig(
-              config.setName(),
-              new ConfigVersion(self.term, config.version().version()),
-              config.members(),
-              config.replicaSetId()),
-          false);
+          config, config.with(new ConfigVersion(self.term, config.version().version())), false);
     }
     self.all.observers.forEach(o -> o.becameWritable(self.mongod, self.term));
     self.stepDown.check();
@@ -158,7 +172,7 @@ final class PrimaryRole {
     if (!self.isPrimary()) {
       return;
     }
-    long timeout = self.all.timing.electionTimeout();
+    long timeout = self.configs.electionTimeout();
     long now = self.now();
     int heard = 1;
     long next = Long.MAX_VALUE;
@@ -171,7 +185,7 @@ final class PrimaryRole {
     }
     if (heard < self.configs.majority()) {
       end("it hears from no majority");
-    } else if (next < self.all.timing.heartbeatInterval()) {
+    } else if (next < self.configs.heartbeatInterval()) {
       int mine = ++checks;
       self.later(
           next,

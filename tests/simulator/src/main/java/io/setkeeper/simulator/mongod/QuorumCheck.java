@@ -48,7 +48,7 @@ final class QuorumCheck {
     check();
     if (!over) {
       self.later(
-          self.all.timing.heartbeatTimeout(),
+          self.configs.heartbeatTimeout(),
           () -> {
             waiting = 0;
             check();

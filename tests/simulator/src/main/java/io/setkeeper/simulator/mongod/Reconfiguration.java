@@ -168,11 +168,7 @@ final class Reconfiguration {
           m.votes() > 0 && !m.arbiterOnly() && before.map(Member::newlyAdded).orElse(true);
       members.add(newlyAdded(m, waits));
     }
-    return new ReplicaSetConfig(
-        asked.setName(),
-        new ConfigVersion(self.term, asked.version().version()),
-        members,
-        asked.replicaSetId());
+    return asked.with(new ConfigVersion(self.term, asked.version().version())).withMembers(members);
   }
 
   static Member newlyAdded(Member m, boolean value) {
@@ -193,12 +189,11 @@ final class Reconfiguration {
   private void force(ReplicaSetConfig now, ReplicaSetConfig asked, Call call) {
     long version = Math.max(now.version().version(), asked.version().version());
     ReplicaSetConfig next =
-        new ReplicaSetConfig(
-            asked.setName(),
-            new ConfigVersion(
-                -1, version + FORCED_STEP + self.all.random.between(0, 10 * FORCED_STEP)),
-            asked.members().stream().map(m -> newlyAdded(m, false)).toList(),
-            asked.replicaSetId());
+        asked
+            .with(
+                new ConfigVersion(
+                    -1, version + FORCED_STEP + self.all.random.between(0, 10 * FORCED_STEP)))
+            .withMembers(asked.members().stream().map(m -> newlyAdded(m, false)).toList());
     Reply refusal =
         busy ? inProgress() : ConfigRules.refuses(now, next, self.configs.find(next), true, true);
     if (refusal == null) {
@@ -220,11 +215,7 @@ final class Reconfiguration {
       return;
     }
     ReplicaSetConfig next =
-        new ReplicaSetConfig(
-                now.setName(),
-                new ConfigVersion(self.term, now.version().version() + 1),
-                now.members(),
-                now.replicaSetId())
+        now.with(new ConfigVersion(self.term, now.version().version() + 1))
             .change(peer.member.id(), m -> newlyAdded(m, false));
     if (ConfigRules.refuses(now, next, self.configs.find(next), false, true) == null) {
       write(now, next, false);

@@ -12,10 +12,15 @@ import org.jspecify.annotations.Nullable;
  * The replication of the oplog. A member asks its sync source for the entries after its own last
  * one. The request also reports how far the member is, and waits at the source until there are more
  * entries. A lost request or answer is sent again after two heartbeats.
+ *
+ * <p>A source that goes silent holds a member up twice (measured with 8.0). The oplog fetcher waits
+ * for its socket's timeout before it chooses another source. And the report of the member's
+ * position waits for 30 s; until then the primary learns of the position only from heartbeats.
  */
 final class Replication {
   private static final int NONE = -1;
   private static final long ROLLBACK_MILLIS = 200;
+  private static final long REPORT_TIMEOUT = 30_000;
 
   /**
    * A member's request for more entries.
@@ -23,8 +28,9 @@ final class Replication {
    * @param has the last entry that the member has
    * @param term the term that the member knows: once it has voted in a term, it adds to no commit
    *     of a lower one
+   * @param reports whether the source learns of the member's position by it
    */
-  private record Request(MongodContext from, int id, Entry has, long term) {}
+  private record Request(MongodContext from, int id, Entry has, long term, boolean reports) {}
 
   private record Batch(Entry oplog, OpTime committed, long term, boolean primary) {}
 
@@ -33,6 +39,7 @@ final class Replication {
   private final CommitPoint commitPoint;
   private int source = NONE;
   private long askedAt;
+  private long reportHangsUntil;
 
   /**
    * Whether the member is looking for the last entry that it shares with its source (recorded: up
@@ -120,6 +127,12 @@ final class Replication {
       return;
     }
     Peer from = source == NONE ? null : self.peer(source);
+    if (from != null && from.silent && !self.isPrimary()) {
+      if (self.now() < from.lastAnswer + fetcherTimeout()) {
+        return;
+      }
+      reportHangsUntil = from.lastAnswer + REPORT_TIMEOUT;
+    }
     if (from != null && !stillServes(from)) {
       from = null;
     }
@@ -128,10 +141,18 @@ final class Replication {
       source = from == null ? NONE : from.member.id();
       askedAt = Peer.NEVER;
     }
-    long timeout = 2 * self.all.timing.heartbeatInterval();
+    long timeout = 2 * self.configs.heartbeatInterval();
     if (from != null && (askedAt == Peer.NEVER || self.now() - askedAt >= timeout)) {
       ask(from);
     }
+  }
+
+  /**
+   * Returns how long the oplog fetcher waits for a silent source: half the election timeout, and a
+   * buffer of 5 s. Then it connects again for 7 s. The parameters leave 1 s of that.
+   */
+  private long fetcherTimeout() {
+    return self.configs.electionTimeout() / 2 + (self.all.hasQuickFetcher ? 1_000 : 12_000);
   }
 
   private boolean stillServes(Peer from) {
@@ -166,7 +187,9 @@ final class Replication {
       return;
     }
     askedAt = self.now();
-    Request request = new Request(self, self.member.id(), self.volume.oplog, self.term);
+    Request request =
+        new Request(
+            self, self.member.id(), self.volume.oplog, self.term, self.now() >= reportHangsUntil);
     self.send(there, other -> other.replication.asked(request));
   }
 
@@ -176,7 +199,11 @@ final class Replication {
       return;
     }
     waiting.removeIf(r -> r.id() == request.id());
-    reached(request.id(), request.has().at(), request.term());
+    if (request.reports()) {
+      reached(request.id(), request.has().at(), request.term());
+    } else {
+      self.elections.learnTerm(request.term());
+    }
     if (self.volume.oplog == request.has()) {
       waiting.add(request);
     } else {

@@ -214,7 +214,8 @@ public final class SimulatedMongod {
             new ConfigVersion(
                 version.term(), force ? Math.max(number, to.version().version()) : number),
             to.members(),
-            from.replicaSetId());
+            from.replicaSetId(),
+            to.failover());
     call(then, call -> self.reconfiguration.reconfigure(next, force, call));
   }
 

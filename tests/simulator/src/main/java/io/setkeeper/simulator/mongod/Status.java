@@ -53,7 +53,7 @@ final class Status {
         writable ? config : withoutMarks(config),
         writable && self.commitment.isCommitted(true),
         peers(self, config, own),
-        Duration.ofMillis(self.all.timing.heartbeatInterval()),
+        config.failover().heartbeatInterval(),
         self.all.defaultWriteConcern(),
         writable
             ? Optional.of(new Compatibility(self.release, self.volume.oplog.features(), false))
@@ -101,11 +101,8 @@ final class Status {
   private static ReplicaSetConfig withoutMarks(ReplicaSetConfig config) {
     for (Member member : config.members()) {
       if (member.newlyAdded()) {
-        return new ReplicaSetConfig(
-            config.setName(),
-            config.version(),
-            config.members().stream().map(m -> Reconfiguration.newlyAdded(m, false)).toList(),
-            config.replicaSetId());
+        return config.withMembers(
+            config.members().stream().map(m -> Reconfiguration.newlyAdded(m, false)).toList());
       }
     }
     return config;

@@ -1,11 +1,9 @@
 package io.setkeeper.simulator.mongod;
 
 /**
- * The durations in a simulated cluster, in milliseconds.
+ * The durations in a simulated cluster, in milliseconds. Those of heartbeats and elections are in
+ * the config.
  *
- * @param heartbeatInterval {@code settings.heartbeatIntervalMillis}
- * @param heartbeatTimeout {@code settings.heartbeatTimeoutSecs}
- * @param electionTimeout {@code settings.electionTimeoutMillis}
  * @param startup from the start of a process to its first answer
  * @param recovery from the first answer of a process with a config to SECONDARY
  * @param quickestInitialSync the shortest duration of an initial sync
@@ -13,15 +11,7 @@ package io.setkeeper.simulator.mongod;
  * @param quiesce {@code shutdownTimeoutMillisForSignaledShutdown}
  */
 public record Timing(
-    long heartbeatInterval,
-    long heartbeatTimeout,
-    long electionTimeout,
-    long startup,
-    long recovery,
-    long quickestInitialSync,
-    long slowestInitialSync,
-    long quiesce) {
+    long startup, long recovery, long quickestInitialSync, long slowestInitialSync, long quiesce) {
   /** MongoDB's defaults, on an idle machine with little data. */
-  public static final Timing DEFAULT =
-      new Timing(2_000, 10_000, 10_000, 600, 300, 900, 1_500, 15_000);
+  public static final Timing DEFAULT = new Timing(600, 300, 900, 1_500, 15_000);
 }

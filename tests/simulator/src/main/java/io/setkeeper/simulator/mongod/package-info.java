@@ -5,7 +5,7 @@
  *
  * <p>The model leaves out the journal (every applied write is durable), documents and read
  * concerns, delayed replication, catch-up takeovers and authentication. It has no config settings
- * other than those in {@link io.setkeeper.simulator.mongod.Timing}. The oplog has no end, so a
+ * other than those in {@link io.setkeeper.core.state.FailoverSettings}. The oplog has no end, so a
  * member is never too stale to catch up. A member that has nothing in common with its source starts
  * an initial sync, where a real one stays in RECOVERING. A rollback behind the commit point is
  * carried out and reported to the observers, where a real mongod ends its process. All sets have

@@ -10,6 +10,7 @@ import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.core.reconcile.Action;
 import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -264,6 +265,10 @@ public enum Mutant implements KeeperMutation {
       "reconfigures without checking whether the set has been paused since",
       "statefulset-known",
       s -> s),
+  SKIPS_THE_CATCH_UP(
+      "makes failovers quicker by giving a new primary no time to catch up",
+      "catch-up-completes",
+      (s, d) -> SnapshotChanges.to(d, (from, to) -> to.with(withoutCatchUp(to.failover())))),
   OVERLAPS_STEPS(
       "begins a step while the one before it still replaces pods",
       "members-accept-each-other",
@@ -365,6 +370,14 @@ public enum Mutant implements KeeperMutation {
       changed = other.equals(self) ? changed : changed.returned(other);
     }
     return changed;
+  }
+
+  private static FailoverSettings withoutCatchUp(FailoverSettings of) {
+    return new FailoverSettings(
+        of.electionTimeout(),
+        of.heartbeatInterval(),
+        of.heartbeatTimeout(),
+        Optional.of(Duration.ZERO));
   }
 
   private static int lowestFree(ReplicaSetConfig config) {

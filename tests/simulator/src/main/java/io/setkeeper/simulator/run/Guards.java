@@ -23,7 +23,7 @@ record Guards(
     ApiServer api,
     Mongods mongods,
     SimulatedSidecars sidecars) {
-  /** The time that a sidecar may need to freeze its mongod: two passes whose calls time out. */
+  /** The time that a sidecar may need to help another member: two passes whose calls time out. */
   private static final long TO_FREEZE = 5_000;
 
   /** After an outage, a broken watch may go unnoticed for some time. */
@@ -58,7 +58,14 @@ record Guards(
   }
 
   private boolean hasRun(String pod) {
-    long since = timeline.now() - TO_FREEZE;
+    // A sidecar has no more time for its own mongod than that mongod waits after its start.
+    long timeout =
+        mongods
+            .at(pod)
+            .flatMap(SimulatedMongod::config)
+            .map(config -> config.failover().electionTimeout().toMillis())
+            .orElse(TO_FREEZE);
+    long since = timeline.now() - Math.min(TO_FREEZE, timeout);
     return sidecars.in(pod).filter(it -> it.hasRunSince(since)).isPresent()
         && mongods.at(pod).filter(it -> it.hasRunSince(since)).isPresent();
   }

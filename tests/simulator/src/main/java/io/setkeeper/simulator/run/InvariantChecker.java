@@ -240,6 +240,14 @@ final class InvariantChecker implements Observer, SidecarObserver {
   }
 
   @Override
+  public void leftBehind(SimulatedMongod primary, Member newer) {
+    found(
+        "catch-up-completes",
+        "%s ends its catch-up, although %s answers and has newer writes"
+            .formatted(primary.place(), pod(newer.host())));
+  }
+
+  @Override
   public void becameWritable(SimulatedMongod mongod, long term) {
     if (term >= newestTerm) {
       found(writes.primary(mongod.place(), mongod.volume().oplog()::holds));

@@ -17,6 +17,7 @@ import io.setkeeper.simulator.kubernetes.ClusterState;
 import io.setkeeper.simulator.kubernetes.Names;
 import io.setkeeper.simulator.kubernetes.Nodes;
 import io.setkeeper.simulator.kubernetes.PodRun;
+import io.setkeeper.simulator.mark.FailoverWatch;
 import io.setkeeper.simulator.mark.MarkRecorder;
 import io.setkeeper.simulator.mark.Marks;
 import io.setkeeper.simulator.mongod.Entry;
@@ -77,6 +78,7 @@ public final class SimulatedCluster {
         new MarkRecorder(marks, mongods, () -> primary().isPresent(), timeline::now);
     mongods.observe(checker);
     mongods.observe(reached);
+    mongods.observe(new FailoverWatch(marks, timeline::now));
     observers.addAll(List.of(checker, reached));
     this.sidecars =
         new SimulatedSidecars(
@@ -133,6 +135,12 @@ public final class SimulatedCluster {
 
   public Marks marks() {
     return marks;
+  }
+
+  /** Makes this a set on several nodes, whose mongods have the parameters of the manifests. */
+  public void spreadOverNodes() {
+    nodes.showNames();
+    mongods.useQuickFetcher();
   }
 
   /** The StatefulSet as the API server has it now. */

@@ -2,6 +2,7 @@ package io.setkeeper.simulator.run;
 
 import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.simulator.fault.Adoption;
 import io.setkeeper.simulator.fault.Faults;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
@@ -40,6 +41,9 @@ public final class Simulation {
   /** One seed in so many simulates a shard. Only a set with arbiters notices it. */
   private static final long SHARD_EVERY = 4;
 
+  /** One seed in so many has quick failovers. Their many heartbeats make it slow. */
+  private static final long SPREAD_EVERY = 11;
+
   private Simulation() {}
 
   /** Runs a seed. */
@@ -58,6 +62,14 @@ public final class Simulation {
             SimulationSettings.randomized(random.split(), annotations, mutation), random, trace);
     if (seed % SHARD_EVERY == 0) {
       cluster.mongods().joinShardedCluster();
+    }
+    if (seed % SPREAD_EVERY == 0) {
+      cluster.spreadOverNodes();
+    }
+    if (seed % (3 * SPREAD_EVERY) == 0) {
+      cluster.annotate(
+          "the shortest election timeout is asked for",
+          asked -> asked.withElectionTimeout(Optional.of(FailoverSettings.SHORTEST)));
     }
     if (adopted) {
       new Adoption(cluster, faultRandom.split());

@@ -49,9 +49,6 @@ public record SimulationSettings(
     Timing usual = Timing.DEFAULT;
     Timing timing =
         new Timing(
-            usual.heartbeatInterval(),
-            usual.heartbeatTimeout(),
-            usual.electionTimeout(),
             random.between(200, 2_000),
             random.between(100, 1_000),
             usual.quickestInitialSync(),

@@ -161,6 +161,8 @@ spec:
         - "--replSet"
         - rs0
         - "--bind_ip_all"
+        - "--setParameter=oplogNetworkTimeoutBufferSeconds=1"
+        - "--setParameter=oplogFetcherSteadyStateMaxFetcherRestarts=0"
         ports:
         - containerPort: 27017
         readinessProbe:
