@@ -18,9 +18,13 @@ public final class Placements {
           "volume node affinity conflict|PersistentVolume's node affinity|no available volume zone"
               + "|\\[VolumeBinding]|nodeinfo not found");
 
-  /** Its words for a node that works, and is cordoned or full. That may be the volume's node. */
+  /**
+   * Its words for a node that works, and is cordoned, full or ruled out by other pods. That may be
+   * the volume's node.
+   */
   private static final Pattern BUSY =
-      Pattern.compile("were unschedulable|Insufficient |Too many pods");
+      Pattern.compile(
+          "were unschedulable|Insufficient |Too many pods|anti-affinity|topology spread");
 
   /** The taints of a failed node. Newer releases no longer name taints in the message. */
   private static final Pattern FAILED =

@@ -79,6 +79,8 @@ class PlacementsTest {
       strings = {
         "1 node(s) were unschedulable, 2 node(s) had volume node affinity conflict",
         "1 Insufficient memory, 2 node(s) had volume node affinity conflict",
+        "1 node(s) didn't match pod anti-affinity rules, 2 node(s) had volume node affinity conflict",
+        "1 node(s) didn't match pod topology spread constraints, 2 node(s) had volume node affinity conflict",
         "3 node(s) didn't match pod anti-affinity rules"
       })
   void aDrainedOrFullNodeIsNotDead(String why) {
