@@ -1,18 +1,21 @@
 package io.setkeeper.operations.replace;
 
+import io.setkeeper.core.reconcile.NodeFailure;
 import io.setkeeper.kubernetes.Placements;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.rule.ClaimClasses;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.problem.PodVolumes;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -55,7 +58,7 @@ record MemberReader(Kube kube, String namespace) {
       Optional<Boolean> can =
           volume.isEmpty() || Json.terminating(claim)
               ? Optional.of(false)
-              : ask(Kind.PERSISTENT_VOLUME, volume, it -> it.filter(v -> !isLocal(v)).isPresent());
+              : ask(Kind.PERSISTENT_VOLUME, volume, MemberReader::canFollow).flatMap(it -> it);
       if (!can.orElse(false)) {
         return can;
       }
@@ -63,20 +66,27 @@ record MemberReader(Kube kube, String namespace) {
     return Optional.of(!member.claims().isEmpty());
   }
 
-  /** A volume that is bound only to a zone or a region is not local. */
-  private static boolean isLocal(JsonNode volume) {
-    return Json.has(volume, "spec", "hostPath")
-        || Fields.objects(volume, "spec", "nodeAffinity", "required", "nodeSelectorTerms").stream()
-            .anyMatch(
-                term ->
-                    Json.has(term, "matchFields")
-                        || Fields.objects(term, "matchExpressions").stream()
-                            .anyMatch(it -> !Json.text(it, "key").matches(".*[/.](zone|region)")));
+  private static Optional<Boolean> canFollow(Optional<ObjectNode> volume) {
+    return switch (volume.map(PodVolumes::kindOf).orElse(NodeFailure.Volume.LOCAL)) {
+      case LOCAL -> Optional.of(false);
+      case NETWORK -> Optional.of(true);
+      case UNKNOWN -> Optional.empty();
+    };
   }
 
-  private Optional<Boolean> ask(Kind kind, String name, Predicate<Optional<ObjectNode>> question) {
+  /** A StorageClass of the claim templates that is known not to exist. */
+  Optional<String> missingClass(MemberObjects member) {
+    return member.set().view().claimTemplates().stream()
+        .flatMap(template -> ClaimClasses.of(template).stream())
+        .filter(
+            name ->
+                !name.isEmpty() && ask(Kind.STORAGE_CLASS, name, Optional::isEmpty).orElse(false))
+        .findFirst();
+  }
+
+  private <T> Optional<T> ask(Kind kind, String name, Function<Optional<ObjectNode>, T> question) {
     try {
-      return Optional.of(question.test(kube.find(Ref.to(kind, "", name))));
+      return Optional.of(question.apply(kube.find(Ref.to(kind, "", name))));
     } catch (ApiRefusal e) {
       if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
         return Optional.empty();

@@ -43,8 +43,10 @@ record ReplacePlan(
   /** What keeps the replacement from beginning, beside what the members report. */
   List<StepReason> obstacles(ReplaceRequest request) {
     List<StepReason> found = new ArrayList<>();
-    if (member.seemsCutOff() && canFollow.orElse(false) && !request.discardsVolume()) {
-      found.add(ReplaceReason.VOLUME_CAN_FOLLOW.with(member.name(), member.node().orElseThrow()));
+    if (member.seemsCutOff() && canFollow.orElse(true) && !request.discardsVolume()) {
+      ReplaceReason reason =
+          canFollow.isPresent() ? ReplaceReason.VOLUME_CAN_FOLLOW : ReplaceReason.VOLUME_UNKNOWN;
+      found.add(reason.with(member.name(), member.node().orElseThrow()));
     }
     member
         .unreadyLowerPod()
@@ -81,9 +83,6 @@ record ReplacePlan(
       } else {
         boolean isLocal = !canFollow.orElse(false);
         notes.add((isLocal ? ReplaceReason.SAME_NODE : ReplaceReason.NOT_LOCAL).with(node));
-      }
-      if (canFollow.isEmpty()) {
-        notes.add(ReplaceReason.VOLUME_UNKNOWN.with(node));
       }
     }
     return List.copyOf(notes);

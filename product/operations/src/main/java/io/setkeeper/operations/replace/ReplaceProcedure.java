@@ -101,6 +101,9 @@ public final class ReplaceProcedure implements Procedure {
     }
     if (state.stage() == Stage.NOT_BEGUN) {
       obstacles.addAll(plan.obstacles(request));
+      reader
+          .missingClass(member)
+          .ifPresent(name -> obstacles.add(VolumeReason.UNKNOWN_CLASS.with(name)));
     }
     return new Plan(
         List.of(),

@@ -10,7 +10,6 @@ public enum ReplaceReason implements StepReason.Code {
   NODE_MAY_RUN("node"),
   SAME_NODE("node"),
   NOT_LOCAL("node"),
-  VOLUME_UNKNOWN("node"),
   DELETING("pod claims"),
   VOLUME_MAY_STAY("volume"),
   FORCE_DELETING("pod node"),
@@ -19,6 +18,7 @@ public enum ReplaceReason implements StepReason.Code {
   NOT_WANTED("pod"),
   NO_CLAIMS("pod"),
   VOLUME_CAN_FOLLOW("pod node"),
+  VOLUME_UNKNOWN("pod node"),
   LOWER_POD_NOT_READY("pod other"),
   TEMPLATE_TOO_SMALL("data size");
 

@@ -39,11 +39,13 @@ final class DeadNodeSet implements ReplaceClient {
   static final String CLAIM = CLAIMS + "/data-db-2";
   static final String NODE = "GET /api/v1/nodes/c";
   static final String VOLUME = "GET /api/v1/persistentvolumes/pv-old";
+  static final String CLASS = "GET /apis/storage.k8s.io/v1/storageclasses/";
   static final String DEADLINE = "2027-01-01T00:00:00Z";
   private static final Duration LONG = Duration.ofMinutes(5);
 
   final ObjectNode annotations = Json.object();
   final List<ObjectNode> pods = List.of(pod(0, "a"), pod(1, "b"), pod(2, "c"));
+  String storageClass = "local";
   long bytes = 1L << 30;
   private final FakeApi api;
   private final ObjectNode claim =
@@ -58,7 +60,7 @@ final class DeadNodeSet implements ReplaceClient {
     this.api = api;
     api.with("DELETE " + POD, "{}").with("DELETE " + CLAIM, "{}").with("POST " + CLAIMS, "{}");
     api.with(NODE, node("Unknown")).with("GET /api/v1/nodes/a", node("True"));
-    api.with(VOLUME, volume("kubernetes.io/hostname"));
+    api.with(VOLUME, volume("kubernetes.io/hostname")).with(CLASS + "local", "{}");
   }
 
   static String node(String ready) {
@@ -90,9 +92,10 @@ final class DeadNodeSet implements ReplaceClient {
             """
             {"metadata": {"name": "db", "namespace": "shop", "annotations": %s},
              "spec": {"replicas": 3, "volumeClaimTemplates": [
-               {"metadata": {"name": "data"}, "spec": {"resources": {"requests": {"storage": "10Gi"}}}}]}}
+               {"metadata": {"name": "data"}, "spec": {"storageClassName": "%s",
+                "resources": {"requests": {"storage": "10Gi"}}}}]}}
             """
-                .formatted(annotations));
+                .formatted(annotations, storageClass));
     SetStatus unknown = SetStatus.unknown("rs0");
     SetStatus status =
         new SetStatus(

@@ -105,13 +105,28 @@ class ReplaceProcedureTest {
   }
 
   @Test
+  void aVolumeWithAnUnknownAffinityIsNotTakenForLocal() {
+    trial.api().with(DeadNodeSet.VOLUME, DeadNodeSet.volume("example.org/rack"));
+
+    isRefused(ReplaceReason.VOLUME_UNKNOWN);
+  }
+
+  @Test
+  void aVolumeStaysIfItsStorageClassIsGone() {
+    set.storageClass = "removed";
+
+    isRefused(VolumeReason.UNKNOWN_CLASS);
+  }
+
+  @Test
   void aPodOfAnUnknownNodeIsForcedOnlyAfterItsGracePeriod() {
     trial.api().forbidding(DeadNodeSet.NODE, "no").forbidding(DeadNodeSet.VOLUME, "no");
-    assertThat(run(false))
+    isRefused(ReplaceReason.VOLUME_UNKNOWN);
+    assertThat(run(true))
         .endsWith(new StepResult.Waiting(ReplacePlanReason.OLD_POD_ENDING.with("db-2")));
 
     now = now.plusSeconds(31);
-    assertThat(run(false)).endsWith(DONE);
+    assertThat(run(true)).endsWith(DONE);
   }
 
   @Test

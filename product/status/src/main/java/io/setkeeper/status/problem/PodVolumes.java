@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param node the node that has them, if they are local and name it
  */
-record PodVolumes(Volume kind, Optional<String> node) {
+public record PodVolumes(Volume kind, Optional<String> node) {
   private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
   /** The labels by which drivers of local volumes name a node. */
@@ -45,6 +45,11 @@ record PodVolumes(Volume kind, Optional<String> node) {
         .flatMap(kind -> all.stream().filter(it -> it.kind() == kind))
         .findFirst()
         .orElse(UNKNOWN);
+  }
+
+  /** The kind of one PersistentVolume. */
+  public static Volume kindOf(JsonNode volume) {
+    return of(Json.object(), volume).kind();
   }
 
   private static Optional<PodVolumes> of(JsonNode claim, NodeProblems.Cluster cluster) {
