@@ -66,7 +66,7 @@ spec:
         - "--replSet"
         - {{ .Values.replicaSet | quote }}
         - "--bind_ip_all"
-        {{- if .Values.mongod.failoverParameters }}
+        {{- if and .Values.mongod.failoverParameters (not (regexMatch ":4([.@-]|$)" .Values.mongod.image)) }}
         {{- range list "oplogNetworkTimeoutBufferSeconds=1" "oplogFetcherSteadyStateMaxFetcherRestarts=0" }}
         {{- if not (contains (first (splitList "=" .)) (join " " $.Values.mongod.args)) }}
         - {{ printf "--setParameter=%s" . | quote }}

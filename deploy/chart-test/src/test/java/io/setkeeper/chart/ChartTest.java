@@ -67,6 +67,7 @@ class ChartTest {
   @CsvSource({
     "replicas=3, BufferSeconds=1 Restarts=0",
     "mongod.args[0]=--setParameter=oplogNetworkTimeoutBufferSeconds=9, Restarts=0 BufferSeconds=9",
+    "mongod.image=mongo:4.4, ''",
     "mongod.failoverParameters=false, ''"
   })
   void mongodGetsEachParameterForAQuickFailoverOnce(String value, String expected) {

@@ -53,7 +53,7 @@ final class Promotion {
         .filter(m -> m.voting() && !holders.contains(m) && !atLast.contains(m))
         .min(
             Comparator.comparing(view::isSelf)
-                .thenComparing(m -> VoteAssignment.settings(view, m).votes().orElse(1)));
+                .thenComparingInt(m -> VoteAssignment.settings(view, m).votes().orElse(1)));
   }
 
   private static Decision promote(PrimaryView view, Member member) {

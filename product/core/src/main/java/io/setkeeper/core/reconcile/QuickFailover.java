@@ -34,8 +34,12 @@ import java.util.Optional;
  *       nobody, and delays no election.
  *   <li>The election timeout is longer than 2 s plus a heartbeat interval, so a primary that stands
  *       still for 2 s stays primary.
- *   <li>{@link Fencing} acts before the shortest election timeout has passed.
  * </ul>
+ *
+ * <p>The limit: after a recovery, {@link Fencing} must act on a returning member within the
+ * election timeout. A running sidecar does. One that starts several seconds after its mongod is too
+ * late, where it had 10 s with MongoDB's default. Then only the deleted claims protect the set, as
+ * without a sidecar.
  *
  * <p>Without the annotation, two kinds of sets keep their settings: one whose settings a person has
  * changed, and one whose voters are all on one node, where no member outlives the primary's
@@ -56,7 +60,8 @@ final class QuickFailover {
       return change(
           view, annotations.electionTimeout().get(), Annotations.ELECTION_TIMEOUT + " says so");
     }
-    return view.config().failover().isCustom() || !spansNodes(view)
+    // Without a healthy majority with data, the reconfig would wait: with some arbiters for ever.
+    return view.config().failover().isCustom() || !spansNodes(view) || !view.quorum().isMet()
         ? Optional.empty()
         : change(
             view,

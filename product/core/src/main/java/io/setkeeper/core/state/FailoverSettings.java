@@ -6,12 +6,13 @@ import java.util.Optional;
 /**
  * The settings of a config that decide how long a set waits for a member that has gone silent.
  *
- * @param electionTimeout {@code electionTimeoutMillis}. A secondary runs for election after so long
- *     without the primary, and a primary steps down after so long without a majority.
- * @param heartbeatInterval {@code heartbeatIntervalMillis}
- * @param heartbeatTimeout {@code heartbeatTimeoutSecs}: how long a heartbeat waits for its answer
- * @param catchUpTimeout {@code catchUpTimeoutMillis}: how long a new primary may fetch the newer
- *     writes of other members; empty if there is no limit
+ * @param electionTimeout {@code settings.electionTimeoutMillis}. A secondary runs for election
+ *     after so long without the primary, and a primary steps down after so long without a majority.
+ * @param heartbeatInterval {@code settings.heartbeatIntervalMillis}
+ * @param heartbeatTimeout {@code settings.heartbeatTimeoutSecs}: how long a heartbeat waits for its
+ *     answer
+ * @param catchUpTimeout {@code settings.catchUpTimeoutMillis}: how long a new primary may fetch the
+ *     newer writes of other members; empty if there is no limit
  */
 public record FailoverSettings(
     Duration electionTimeout,

@@ -72,6 +72,17 @@ class QuickFailoverTest {
   }
 
   @Test
+  void aSetThatCanCommitNoChangeIsNotHeldUp() {
+    Expect.rests(
+        Scene.wholeSetOf(1)
+            .replicas(2)
+            .arbiter(1)
+            .highestId(1)
+            .annotations(Asked.arbiter(1))
+            .onNodes("a", "b"));
+  }
+
+  @Test
   void tenSecondsAreMongodbsDefaults() {
     Expect.rests(spread().annotations(asking(10)));
     assertThat(Expect.reconfig(spread().failover(QUICK).annotations(asking(10))).failover())
