@@ -36,6 +36,11 @@ log=$state/var/log
 # The files in etc/, services/ and addons/ use these, too.
 node='node-1'
 node_ip=10.244.0.1
+# The nodes of `e2e/cluster workers`. Each one's /var is a folder in $disks.
+workers=(node-a node-b node-c)
+disks=$state/var/lib/workers
+# Prints the first three numbers of the addresses of a worker and its pods. Those of node-1 are in 10.244.0.0/17.
+network_of() { printf '10.244.%d\n' $((128 + 0x${1#node-} - 9)); }
 # The pods' addresses exist only in the node. This route keeps a program of the machine that tries one from sending to the
 # machine's gateway. Its metric is the cluster's own, and so high that a real route to the same network wins.
 no_way_to_pods=(unreachable 10.244.0.0/16 metric "$api_port")
@@ -104,21 +109,43 @@ await() {
   done
 }
 
+# at NODE FUNCTION...: calls a function of this file for another node than node-1.
+at() {
+  local node=$1
+  "${@:2}"
+}
+
+holder_file() { if [ "$node" = node-1 ]; then echo "$state/run/holder"; else echo "$state/run/$node"; fi; }
+
 # Finds the process that holds the node's namespaces, as seen from outside. When it ends, everything in them ends.
 holder() {
   local pid
-  pid=$(cat "$state/run/holder" 2>/dev/null) || return 1
+  pid=$(cat "$(holder_file)" 2>/dev/null) || return 1
   tr '\0' ' ' 2>/dev/null <"/proc/$pid/cmdline" | grep -qF -- "/node/init $state " || return 1
   printf '%s\n' "$pid"
 }
 
 # Finds process 1 of the node, as seen from outside.
 init() {
-  local parent child
-  parent=$(holder) || return 1
-  read -r child _ <"/proc/$parent/task/$parent/children" || true
-  [ -n "${child:-}" ] || return 1
-  printf '%s\n' "$child"
+  local pid
+  pid=$(holder) || return 1
+  [ "$node" = node-1 ] || pid=$(child_of "$pid") || return 1
+  child_of "$pid"
+}
+
+child_of() {
+  local child=
+  read -r child _ 2>/dev/null <"/proc/$1/task/$1/children" || true
+  [ -n "$child" ] && printf '%s\n' "$child"
+}
+
+# power_on: starts process 1 of the node. A worker's processes are below those of node-1, so they end with it.
+power_on() {
+  local command=(unshare --mount --pid --fork --kill-child --mount-proc "$here/init" "$state" "$node") tries=100
+  [ "$node" = node-1 ] || command=(nsenter --target "$(at node-1 init)" --pid -- unshare --net "${command[@]:1}")
+  # setsid: the node gets no signals from this terminal.
+  setsid "$here/hold" "$(holder_file)" "${command[@]}" >>"$log/node.log" 2>&1 </dev/null &
+  until init >/dev/null || [ $((tries--)) -eq 0 ]; do sleep 0.1; done
 }
 
 # Prints the roots of the machine's cgroups: one tree, or one for each controller.
@@ -130,6 +157,18 @@ cgroup_roots() {
   fi
   for controller in blkio cpu cpuacct cpuset devices freezer hugetlb memory pids systemd unified; do
     [ ! -d "$root/$controller" ] || echo "$root/$controller"
+  done
+}
+
+# remove_cgroup NAME: removes a cgroup with all below it. The kernel needs a moment to end the last processes.
+remove_cgroup() {
+  local root tries
+  for root in $(cgroup_roots); do
+    tries=50
+    while [ -d "$root/$1" ] && [ $((tries--)) -gt 0 ]; do
+      find "$root/$1" -depth -type d -exec rmdir {} + 2>/dev/null || sleep 0.1
+    done
+    [ ! -d "$root/$1" ] || say "$root/$1 could not be removed: a process is still in it"
   done
 }
 

@@ -1,6 +1,6 @@
-"""The volume provisioner e2e.setkeeper/folder. It creates a folder of the node for each claim of its StorageClass, and deletes
-the folder when the claim is gone. A claim may ask for more later, if the class allows that. The volumes have the type `local`,
-so the pod's fsGroup owns the files, as on a real disk."""
+"""The volume provisioner e2e.setkeeper/folder. It creates a folder for each claim of its StorageClass, on the node that the
+scheduler chose. It deletes the folder when the claim is gone and the node is ready. A claim may ask for more later, if the class
+allows that. The volumes have the type `local`, so the pod's fsGroup owns the files, as on a real disk."""
 
 import os
 import shutil
@@ -11,6 +11,21 @@ from kube import Mirror, Refused, request
 PROVISIONER, NODE, FOLDERS = "e2e.setkeeper/folder", "node-1", "/var/lib/volumes"
 VOLUMES = "/api/v1/persistentvolumes"
 BY = "pv.kubernetes.io/provisioned-by"
+SELECTED = "volume.kubernetes.io/selected-node"
+
+
+def on_disk_of(node, folder):
+    """Returns the path under which this node sees a folder of any node."""
+    return folder if node == NODE else f"/var/lib/workers/{node}{folder.removeprefix('/var')}"
+
+
+def node_of(volume):
+    return volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0]["values"][0]
+
+
+def is_away(name):
+    conditions = (nodes.get("", name) or {}).get("status", {}).get("conditions", [])
+    return any(c["type"] == "Ready" and c["status"] != "True" for c in conditions)
 
 
 def class_of(claim):
@@ -26,7 +41,7 @@ def wants_volume(claim, storage_class):
         and not claim["spec"].get("volumeName")
         and (
             storage_class.get("volumeBindingMode") != "WaitForFirstConsumer"
-            or "volume.kubernetes.io/selected-node" in claim["metadata"].get("annotations", {})
+            or SELECTED in claim["metadata"].get("annotations", {})
         )
     )
 
@@ -34,9 +49,10 @@ def wants_volume(claim, storage_class):
 def provide(claim, storage_class):
     metadata, spec = claim["metadata"], claim["spec"]
     folder = f"{FOLDERS}/{metadata['namespace']}_{metadata['name']}_{metadata['uid']}"
-    os.makedirs(folder, exist_ok=True)
-    os.chmod(folder, 0o777)
-    here = {"key": "kubernetes.io/hostname", "operator": "In", "values": [NODE]}
+    node = metadata.get("annotations", {}).get(SELECTED, NODE)
+    os.makedirs(on_disk_of(node, folder), exist_ok=True)
+    os.chmod(on_disk_of(node, folder), 0o777)
+    here = {"key": "kubernetes.io/hostname", "operator": "In", "values": [node]}
     reference = {"kind": "PersistentVolumeClaim", **{k: metadata[k] for k in ("namespace", "name", "uid")}}
     request("POST", VOLUMES, {
         "metadata": {"name": f"pvc-{metadata['uid']}", "annotations": {BY: PROVISIONER}},
@@ -50,7 +66,7 @@ def provide(claim, storage_class):
             "claimRef": reference,
         },
     })
-    print("made", folder, flush=True)
+    print("made", folder, "on", node, flush=True)
 
 
 def wants_more(claim, storage_class):
@@ -81,11 +97,12 @@ def is_over(volume):
         volume["metadata"].get("annotations", {}).get(BY) == PROVISIONER
         and volume.get("status", {}).get("phase") == "Released"
         and volume["spec"]["persistentVolumeReclaimPolicy"] == "Delete"
+        and not is_away(node_of(volume))
     )
 
 
 def remove(volume):
-    shutil.rmtree(volume["spec"]["local"]["path"], ignore_errors=True)
+    shutil.rmtree(on_disk_of(node_of(volume), volume["spec"]["local"]["path"]), ignore_errors=True)
     request("DELETE", f"{VOLUMES}/{volume['metadata']['name']}")
     print("removed", volume["spec"]["local"]["path"], flush=True)
 
@@ -103,6 +120,7 @@ def attempt(act, *arguments):
 changed = threading.Event()
 classes = Mirror("/apis/storage.k8s.io/v1/storageclasses", changed.set)
 claims = Mirror("/api/v1/persistentvolumeclaims", changed.set)
+nodes = Mirror("/api/v1/nodes", changed.set)
 volumes = Mirror(VOLUMES, changed.set)
 while True:
     changed.wait(5)

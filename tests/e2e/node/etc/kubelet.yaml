@@ -25,3 +25,5 @@ evictionHard: {memory.available: 200Mi, nodefs.available: 1Gi, imagefs.available
 # kubelet's default, except for the first report, which makes the node ready.
 nodeStatusUpdateFrequency: 3s
 nodeStatusReportFrequency: 5m
+# A heartbeat every 4 s. The controller manager calls a node dead after 25 s without one, which is half its default.
+nodeLeaseDurationSeconds: 16
