@@ -1,16 +1,16 @@
 package io.setkeeper.e2e;
 
+import static io.setkeeper.e2e.StoragePool.NO_PLUGIN;
+import static io.setkeeper.e2e.StoragePool.OURS;
+import static io.setkeeper.e2e.StoragePool.PLUGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The tests of the recipe's three files with a GlusterFS pool behind the StorageClass. Up to 1.25,
@@ -34,25 +35,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @ClusterNeeds(ClusterNeeds.Thing.STORAGE)
 @Order(1)
+@ResourceLock(StoragePool.LOCK)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GlusterIT {
-  private static final String OURS = "setkeeper-glusterfs";
-  private static final String PLUGIN = "kubernetes.io/glusterfs";
-  private static final String NO_PLUGIN = "kubernetes.io/glusterfs-without-plugin";
-
   private StoragePool pool;
   private TestSet set;
 
   @BeforeAll
   void apply(@TempDir Path folder) throws IOException {
-    Target target = Target.fromProperties();
-    try (KubernetesClient client = target.client()) {
-      // Their parameters can't be changed.
-      client.storage().v1().storageClasses().withName("glusterfs").delete();
-      client.storage().v1().storageClasses().withName("glusterfs-without-plugin").delete();
-      install(client, target.checkout());
-    }
-    pool = StoragePool.start(target, folder);
+    pool = StoragePool.start(Target.fromProperties(), folder);
     set = Recipe.onGlusterfs("gluster", folder, pool.url().orElseThrow(), PLUGIN);
   }
 
@@ -71,9 +62,6 @@ class GlusterIT {
       awaitNoFiles(machine, "-type", "f");
     }
     pool.close();
-    try (KubernetesClient client = set.target().client()) {
-      client.namespaces().withName(OURS).delete();
-    }
   }
 
   @Test
@@ -177,28 +165,6 @@ class GlusterIT {
         .doesNotHaveDuplicates();
   }
 
-  /** Does what {@code kubectl apply -k deploy/glusterfs} does, with a second provisioner name. */
-  private static void install(KubernetesClient client, Path checkout) {
-    for (String file : List.of("namespace", "csi-driver", "access", "provisioner", "node")) {
-      Path path = checkout.resolve("deploy/glusterfs/" + file + ".yaml");
-      for (HasMetadata object : Manifests.read(client, path)) {
-        if (object instanceof Deployment provisioner) {
-          provisioner
-              .getSpec()
-              .getTemplate()
-              .getSpec()
-              .getContainers()
-              .getFirst()
-              .setEnv(
-                  List.of(
-                      new io.fabric8.kubernetes.api.model.EnvVar(
-                          "SETKEEPER_PROVISIONERS", PLUGIN + "," + NO_PLUGIN, null)));
-        }
-        HasMetadata ignored = client.resource(object).createOr(NonDeletingOperation::update);
-      }
-    }
-  }
-
   /** Replaces the driver's pod. The volumes stay mounted, so no mongod restarts. */
   private void replaceDriver() {
     Pod before = driver().orElseThrow();
@@ -213,12 +179,14 @@ class GlusterIT {
                     .isPresent());
   }
 
+  /** The driver on the node of this class's pods. */
   private Optional<Pod> driver() {
     return set
         .client()
         .pods()
         .inNamespace(OURS)
         .withLabel("app", OURS + "-node")
+        .withField("spec.nodeName", "node-1")
         .list()
         .getItems()
         .stream()

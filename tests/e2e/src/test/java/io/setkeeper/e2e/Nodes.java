@@ -137,11 +137,20 @@ final class Nodes implements AutoCloseable {
     String ignored = Kubectl.ok(target, Map.of(), "taint", "--overwrite", "node", node, taint);
   }
 
+  /** Runs {@code e2e/cluster workers check}, which must succeed, and returns its lines. */
+  String check() {
+    return Run.ok(command("check"));
+  }
+
   private void workers(String... arguments) {
+    Run.ok(command(arguments));
+  }
+
+  private List<String> command(String... arguments) {
     List<String> command =
         new ArrayList<>(List.of(target.checkout().resolve("e2e/cluster").toString(), "workers"));
     command.addAll(List.of(arguments));
-    Run.ok(command);
+    return command;
   }
 
   private void restore() {

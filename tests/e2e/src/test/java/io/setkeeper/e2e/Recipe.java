@@ -73,6 +73,17 @@ final class Recipe {
    */
   static TestSet onGlusterfs(String namespace, Path folder, String resturl, String provisioner)
       throws IOException {
+    return onGlusterfs(namespace, folder, resturl, provisioner, asItIs -> {});
+  }
+
+  /** Does the same with a change to the StatefulSet. */
+  static TestSet onGlusterfs(
+      String namespace,
+      Path folder,
+      String resturl,
+      String provisioner,
+      Consumer<StatefulSet> change)
+      throws IOException {
     Target target = Target.fromProperties();
     Path recipe = Files.createDirectories(folder.resolve("recipe"));
     String storageClass = provisioner.substring(provisioner.indexOf('/') + 1);
@@ -88,7 +99,7 @@ final class Recipe {
       }
     }
     Path files = modernized(target, namespace, folder, List.of(), recipe);
-    return create(target, namespace, "", files, List.of(), asItIs -> {});
+    return create(target, namespace, "", files, List.of(), change);
   }
 
   /** Applies the recipe's three files as they are. Only a sandbox still accepts them. */

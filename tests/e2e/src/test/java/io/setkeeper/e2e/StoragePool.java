@@ -2,6 +2,11 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,25 +19,39 @@ import java.util.regex.Pattern;
 
 /**
  * The GlusterFS pool of {@code e2e/cluster storage}, with {@code setkeeper glusterfs serve} on its
- * first machine.
+ * first machine, and with the provisioner and the node driver in the cluster.
  */
 final class StoragePool implements AutoCloseable {
+  /** The name of the resource lock. The cluster has room for one pool. */
+  static final String LOCK = "the GlusterFS pool of e2e/cluster";
+
+  /** The namespace of the provisioner and the node driver. */
+  static final String OURS = "setkeeper-glusterfs";
+
+  static final String PLUGIN = "kubernetes.io/glusterfs";
+  static final String NO_PLUGIN = "kubernetes.io/glusterfs-without-plugin";
+
   private static final List<Integer> MACHINES = List.of(1, 2, 3);
   private static final Pattern BRICK = Pattern.compile("Brick1: 10\\.245\\.0\\.1(\\d):(\\S+)");
   private static final String HOOK = "/var/lib/glusterd/hooks/1/delete/pre/S90setkeeper.sh";
 
+  private final Target target;
   private final Node node;
   private final String setkeeper;
   private final Path log;
   private Optional<Process> service = Optional.empty();
 
   private StoragePool(Target target, Path folder) {
+    this.target = target;
     this.node = target.node().orElseThrow();
     this.setkeeper = target.checkout().resolve("setkeeper").toString();
     this.log = folder.resolve("volume-service.log");
   }
 
   static StoragePool start(Target target, Path folder) {
+    try (KubernetesClient client = target.client()) {
+      install(client, target.checkout());
+    }
     StoragePool pool = new StoragePool(target, folder);
     Run.ok(pool.node.storage("up"));
     for (int machine : MACHINES) {
@@ -42,6 +61,33 @@ final class StoragePool implements AutoCloseable {
     }
     pool.serve();
     return pool;
+  }
+
+  /** Does what {@code kubectl apply -k deploy/glusterfs} does, with a second provisioner name. */
+  private static void install(KubernetesClient client, Path checkout) {
+    TestSet.patiently("the namespace of an earlier pool is gone")
+        .until(
+            () -> Optional.ofNullable(client.namespaces().withName(OURS).get()),
+            namespace -> namespace.filter(HasMetadata::isMarkedForDeletion).isEmpty());
+    // Their parameters can't be changed.
+    client.storage().v1().storageClasses().withName("glusterfs").delete();
+    client.storage().v1().storageClasses().withName("glusterfs-without-plugin").delete();
+    for (String file : List.of("namespace", "csi-driver", "access", "provisioner", "node")) {
+      Path path = checkout.resolve("deploy/glusterfs/" + file + ".yaml");
+      for (HasMetadata object : Manifests.read(client, path)) {
+        if (object instanceof Deployment provisioner) {
+          provisioner
+              .getSpec()
+              .getTemplate()
+              .getSpec()
+              .getContainers()
+              .getFirst()
+              .setEnv(
+                  List.of(new EnvVar("SETKEEPER_PROVISIONERS", PLUGIN + "," + NO_PLUGIN, null)));
+        }
+        HasMetadata ignored = client.resource(object).createOr(NonDeletingOperation::update);
+      }
+    }
   }
 
   /** Runs a command on a machine, and returns its output. */
@@ -142,5 +188,8 @@ final class StoragePool implements AutoCloseable {
   public void close() {
     kill();
     Run.ok(node.storage("down"));
+    try (KubernetesClient client = target.client()) {
+      client.namespaces().withName(OURS).delete();
+    }
   }
 }
