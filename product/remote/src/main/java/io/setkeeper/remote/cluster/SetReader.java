@@ -89,9 +89,10 @@ public final class SetReader implements AutoCloseable {
   }
 
   private boolean mayStillConnect(Snapshot snapshot) {
-    return snapshot.mongods().entrySet().stream()
-        .filter(answer -> answer.getValue() instanceof Mongod.Unknown)
-        .anyMatch(answer -> forwards.filter(it -> it.isOpen(answer.getKey())).isPresent());
+    return snapshot.pods().stream()
+        .filter(pod -> snapshot.mongod(pod.name()) instanceof Mongod.Unknown)
+        .filter(pod -> pod.placement().unreportedSince().isEmpty()) // a dead node forwards nothing
+        .anyMatch(pod -> forwards.filter(it -> it.isOpen(pod.name())).isPresent());
   }
 
   /**
