@@ -25,6 +25,16 @@ public final class ClusterReader {
   }
 
   /**
+   * A reader for a command, which reads no node. Its user may have that right while the sidecars
+   * don't. It would then wait for ever for zone tags that no sidecar sets.
+   */
+  public static ClusterReader withoutNodes(KubernetesClient client, SetScope scope) {
+    ClusterReader reader = new ClusterReader(client, scope);
+    reader.zones.stopAsking();
+    return reader;
+  }
+
+  /**
    * Reads everything as the API server has it now. This takes five requests, one for each further
    * page of a list, and one for each node that is not known yet.
    */

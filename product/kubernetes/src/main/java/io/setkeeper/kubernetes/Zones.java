@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  * sidecar can read them only with a ClusterRole. Without one, members have no zone, and everything
  * else works.
  */
-final class Zones {
+public final class Zones {
   private static final Logger log = LoggerFactory.getLogger(Zones.class);
 
   /** The well-known label (Kubernetes: reference/labels-annotations-taints). */
@@ -30,8 +30,13 @@ final class Zones {
     this.api = api;
   }
 
+  /** Reads no node from now on. */
+  void stopAsking() {
+    forbidden = true;
+  }
+
   /** The zone in the labels of a pod or a node. */
-  static Optional<String> of(JsonNode object) {
+  public static Optional<String> of(JsonNode object) {
     return Optional.ofNullable(Meta.labels(object).get(LABEL));
   }
 

@@ -77,6 +77,13 @@ class RightsTest {
   }
 
   @Test
+  void aCommandExpectsNoZoneThatOnlyItsUserMayRead() {
+    ClusterView view = ClusterReader.withoutNodes(client, SCOPE).read();
+    assertThat(view.pods()).extracting(Pod::zone).containsOnly(Optional.empty());
+    assertThat(api.requests()).doesNotContain("get nodes");
+  }
+
+  @Test
   void aNodeIsReadOnce() {
     ClusterReader cluster = new ClusterReader(client, SCOPE);
     cluster.read();

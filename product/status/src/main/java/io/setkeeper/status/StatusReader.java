@@ -24,6 +24,7 @@ import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.ProblemReader;
+import io.setkeeper.status.risk.NodeZones;
 import io.setkeeper.status.risk.Risks;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,6 +43,7 @@ public final class StatusReader implements AutoCloseable {
   private final MongoSet set;
   private final SetReader reader;
   private final ProblemReader problems;
+  private final NodeZones zones;
   private final InstantSource clock;
   private Optional<Snapshot> last = Optional.empty();
 
@@ -58,6 +60,7 @@ public final class StatusReader implements AutoCloseable {
     this.set = set;
     this.reader = SetReader.open(kube, place, set, access);
     this.problems = new ProblemReader(kube, place, set.namespace());
+    this.zones = new NodeZones(kube);
     this.clock = clock;
   }
 
@@ -122,7 +125,7 @@ public final class StatusReader implements AutoCloseable {
             .map(snapshot::seenFrom)
             .orElseGet(
                 () -> DryRun.ofSet(snapshot, Policy.of(set.setName()), clock.instant()).snapshot());
-    return Risks.read(kube, set.namespace(), seen, own);
+    return Risks.read(kube, set.namespace(), zones.addTo(seen), own);
   }
 
   /** Nothing more is read about a healthy set, unless the node of a member does not report. */

@@ -4,13 +4,11 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +19,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * The primary's node loses power while a client writes. The set goes on, gets its third member back
  * by the command that {@code status} gives, and takes no harm when the node returns.
  */
+@Tag("long")
 @Tag("cluster")
 @ClusterNeeds({ClusterNeeds.Thing.WORKERS, ClusterNeeds.Thing.MONGOD})
 @Order(3)
@@ -34,33 +33,6 @@ class DeadNodeIT {
   @FunctionalInterface
   private interface Repair {
     void of(String pod, String node);
-  }
-
-  /**
-   * A sidecar needs this right to tag its members with their zones. {@code status} and {@code
-   * replace} wait for these tags if their own user can read nodes.
-   */
-  @BeforeAll
-  static void letTheSidecarsReadNodes() {
-    try (KubernetesClient client = Target.fromProperties().client()) {
-      client
-          .resourceList(
-              """
-              apiVersion: rbac.authorization.k8s.io/v1
-              kind: ClusterRole
-              metadata: {name: dead-node-zones}
-              rules: [{apiGroups: [""], resources: [nodes], verbs: [get]}]
-              ---
-              apiVersion: rbac.authorization.k8s.io/v1
-              kind: ClusterRoleBinding
-              metadata: {name: dead-node-zones}
-              roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: dead-node-zones}
-              subjects:
-              - {kind: ServiceAccount, namespace: dead-gluster, name: mongo-setkeeper}
-              - {kind: ServiceAccount, namespace: dead-local, name: mongo-setkeeper}
-              """)
-          .serverSideApply();
-    }
   }
 
   @Test

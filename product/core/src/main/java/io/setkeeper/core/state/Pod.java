@@ -114,6 +114,12 @@ public record Pod(
         name, ordinal, uid, host, address, running, grace, zone, isPrimary, container, placement);
   }
 
+  /** The same pod, in this zone. */
+  public Pod in(Optional<String> other) {
+    return new Pod(
+        name, ordinal, uid, host, address, running, grace, other, isPrimary, mongod, placement);
+  }
+
   /** The same pod, with another placement. */
   public Pod placed(Placement other) {
     return new Pod(

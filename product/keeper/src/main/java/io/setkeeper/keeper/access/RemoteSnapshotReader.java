@@ -65,7 +65,9 @@ public final class RemoteSnapshotReader implements AutoCloseable {
       List<AddressResolver> resolvers) {
     return SetScopes.of(client, namespace, statefulSet)
         .map(
-            scope -> new RemoteSnapshotReader(new ClusterReader(client, scope), access, resolvers));
+            scope ->
+                new RemoteSnapshotReader(
+                    ClusterReader.withoutNodes(client, scope), access, resolvers));
   }
 
   /**

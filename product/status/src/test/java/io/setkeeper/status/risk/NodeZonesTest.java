@@ -1,0 +1,50 @@
+package io.setkeeper.status.risk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Placement;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.testkit.FakeApi;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeZonesTest {
+  private static final String NODE_A = "GET /api/v1/nodes/a";
+
+  @Test
+  void aPodGetsTheZoneOfItsNodeIfTheUserMayReadIt(@TempDir Path folder) throws IOException {
+    try (FakeApi api = new FakeApi();
+        Kube kube = Kube.open(api.kubeconfig(folder))) {
+      var _ =
+          api.with(
+                  NODE_A,
+                  "{\"metadata\": {\"labels\": {\"topology.kubernetes.io/zone\": \"east\"}}}")
+              .forbidding("GET /api/v1/nodes/b", "no");
+      NodeZones zones = new NodeZones(kube);
+
+      assertThat(zones.addTo(on("a")).zone()).contains("east");
+      assertThat(zones.addTo(on("a")).zone()).contains("east");
+      assertThat(zones.addTo(on("b")).zone()).isEmpty();
+      assertThat(zones.addTo(on("b").in(Optional.of("west"))).zone()).contains("west");
+      assertThat(api.requests()).filteredOn(it -> it.startsWith(NODE_A)).hasSize(1);
+    }
+  }
+
+  private static Pod on(String node) {
+    return new Pod(
+            "db-0",
+            0,
+            "uid",
+            HostPort.parse("db-0.db:27017"),
+            Optional.empty(),
+            true,
+            Optional.empty(),
+            Optional.empty())
+        .placed(Placement.on(node));
+  }
+}
