@@ -16,8 +16,9 @@ import java.util.Optional;
  *
  * <p>These are the steps of {@link Resize}, but they can't wait for a healthy set. They need a
  * writable primary, other healthy voters with data that are a majority by themselves, and no other
- * member that is being replaced or syncs. A set with an arbiter is refused: with the arbiter's
- * vote, a member that lacks a write can be elected.
+ * member that is being replaced or syncs. A voter that is no pod must be healthy, or it could be
+ * this pod under a former address. A set with an arbiter is refused: with the arbiter's vote, a
+ * member that lacks a write can be elected.
  *
  * <p><em>Why no acknowledged write is lost with the volume.</em> A write may be on 0 and 2 only. So
  * the volume is deleted only when the primary reports the config without the vote of 2 as
@@ -135,6 +136,11 @@ public final class Replace {
         .otherHeld()
         .map(ReplacePlanReason.OTHER_IS_REPLACED::with)
         .or(() -> state.otherSyncing().map(ReplacePlanReason.OTHER_SYNCS::with))
+        .or(
+            () ->
+                state
+                    .unexplainedVoter()
+                    .map(it -> ReplacePlanReason.UNKNOWN_VOTER.with(it.host(), state.pod())))
         .or(
             () ->
                 healthy < needed

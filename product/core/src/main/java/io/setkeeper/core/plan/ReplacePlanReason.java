@@ -8,6 +8,7 @@ public enum ReplacePlanReason implements StepReason.Code {
   HAS_ARBITER("host"),
   OTHER_IS_REPLACED("other"),
   OTHER_SYNCS("other"),
+  UNKNOWN_VOTER("host pod"),
   NO_MAJORITY("pod healthy needed"),
   STILL_RUNS("pod"),
   NOT_COMMITTED("pod"),

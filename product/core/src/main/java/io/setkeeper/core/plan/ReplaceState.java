@@ -4,6 +4,7 @@ import io.setkeeper.core.reconcile.Quorum;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
@@ -126,6 +127,19 @@ public record ReplaceState(
             .flatMap(in -> in.peer(member.id()))
             .filter(peer -> peer.healthy() && peer.state() == MemberState.STARTUP2)
             .isPresent();
+  }
+
+  /**
+   * A voter that is no pod, and is not healthy. It may be a former address of this very pod, whose
+   * volume then still counts for a vote.
+   */
+  Optional<Member> unexplainedVoter() {
+    return members()
+        .filter(member -> member.voting() && ordinalOf(member).isEmpty())
+        .filter(
+            member ->
+                primary().flatMap(in -> in.peer(member.id())).filter(PeerView::healthy).isEmpty())
+        .findFirst();
   }
 
   /** The number of other voters that have the present data, are healthy, and stay. */

@@ -144,6 +144,16 @@ class ReplaceTest {
   }
 
   @Test
+  void nothingBeginsWhileAVoterMayBeAFormerAddressOfThePod() {
+    grow(5);
+    HostPort former = HostPort.parse("10.9.9.9:27017");
+    members.set(4, Member.voter(4, former));
+    dies(4);
+
+    halts(ReplacePlanReason.UNKNOWN_VOTER.with(former, POD));
+  }
+
+  @Test
   void nothingBeginsWhileAnotherMemberIsReplaced() {
     grow(5);
     held.add(3);

@@ -51,6 +51,7 @@ class SeedsOnceViolatingTest {
     "771226156013, one-initiation",
     "881226026450, whole-in-the-end",
     "992226089620, departures-leave-a-majority",
+    "268662408699511, voters-keep-their-volumes",
   })
   void holdNow(long seed, String violated) {
     Result result = Simulation.run(seed, KeeperMutation.NONE, Trace.silent());
