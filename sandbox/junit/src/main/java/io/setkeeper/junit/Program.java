@@ -33,10 +33,10 @@ final class Program {
     try {
       URI uri = version.toURI();
       if (!uri.getScheme().equals("jar")) {
-        return unpacked(Path.of(uri).resolveSibling("."));
+        return unpacked(Path.of(uri).resolveSibling("."), cache());
       }
       try (FileSystem jar = FileSystems.newFileSystem(uri, Map.of())) {
-        return unpacked(jar.provider().getPath(uri).resolveSibling(""));
+        return unpacked(jar.provider().getPath(uri).resolveSibling(""), cache());
       }
     } catch (URISyntaxException e) {
       throw new IllegalStateException(e);
@@ -45,12 +45,13 @@ final class Program {
     }
   }
 
-  private static Path unpacked(Path source) throws IOException {
+  /** Returns the command of the build in {@code source}, which is copied into the cache once. */
+  static Path unpacked(Path source, Path cache) throws IOException {
     String build = text(source, "version") + "-" + text(source, "built").replaceAll("\\W", "");
-    Path folder = cache().resolve(build);
+    Path folder = cache.resolve(build);
     if (!Files.exists(folder)) {
-      deleteOld(folder.resolveSibling("."));
-      Path fresh = Files.createTempDirectory(Files.createDirectories(cache()), "new-");
+      deleteOld(cache);
+      Path fresh = Files.createTempDirectory(Files.createDirectories(cache), "new-");
       copy(source, fresh);
       move(fresh, folder);
     }

@@ -1,0 +1,46 @@
+package io.setkeeper.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProgramTest {
+  @Test
+  void aBuildIsUnpackedOnceAndCanBeRun(@TempDir Path folder) throws IOException {
+    Path cache = folder.resolve("cache");
+    Path source = build(folder, "1");
+    Path command = Program.unpacked(source, cache);
+    Files.writeString(source.resolve("bin/setkeeper"), "changed");
+
+    assertThat(Program.unpacked(source, cache)).isEqualTo(command).isExecutable().hasContent("1");
+  }
+
+  @Test
+  void aNewBuildDeletesOnlyThoseOlderThanAMonth(@TempDir Path folder) throws IOException {
+    Path cache = folder.resolve("cache");
+    Path old = Program.unpacked(build(folder, "1"), cache);
+    Path recent = Program.unpacked(build(folder, "2"), cache);
+    FileTime longAgo = FileTime.from(Instant.now().minus(Duration.ofDays(31)));
+    Files.setLastModifiedTime(cache.resolve("1.0-1"), longAgo);
+
+    assertThat(Program.unpacked(build(folder, "3"), cache)).hasContent("3");
+    assertThat(old).doesNotExist();
+    assertThat(recent).hasContent("2");
+  }
+
+  private static Path build(Path folder, String built) throws IOException {
+    Path source = folder.resolve(built);
+    Files.createDirectories(source.resolve("bin"));
+    Files.writeString(source.resolve("version"), "1.0\n");
+    Files.writeString(source.resolve("built"), built + "\n");
+    Files.writeString(source.resolve("bin/setkeeper"), built);
+    return source;
+  }
+}
