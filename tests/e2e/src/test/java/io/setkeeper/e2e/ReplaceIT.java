@@ -105,7 +105,13 @@ class ReplaceIT {
   }
 
   private List<String> claimUids() {
-    return set.client().persistentVolumeClaims().inNamespace(set.namespace()).list().getItems().stream()
+    return set
+        .client()
+        .persistentVolumeClaims()
+        .inNamespace(set.namespace())
+        .list()
+        .getItems()
+        .stream()
         .map(claim -> claim.getMetadata().getUid())
         .sorted()
         .toList();
