@@ -1,6 +1,7 @@
 package io.setkeeper.core.plan;
 
 import io.setkeeper.core.reconcile.Quorum;
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -10,6 +11,8 @@ import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -33,9 +36,6 @@ public record ReplaceState(
     Set<Integer> held,
     boolean isKubeletSilent,
     Duration withoutClaim) {
-
-  /** A heartbeat that gets no answer takes this long (manual: heartbeatTimeoutSecs). */
-  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
 
   /** How far the replacement has come. */
   public enum Stage {
@@ -90,7 +90,13 @@ public record ReplaceState(
 
   private boolean isHeard(Member member) {
     Mongod.InSet primary = primary().orElseThrow();
-    Duration recent = primary.heartbeatInterval().plus(HEARTBEAT_TIMEOUT);
+    // A member that has missed the last reconfig still waits as long as MongoDB does by default.
+    Duration timeout =
+        Collections.max(
+            List.of(
+                primary.config().failover().heartbeatTimeout(),
+                FailoverSettings.MONGODB.heartbeatTimeout()));
+    Duration recent = primary.heartbeatInterval().plus(timeout);
     return Stream.concat(Stream.of(primary), snapshot.otherMembers(primary))
         .flatMap(in -> in.peer(member.id()).stream())
         .anyMatch(peer -> peer.healthy() || peer.unheard().compareTo(recent) < 0);

@@ -1,5 +1,6 @@
 package io.setkeeper.core.reconcile;
 
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -48,7 +49,7 @@ import java.util.stream.IntStream;
  *   <li>One sidecar is enough. Heartbeats carry the forced config to all members that are back,
  *       even if their sidecars don't run. It is on their volumes, so it survives restarts.
  *   <li>A sidecar is faster than mongod, which runs for election one election timeout after its
- *       start at the earliest.
+ *       start at the earliest. {@link QuickFailover} shortens that time, and names the limit.
  *   <li>A sidecar may not know of an order yet if it has just started, or if its member has had no
  *       majority since the record was read ({@link SidecarMemory#ordersKnown}). It reads the record
  *       again. While the API server does not answer, it freezes its mongod: a frozen mongod votes,
@@ -90,18 +91,6 @@ final class Fencing {
   private static final Duration PERIOD = Duration.ofSeconds(60);
 
   /**
-   * The interval at which a freeze is renewed. A restarted mongod is no longer frozen, and may run
-   * for election after the election timeout.
-   */
-  private static final Duration RENEWED = Duration.ofSeconds(4);
-
-  /**
-   * The longest delay between two passes while a member is frozen. A freeze must be renewed before
-   * it ends, even if a pass takes seconds.
-   */
-  static final Duration LONGEST_DELAY = PERIOD.dividedBy(4);
-
-  /**
    * The time in which a sidecar that has just started reads the record, unless the API server does
    * not answer.
    */
@@ -112,6 +101,20 @@ final class Fencing {
   /** Whether the decision keeps this member out of elections. */
   static boolean keepsOut(Decision decision) {
     return decision.reason().rule().equals(RULE);
+  }
+
+  /**
+   * The age at which a freeze is renewed, and the longest delay between two passes meanwhile. A
+   * restarted mongod is no longer frozen, and may run for election after its election timeout. A
+   * sidecar that has missed the restart freezes it again within two thirds of that time.
+   */
+  static Duration renewal(Snapshot snapshot) {
+    FailoverSettings settings =
+        snapshot.ownMongod() instanceof Mongod.InSet own
+            ? own.config().failover()
+            : FailoverSettings.MONGODB;
+    return Durations.shorter(settings.electionTimeout(), FailoverSettings.MONGODB.electionTimeout())
+        .dividedBy(3);
   }
 
   /** Whether the set has replaced this config, or is about to. */
@@ -303,7 +306,7 @@ final class Fencing {
 
   private static Decision freeze(Snapshot snapshot, Instant now, String what, String why) {
     Reason reason = Reason.of(RULE, what, why);
-    boolean isNew = isFrozen(snapshot, now.plus(PERIOD).minus(RENEWED));
+    boolean isNew = isFrozen(snapshot, now.plus(PERIOD).minus(renewal(snapshot)));
     return isNew
         ? new Decision.Wait(reason)
         : new Decision.Act(new Action.Freeze(PERIOD, now.plus(PERIOD)), reason);

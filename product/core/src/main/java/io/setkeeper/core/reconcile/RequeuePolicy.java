@@ -50,7 +50,9 @@ public final class RequeuePolicy {
    */
   public Duration after(Reconciliation step, Instant now) {
     Duration delay = delay(step, now);
-    return Fencing.keepsOut(step.decision()) ? shorter(delay, Fencing.LONGEST_DELAY) : delay;
+    return Fencing.keepsOut(step.decision())
+        ? shorter(delay, Fencing.renewal(step.snapshot()))
+        : delay;
   }
 
   private Duration delay(Reconciliation step, Instant now) {

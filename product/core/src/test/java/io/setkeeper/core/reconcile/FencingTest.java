@@ -3,12 +3,14 @@ package io.setkeeper.core.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FencingTest {
   private static final StatefulSetView API_AWAY = new StatefulSetView.Unknown("no answer in time");
@@ -121,6 +125,29 @@ class FencingTest {
   void aMemberWithAnOldConfigElectsNobodyTogetherWithEmptyOnes() {
     Expect.action(scaledBack(), Action.Freeze.class);
     Expect.waits(scaledBack().frozenFor(Duration.ofSeconds(58)), "the set has had version 7");
+  }
+
+  /** A restart ends the freeze, and the sidecar may not see it. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 7, 10})
+  void aFreezeIsRenewedBeforeARestartedMongodCanRunForElection(int seconds) {
+    Duration timeout = Duration.ofSeconds(seconds);
+    Scene scene = scaledBack().failover(FailoverSettings.MONGODB.waiting(timeout));
+    Duration period = Expect.action(scene, Action.Freeze.class).period();
+
+    Expect.action(scene.frozenFor(period.minus(timeout.dividedBy(2))), Action.Freeze.class);
+
+    Reconciliation waits =
+        new Reconciliation(
+            scene.frozenFor(period).snapshot(),
+            scene.decision(),
+            Optional.empty(),
+            SidecarMemory.NONE);
+    RequeuePolicy hourly = new RequeuePolicy(Duration.ofHours(1));
+    hourly.after(waits, Scene.NOW);
+    assertThat(hourly.after(waits, Scene.NOW.plusSeconds(36_000)))
+        .isPositive()
+        .isLessThan(timeout.dividedBy(2));
   }
 
   @Test
