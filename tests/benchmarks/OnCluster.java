@@ -1,26 +1,15 @@
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -51,14 +40,12 @@ public final class OnCluster implements AutoCloseable {
 
   private static final Pattern AUDIT_ID = Pattern.compile("\"auditID\":\"([^\"]+)\"");
 
-  private final KubernetesClient kubernetes = kubernetes();
   private final Harness harness = new Harness(ASK_MILLIS);
-  private final Mongods mongods = new Mongods(harness, this::pods);
+  private final ClusterSet set;
+  private final KubernetesClient kubernetes;
+  private final Mongods mongods;
   private final String[] args;
   private final String oldSidecar;
-  private String namespace = "";
-  private Map<String, String> addresses = Map.of();
-  private long listed;
 
   /**
    * @param oldSidecar the image of the old sidecar; empty for Setkeeper's
@@ -66,13 +53,12 @@ public final class OnCluster implements AutoCloseable {
   private OnCluster(String[] args, String oldSidecar) {
     this.args = args;
     this.oldSidecar = oldSidecar;
+    set = new ClusterSet(harness, args);
+    kubernetes = set.kubernetes();
+    mongods = set.mongods();
   }
 
   public static void main(String[] args) throws Exception {
-    System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
-    // A pod that was recreated has another address.
-    java.security.Security.setProperty("networkaddress.cache.ttl", "1");
-    java.security.Security.setProperty("networkaddress.cache.negative.ttl", "0");
     int runs = Integer.parseInt(Harness.option(args, "--runs", "5"));
     String old = Harness.option(args, "--old-sidecar", "");
     try (OnCluster ours = new OnCluster(args, "");
@@ -90,15 +76,15 @@ public final class OnCluster implements AutoCloseable {
     int departures = Integer.parseInt(Harness.option(args, "--departures", "3"));
     if (departures > 0) {
       try (OnCluster ours = new OnCluster(args, "")) {
-        ours.inNamespace("figures-departures", () -> ours.measureDepartures(departures));
+        ours.set.inNamespace("figures-departures", () -> ours.measureDepartures(departures));
       }
     }
   }
 
   private void measureDepartures(int runs) throws Exception {
     measureForming("OrderedReady");
-    try (Writer writer = new Writer(uri(), WRITE_PAUSE_MILLIS)) {
-      Departures departures = new Departures(harness, mongods, writer, kubernetes, namespace);
+    try (Writer writer = new Writer(set.uri(), WRITE_PAUSE_MILLIS)) {
+      Departures departures = new Departures(harness, mongods, writer, kubernetes, set.namespace());
       for (int run = 1; run <= runs; run++) {
         departures.measure();
       }
@@ -108,15 +94,15 @@ public final class OnCluster implements AutoCloseable {
   }
 
   private void measure(String name, int run) throws Exception {
-    inNamespace(
+    set.inNamespace(
         name + "-parallel-" + run,
         () -> {
           measureForming("Parallel");
-          try (Writer writer = new Writer(uri(), WRITE_PAUSE_MILLIS)) {
+          try (Writer writer = new Writer(set.uri(), WRITE_PAUSE_MILLIS)) {
             measureScalingUp("Parallel", writer);
           }
         });
-    inNamespace(
+    set.inNamespace(
         name + "-" + run,
         () -> {
           measureForming("OrderedReady");
@@ -131,49 +117,21 @@ public final class OnCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    mongods.close();
-    kubernetes.close();
-  }
-
-  private static KubernetesClient kubernetes() {
-    Config config = Config.autoConfigure(null);
-    try {
-      return new KubernetesClientBuilder().withConfig(config).build();
-    } catch (KubernetesClientException notRsa) {
-      config.setClientKeyAlgo("EC"); // fabric8 takes every PKCS #8 key for an RSA key
-      return new KubernetesClientBuilder().withConfig(config).build();
-    }
-  }
-
-  private void inNamespace(String name, Harness.Deed deed) throws Exception {
-    namespace = name;
-    listed = 0;
-    System.err.println(name);
-    kubernetes
-        .resource(new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build())
-        .create();
-    try {
-      deed.run();
-    } finally {
-      mongods.close();
-      statefulSet().delete();
-      kubernetes.namespaces().withName(name).delete();
-      harness.await(name + " is gone", () -> kubernetes.namespaces().withName(name).get() == null);
-    }
+    set.close();
   }
 
   /** Measures the time from creating the manifests to a set of three. */
   private void measureForming(String policy) throws Exception {
-    List<HasMetadata> objects = recipe(policy);
+    List<HasMetadata> objects = set.recipe(it -> withSidecar(it, policy));
     long start = System.nanoTime();
-    objects.forEach(object -> kubernetes.resource(object).inNamespace(namespace).create());
+    set.create(objects);
     measureGrowth("create, " + policy, start, 3);
   }
 
   private void measureScalingUp(String policy, Writer writer) throws Exception {
     harness.await("writes", () -> writer.done() > 0);
     long start = System.nanoTime();
-    statefulSet().scale(5);
+    set.statefulSet().scale(5);
     measureGrowth("3 → 5, " + policy, start, 5);
   }
 
@@ -185,58 +143,12 @@ public final class OnCluster implements AutoCloseable {
     harness.note(what + " → all vote, committed (s)", (System.nanoTime() - start) / 1e9);
   }
 
-  private List<HasMetadata> recipe(String policy) throws Exception {
-    String tag = Harness.option(args, "--version", "0.1.0-SNAPSHOT");
-    Path folder = Files.createTempDirectory("setkeeper-figures-");
-    Path said = folder.resolve("said");
-    Path output = folder.resolve("modern");
-    Process modernize =
-        new ProcessBuilder(
-                "./setkeeper",
-                "modernize",
-                "--kubernetes",
-                kubernetes.getKubernetesVersion().getMajor()
-                    + "."
-                    + kubernetes.getKubernetesVersion().getMinor().replaceAll("[^0-9].*", ""),
-                "--image",
-                "setkeeper/keeper:" + tag,
-                "--storage-class",
-                "standard",
-                "--namespace",
-                namespace,
-                "-o",
-                output.toString(),
-                "examples/mongo")
-            .redirectErrorStream(true)
-            .redirectOutput(said.toFile())
-            .start();
-    if (modernize.waitFor() != 0) {
-      throw new IllegalStateException(Files.readString(said));
-    }
-    String mongod = Harness.option(args, "--mongod-image", "setkeeper/mongod:8.0");
-    List<HasMetadata> objects = new ArrayList<>();
-    try (Stream<Path> files = Files.list(output)) {
-      for (Path file : files.sorted().toList()) {
-        String text =
-            Files.readString(file)
-                .replaceAll("(?m)^(\\s*-?\\s*image:\\s*)mongo\\s*$", "$1" + mongod);
-        try (InputStream in =
-            new java.io.ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))) {
-          objects.addAll(kubernetes.load(in).items());
-        }
-      }
-    }
-    Harness.delete(folder);
-    return objects.stream()
-        .map(object -> object instanceof StatefulSet set ? withSidecar(set, policy) : object)
-        .toList();
-  }
-
-  private HasMetadata withSidecar(StatefulSet set, String policy) {
-    set.getSpec().setPodManagementPolicy(policy);
+  private StatefulSet withSidecar(StatefulSet recipe, String policy) {
+    recipe.getSpec().setPodManagementPolicy(policy);
     return oldSidecar.isEmpty()
-        ? set
-        : set.edit()
+        ? recipe
+        : recipe
+            .edit()
             .editSpec()
             .editTemplate()
             .editSpec()
@@ -253,7 +165,7 @@ public final class OnCluster implements AutoCloseable {
             .withEnv(
                 new EnvVar("MONGO_SIDECAR_POD_LABELS", "role=mongo,environment=test", null),
                 new EnvVar("KUBERNETES_MONGO_SERVICE_NAME", "mongo", null),
-                new EnvVar("KUBE_NAMESPACE", namespace, null))
+                new EnvVar("KUBE_NAMESPACE", set.namespace(), null))
             .endContainer()
             .endSpec()
             .endTemplate()
@@ -263,19 +175,19 @@ public final class OnCluster implements AutoCloseable {
 
   /** Scales the set, stops its primary and restarts it while a client writes. */
   private void measureChanges() throws Exception {
-    try (Writer writer = new Writer(uri(), WRITE_PAUSE_MILLIS)) {
+    try (Writer writer = new Writer(set.uri(), WRITE_PAUSE_MILLIS)) {
       measureScalingUp("OrderedReady", writer);
-      harness.await("five pods", () -> pods().size() == 5);
+      harness.await("five pods", () -> set.pods().size() == 5);
       harness.note(
           "5 → 3: scale → a config of three (s)",
           Harness.seconds(
               () -> {
-                statefulSet().scale(3);
+                set.statefulSet().scale(3);
                 mongods.awaitMembers(3);
               }));
-      harness.await("three pods", () -> pods().size() == 3);
+      harness.await("three pods", () -> set.pods().size() == 3);
       mongods.awaitWhole(3);
-      Departures departures = new Departures(harness, mongods, writer, kubernetes, namespace);
+      Departures departures = new Departures(harness, mongods, writer, kubernetes, set.namespace());
       departures.underWrites(
           "kill -9 of the primary's mongod",
           () -> {
@@ -294,12 +206,6 @@ public final class OnCluster implements AutoCloseable {
     }
   }
 
-  private String uri() {
-    return Stream.of(0, 1, 2)
-        .map(i -> "mongo-%d.mongo.%s.svc.cluster.local:27017".formatted(i, namespace))
-        .collect(Collectors.joining(",", "mongodb://", "/?replicaSet=rs0"));
-  }
-
   /** Measures what an idle set costs. */
   private void measureIdle() throws Exception {
     int seconds = Integer.parseInt(Harness.option(args, "--idle", "120"));
@@ -311,14 +217,14 @@ public final class OnCluster implements AutoCloseable {
     try (var in = Files.newInputStream(audit)) {
       in.skipNBytes(from);
       for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
-        if (line.contains("\"username\":\"system:serviceaccount:" + namespace + ":")) {
+        if (line.contains("\"username\":\"system:serviceaccount:" + set.namespace() + ":")) {
           var id = AUDIT_ID.matcher(line);
           requests.add(id.find() ? id.group(1) : line);
         }
       }
     }
     harness.note("requests a minute of three idle sidecars", requests.size() * 60.0 / seconds);
-    for (String pod : pods().keySet()) {
+    for (String pod : set.pods().keySet()) {
       for (String container : List.of("mongo-sidecar", "mongo")) {
         harness.note(
             "RSS of the container %s (MiB)".formatted(container),
@@ -328,7 +234,7 @@ public final class OnCluster implements AutoCloseable {
   }
 
   private List<Long> processes(String pod, String container) throws Exception {
-    var status = kubernetes.pods().inNamespace(namespace).withName(pod).get().getStatus();
+    var status = kubernetes.pods().inNamespace(set.namespace()).withName(pod).get().getStatus();
     return NodeProcesses.of(
         Stream.concat(
                 status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
@@ -336,36 +242,5 @@ public final class OnCluster implements AutoCloseable {
             .findFirst()
             .orElseThrow()
             .getContainerID());
-  }
-
-  private RollableScalableResource<StatefulSet> statefulSet() {
-    return kubernetes.apps().statefulSets().inNamespace(namespace).withName("mongo");
-  }
-
-  private List<Pod> list() {
-    return kubernetes.pods().inNamespace(namespace).withLabel("role", "mongo").list().getItems();
-  }
-
-  /**
-   * The addresses of the pods that have one. They are read once a second, so that polling costs
-   * little.
-   */
-  private Map<String, String> pods() {
-    if (System.nanoTime() - listed > 1_000_000_000L) {
-      addresses = addresses();
-      listed = System.nanoTime();
-    }
-    return addresses;
-  }
-
-  private Map<String, String> addresses() {
-    return list().stream()
-        .filter(pod -> pod.getStatus().getPodIP() != null)
-        .collect(
-            Collectors.toMap(
-                pod -> pod.getMetadata().getName(),
-                pod -> pod.getStatus().getPodIP(),
-                (one, other) -> one,
-                TreeMap::new));
   }
 }

@@ -1,0 +1,183 @@
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The example's replica set on {@code e2e/cluster}, in one namespace after the other. */
+final class ClusterSet implements AutoCloseable {
+  static {
+    System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
+    // A pod that was recreated has another address.
+    java.security.Security.setProperty("networkaddress.cache.ttl", "1");
+    java.security.Security.setProperty("networkaddress.cache.negative.ttl", "0");
+  }
+
+  private final KubernetesClient kubernetes = connect();
+  private final Harness harness;
+  private final Mongods mongods;
+  private final String[] args;
+  private String namespace = "";
+  private Map<String, String> addresses = Map.of();
+  private long listed;
+
+  /**
+   * @param args the benchmark's options, of which it reads {@code --version} and {@code
+   *     --mongod-image}
+   */
+  ClusterSet(Harness harness, String[] args) {
+    this.harness = harness;
+    this.args = args;
+    mongods = new Mongods(harness, this::pods);
+  }
+
+  private static KubernetesClient connect() {
+    Config config = Config.autoConfigure(null);
+    try {
+      return new KubernetesClientBuilder().withConfig(config).build();
+    } catch (KubernetesClientException notRsa) {
+      config.setClientKeyAlgo("EC"); // fabric8 takes every PKCS #8 key for an RSA key
+      return new KubernetesClientBuilder().withConfig(config).build();
+    }
+  }
+
+  KubernetesClient kubernetes() {
+    return kubernetes;
+  }
+
+  Mongods mongods() {
+    return mongods;
+  }
+
+  String namespace() {
+    return namespace;
+  }
+
+  /** Runs the deed in a new namespace, and deletes that. */
+  void inNamespace(String name, Harness.Deed deed) throws Exception {
+    namespace = name;
+    listed = 0;
+    System.err.println(name);
+    kubernetes
+        .resource(new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build())
+        .create();
+    try {
+      deed.run();
+    } finally {
+      mongods.close();
+      statefulSet().delete();
+      kubernetes.namespaces().withName(name).delete();
+      harness.await(name + " is gone", () -> kubernetes.namespaces().withName(name).get() == null);
+    }
+  }
+
+  /** The recipe as {@code modernize} writes it, with a change to the StatefulSet. */
+  List<HasMetadata> recipe(UnaryOperator<StatefulSet> change) throws Exception {
+    String tag = Harness.option(args, "--version", "0.1.0-SNAPSHOT");
+    Path folder = Files.createTempDirectory("setkeeper-figures-");
+    Path said = folder.resolve("said");
+    Path output = folder.resolve("modern");
+    Process modernize =
+        new ProcessBuilder(
+                "./setkeeper",
+                "modernize",
+                "--kubernetes",
+                kubernetes.getKubernetesVersion().getMajor()
+                    + "."
+                    + kubernetes.getKubernetesVersion().getMinor().replaceAll("[^0-9].*", ""),
+                "--image",
+                "setkeeper/keeper:" + tag,
+                "--storage-class",
+                "standard",
+                "--namespace",
+                namespace,
+                "-o",
+                output.toString(),
+                "examples/mongo")
+            .redirectErrorStream(true)
+            .redirectOutput(said.toFile())
+            .start();
+    if (modernize.waitFor() != 0) {
+      throw new IllegalStateException(Files.readString(said));
+    }
+    String mongod = Harness.option(args, "--mongod-image", "setkeeper/mongod:8.0");
+    List<HasMetadata> objects = new ArrayList<>();
+    try (Stream<Path> files = Files.list(output)) {
+      for (Path file : files.sorted().toList()) {
+        String text =
+            Files.readString(file)
+                .replaceAll("(?m)^(\\s*-?\\s*image:\\s*)mongo\\s*$", "$1" + mongod);
+        try (InputStream in =
+            new java.io.ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))) {
+          objects.addAll(kubernetes.load(in).items());
+        }
+      }
+    }
+    Harness.delete(folder);
+    return objects.stream()
+        .map(object -> object instanceof StatefulSet set ? change.apply(set) : object)
+        .toList();
+  }
+
+  void create(List<HasMetadata> objects) {
+    objects.forEach(object -> kubernetes.resource(object).inNamespace(namespace).create());
+  }
+
+  String uri() {
+    return Stream.of(0, 1, 2)
+        .map(i -> "mongo-%d.mongo.%s.svc.cluster.local:27017".formatted(i, namespace))
+        .collect(Collectors.joining(",", "mongodb://", "/?replicaSet=rs0"));
+  }
+
+  RollableScalableResource<StatefulSet> statefulSet() {
+    return kubernetes.apps().statefulSets().inNamespace(namespace).withName("mongo");
+  }
+
+  private List<Pod> list() {
+    return kubernetes.pods().inNamespace(namespace).withLabel("role", "mongo").list().getItems();
+  }
+
+  /**
+   * The addresses of the pods that have one. They are read once a second, so that polling costs
+   * little.
+   */
+  Map<String, String> pods() {
+    if (System.nanoTime() - listed > 1_000_000_000L) {
+      addresses = addresses();
+      listed = System.nanoTime();
+    }
+    return addresses;
+  }
+
+  private Map<String, String> addresses() {
+    return list().stream()
+        .filter(pod -> pod.getStatus().getPodIP() != null)
+        .collect(
+            Collectors.toMap(
+                pod -> pod.getMetadata().getName(),
+                pod -> pod.getStatus().getPodIP(),
+                (one, other) -> one,
+                TreeMap::new));
+  }
+
+  @Override
+  public void close() {
+    mongods.close();
+    kubernetes.close();
+  }
+}
