@@ -48,7 +48,7 @@ public record DryRun(
         decision,
         diff(decision),
         end,
-        end.map(e -> toTheEnd(snapshot, e)).orElse(List.of()));
+        end.map(e -> toTheEnd(snapshot, e, decision)).orElse(List.of()));
   }
 
   /**
@@ -130,12 +130,17 @@ public record DryRun(
         : Optional.empty();
   }
 
-  private static List<String> toTheEnd(Snapshot snapshot, DesiredMembers end) {
-    return snapshot.ownMongod() instanceof Mongod.InSet own
-        ? ConfigDiff.between(
-            own.config(),
-            own.config()
-                .withMembers(end.members().stream().map(DesiredMembers.Wanted::member).toList()))
-        : List.of();
+  private static List<String> toTheEnd(Snapshot snapshot, DesiredMembers end, Decision next) {
+    if (!(snapshot.ownMongod() instanceof Mongod.InSet own)) {
+      return List.of();
+    }
+    ReplicaSetConfig withSettings =
+        next instanceof Decision.Act(Action.Reconfig reconfig, var reason)
+            ? reconfig.to()
+            : own.config();
+    return ConfigDiff.between(
+        own.config(),
+        withSettings.withMembers(
+            end.members().stream().map(DesiredMembers.Wanted::member).toList()));
   }
 }

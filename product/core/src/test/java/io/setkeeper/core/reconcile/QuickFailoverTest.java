@@ -26,7 +26,10 @@ class QuickFailoverTest {
 
   @Test
   void theExplanationNamesTheThreeSettings() {
-    assertThat(ConfigDiff.between(spread().config(), Expect.reconfig(spread())))
+    DryRun explanation = spread().explanation();
+
+    assertThat(explanation.diff())
+        .isEqualTo(explanation.toTheEnd())
         .containsExactly(
             "settings: electionTimeoutMillis 10000 -> 4000, heartbeatIntervalMillis 2000 -> 200, heartbeatTimeoutSecs 10 -> 1");
   }
