@@ -23,7 +23,7 @@ public final class Zones {
 
   private final NamespacedApi api;
   private final Map<String, Optional<String>> known = new ConcurrentHashMap<>();
-  private volatile boolean forbidden;
+  private volatile boolean stopped;
   private volatile boolean failed;
 
   Zones(NamespacedApi api) {
@@ -32,7 +32,7 @@ public final class Zones {
 
   /** Reads no node from now on. */
   void stopAsking() {
-    forbidden = true;
+    stopped = true;
   }
 
   /** The zone in the labels of a pod or a node. */
@@ -46,7 +46,7 @@ public final class Zones {
     if (zone != null) {
       return zone;
     }
-    return forbidden || failed ? Optional.empty() : ask(node);
+    return stopped || failed ? Optional.empty() : ask(node);
   }
 
   /**
@@ -63,9 +63,9 @@ public final class Zones {
       known.put(node, zone);
       return zone;
     } catch (ApiFailure e) {
-      forbidden = e.isForbidden();
       failed = true;
-      if (forbidden) {
+      if (e.isForbidden()) {
+        stopAsking();
         log.warn("Zone tags are not set: {}", e.words());
       }
       return Optional.empty();

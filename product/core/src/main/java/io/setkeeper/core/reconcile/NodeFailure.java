@@ -25,7 +25,15 @@ public record NodeFailure(String pod, Optional<String> node, Instant since, Stat
     /** A mongod on the node still answers, so the machine runs. */
     RUNNING,
     /** The pod has no node, because its volume is out of reach. */
-    STRANDED
+    STRANDED;
+
+    /** The state of a pod, by its node and by whether a mongod there is heard. */
+    public static State of(Optional<String> node, boolean isHeard) {
+      if (node.isEmpty()) {
+        return STRANDED;
+      }
+      return isHeard ? RUNNING : SILENT;
+    }
   }
 
   /** Whether a pod's data can be used on another node. */
@@ -49,10 +57,7 @@ public record NodeFailure(String pod, Optional<String> node, Instant since, Stat
   }
 
   private static State state(Snapshot snapshot, Pod pod) {
-    if (pod.placement().node().isEmpty()) {
-      return State.STRANDED;
-    }
-    return isHeard(snapshot, pod) ? State.RUNNING : State.SILENT;
+    return State.of(pod.placement().node(), isHeard(snapshot, pod));
   }
 
   /** Whether a mongod on a pod's node answers the reader of the snapshot, or heartbeats. */

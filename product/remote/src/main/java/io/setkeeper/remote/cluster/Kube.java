@@ -73,6 +73,15 @@ public final class Kube implements AutoCloseable {
     return get(ref.path()).map(Json::parse);
   }
 
+  /** An object that belongs to no namespace; empty if it does not exist, or can't be read. */
+  public Optional<JsonNode> findIfAllowed(Kind kind, String name) {
+    try {
+      return find(Ref.to(kind, "", name)).map(JsonNode.class::cast);
+    } catch (ApiRefusal notAllowed) {
+      return Optional.empty();
+    }
+  }
+
   /** The objects of a kind in a namespace, sorted by name. */
   public List<JsonNode> list(Kind type, String namespace) {
     String collection = Ref.to(type, namespace, "").collection();

@@ -47,10 +47,7 @@ record NodeProblems(
   }
 
   private NodeFailure.State state(PodObject pod) {
-    if (pod.node().isEmpty()) {
-      return NodeFailure.State.STRANDED;
-    }
-    return heard.contains(pod.name()) ? NodeFailure.State.RUNNING : NodeFailure.State.SILENT;
+    return NodeFailure.State.of(pod.node(), heard.contains(pod.name()));
   }
 
   private static Optional<Instant> notReadySince(JsonNode node) {

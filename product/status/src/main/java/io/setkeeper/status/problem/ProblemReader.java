@@ -81,16 +81,8 @@ public final class ProblemReader {
             .map(Pod::name)
             .collect(Collectors.toSet());
     NodeProblems nodes =
-        new NodeProblems(set, this::ifAllowed, heard, new Commands(place, namespace), now);
+        new NodeProblems(set, kube::findIfAllowed, heard, new Commands(place, namespace), now);
     return set.pods().stream().flatMap(pod -> nodes.of(pod).stream()).toList();
-  }
-
-  private Optional<JsonNode> ifAllowed(Kind kind, String name) {
-    try {
-      return kube.find(Ref.to(kind, "", name)).map(JsonNode.class::cast);
-    } catch (ApiRefusal notAllowed) {
-      return Optional.empty();
-    }
   }
 
   /** The status of a pod on a failed node is out of date, and its log can't be read. */

@@ -4,9 +4,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.kubernetes.Zones;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Ref;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,10 +34,6 @@ public final class NodeZones {
   }
 
   private Optional<String> read(String node) {
-    try {
-      return kube.find(Ref.to(Kind.NODE, "", node)).flatMap(Zones::of);
-    } catch (ApiRefusal _) {
-      return Optional.empty();
-    }
+    return kube.findIfAllowed(Kind.NODE, node).flatMap(Zones::of);
   }
 }
