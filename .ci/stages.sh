@@ -49,6 +49,6 @@ first_new_seed() {
   echo $((16#${hash:0:12}))
 }
 
-# The number of new seeds that .ci/run plays. .ci/full goes on after them.
+# The numbers of fixed and of new seeds that .ci/run plays. .ci/full goes on after them.
 # shellcheck disable=SC2034
-new_seeds=2000
+fixed_seeds=10000 new_seeds=2000

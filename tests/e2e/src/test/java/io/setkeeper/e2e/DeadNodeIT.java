@@ -1,6 +1,5 @@
 package io.setkeeper.e2e;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -8,7 +7,6 @@ import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,10 +17,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * The primary's node loses power while a client writes. The set goes on, gets its third member back
  * by the command that {@code status} gives, and takes no harm when the node returns.
  */
-@Tag("long")
 @Tag("cluster")
 @ClusterNeeds({ClusterNeeds.Thing.WORKERS, ClusterNeeds.Thing.MONGOD})
-@Order(3)
+@Order(0)
 @ResourceLock(Nodes.LOCK)
 @ResourceLock(StoragePool.LOCK)
 class DeadNodeIT {
@@ -90,11 +87,6 @@ class DeadNodeIT {
       String primary = set.primary();
       String dead = nodes.nodeOf(set.pod(primary));
       nodes.switchOff(dead);
-      int before = writer.acknowledged().size();
-      CompletableFuture<Integer> firstMinute =
-          CompletableFuture.supplyAsync(
-              () -> writer.acknowledged().size() - before,
-              CompletableFuture.delayedExecutor(1, MINUTES));
       writer.awaitMore(20);
 
       repair.of(primary, dead);
@@ -111,7 +103,6 @@ class DeadNodeIT {
       assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(repaired.setId());
       assertThat(set.uids()).isEqualTo(pods);
 
-      System.out.printf("Figures: %s: %d writes in the first minute%n", story, firstMinute.get());
       Writer.Result result = writer.finish();
       Figures.print(story, result);
       assertThat(result.missing()).isEmpty();

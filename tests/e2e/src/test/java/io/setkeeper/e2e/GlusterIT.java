@@ -32,6 +32,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * Kubernetes' own plugin serves the class, and later Setkeeper's provisioner. One test uses a class
  * that the plugin never serves.
  */
+@Tag("long")
 @Tag("cluster")
 @ClusterNeeds(ClusterNeeds.Thing.STORAGE)
 @Order(1)
@@ -81,7 +82,6 @@ class GlusterIT {
   }
 
   @Test
-  @Tag("long")
   void aStorageMachineThatIsCutOffCostsItsMemberAndNoAcknowledgedWrite() throws Exception {
     String primary = set.primary();
     int machine = pool.machineOf(volumeOf(set, primary));
@@ -102,7 +102,6 @@ class GlusterIT {
   }
 
   @Test
-  @Tag("long")
   void aServiceThatIsKilledDuringACreationLeavesNoHalfMadeVolume() {
     int before = pool.volumes().size();
     PersistentVolumeClaim claim = claim("spare");
@@ -118,7 +117,6 @@ class GlusterIT {
   }
 
   @Test
-  @Tag("long")
   void withoutThePluginTheProvisionerAndTheNodeDriverServeTheClass(@TempDir Path folder)
       throws Exception {
     try (TestSet other =
