@@ -5,6 +5,8 @@ import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +31,9 @@ final class Writer implements AutoCloseable {
    * @param end the time from the given moment to the write that ended it, in seconds
    */
   record Stall(double length, double end) {}
+
+  /** A write that takes longer is printed with its time, by which it is found in the logs. */
+  private static final Duration SLOW = Duration.ofMillis(500);
 
   private final ConcurrentLinkedQueue<Write> acknowledged = new ConcurrentLinkedQueue<>();
   private final AtomicInteger done = new AtomicInteger();
@@ -64,7 +69,12 @@ final class Writer implements AutoCloseable {
   private void write() {
     for (long number = 0; !ended; number++) {
       try {
+        Instant start = Instant.now();
         collection.insertOne(new Document("_id", number));
+        Duration taken = Duration.between(start, Instant.now());
+        if (taken.compareTo(SLOW) > 0) {
+          System.err.printf("  slow write: %d ms from %s%n", taken.toMillis(), start);
+        }
         acknowledged.add(new Write(number, System.nanoTime()));
         done.incrementAndGet();
         TimeUnit.MILLISECONDS.sleep(pauseMillis);
