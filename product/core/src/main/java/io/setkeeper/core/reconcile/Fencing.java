@@ -106,15 +106,21 @@ final class Fencing {
   /**
    * The age at which a freeze is renewed, and the longest delay between two passes meanwhile. A
    * restarted mongod is no longer frozen, and may run for election after its election timeout. A
-   * sidecar that has missed the restart freezes it again within two thirds of that time.
+   * sidecar that has missed the restart begins the pass that freezes it again within two thirds of
+   * that time. A timeout below the shortest that Setkeeper sets counts as that, or the passes would
+   * never pause.
    */
   static Duration renewal(Snapshot snapshot) {
     FailoverSettings settings =
         snapshot.ownMongod() instanceof Mongod.InSet own
             ? own.config().failover()
             : FailoverSettings.MONGODB;
-    return Durations.shorter(settings.electionTimeout(), FailoverSettings.MONGODB.electionTimeout())
-        .dividedBy(3);
+    return Duration.ofMillis(
+        Math.clamp(
+                settings.electionTimeout().toMillis(),
+                FailoverSettings.SHORTEST.toMillis(),
+                FailoverSettings.MONGODB.electionTimeout().toMillis())
+            / 3);
   }
 
   /** Whether the set has replaced this config, or is about to. */
