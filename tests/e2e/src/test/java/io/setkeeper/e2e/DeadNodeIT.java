@@ -7,6 +7,8 @@ import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
 import java.util.List;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,11 @@ class DeadNodeIT {
     void of(String pod, String node);
   }
 
+  @AfterAll
+  static void endTheNodes() {
+    Nodes.down();
+  }
+
   @Test
   @ClusterNeeds(ClusterNeeds.Thing.STORAGE)
   void onGlusterfsTheMemberStartsOnAnotherNodeWithItsData(@TempDir Path folder) throws Exception {
@@ -53,6 +60,7 @@ class DeadNodeIT {
                   nodes.takeOutOfService(node);
                 });
         assertThat(log).doesNotContain(INITIAL_SYNC);
+        GlusterIT.haveMachinesOfTheirOwn(pool, set);
       }
       TestSet.patiently("no volume is left").until(() -> pool.volumes().isEmpty());
     }
@@ -82,6 +90,13 @@ class DeadNodeIT {
     set.awaitWhole(3, 3);
     set.awaitReady(3);
     assertThat(set.pods()).map(nodes::nodeOf).containsExactlyInAnyOrderElementsOf(nodes.names());
+    TestSet.patiently("the settings for a quick failover")
+        .untilAsserted(
+            () ->
+                assertThat(settings(set))
+                    .containsEntry("electionTimeoutMillis", 4000)
+                    .containsEntry("heartbeatIntervalMillis", 200)
+                    .containsEntry("heartbeatTimeoutSecs", 1));
 
     try (Writer writer = withShortTimeouts(Route.inside(set)).startWriter("dead-node")) {
       String primary = set.primary();
@@ -110,12 +125,18 @@ class DeadNodeIT {
     }
   }
 
+  private static Document settings(TestSet set) {
+    return set.mongods()
+        .run(set.pod(set.primary()), new Document("replSetGetConfig", 1))
+        .getEmbedded(List.of("config", "settings"), new Document());
+  }
+
   private static boolean runsBeside(Pod pod, String node) {
     return pod.getStatus().getPhase().equals("Running")
         && !pod.getSpec().getNodeName().equals(node);
   }
 
-  /** Waits until {@code status} and {@code explain} name the node and the command. */
+  /** Waits until {@code status}, {@code explain} and an Event name the node and the command. */
   private static void isAdvised(TestSet set, String command, String node) {
     TestSet.patiently("Kubernetes misses " + node)
         .until(
@@ -128,8 +149,16 @@ class DeadNodeIT {
           .untilAsserted(
               () ->
                   assertThat(setkeeper.run(verb).out())
-                      .containsIgnoringWhitespaces("node " + node, command));
+                      .containsIgnoringWhitespaces(
+                          "node " + node + " has not been ready since", command));
     }
+    TestSet.patiently("an Event about " + node)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        set.client().v1().events().inNamespace(set.namespace()).list().getItems())
+                    .filteredOn(event -> "NodeDead".equals(event.getReason()))
+                    .anySatisfy(event -> assertThat(event.getMessage()).contains(node, command)));
   }
 
   /** Without time-outs, a client waits for a silent machine as long as its kernel does. */

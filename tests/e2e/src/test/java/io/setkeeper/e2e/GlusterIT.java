@@ -67,7 +67,7 @@ class GlusterIT {
 
   @Test
   void eachMemberHasAVolumeOnAMachineOfItsOwn() {
-    haveMachinesOfTheirOwn(set);
+    haveMachinesOfTheirOwn(pool, set);
   }
 
   @Test
@@ -123,7 +123,7 @@ class GlusterIT {
         Recipe.onGlusterfs("gluster-csi", folder, pool.url().orElseThrow(), NO_PLUGIN)) {
       other.awaitWhole(3, 3);
       other.awaitReady(3);
-      haveMachinesOfTheirOwn(other);
+      haveMachinesOfTheirOwn(pool, other);
       try (Writer writer = other.startWriter("driver")) {
         replaceDriver();
         writer.awaitMore(20);
@@ -148,7 +148,7 @@ class GlusterIT {
 
     TestSet.patiently("the volume is deleted").until(() -> !pool.volumes().contains(volume));
     awaitNoFiles(machine, "-path", folder + "*");
-    haveMachinesOfTheirOwn(other);
+    haveMachinesOfTheirOwn(pool, other);
   }
 
   /** A volume leaves the pool's list before its folder, with Gluster's own files, is removed. */
@@ -157,7 +157,7 @@ class GlusterIT {
         .untilAsserted(() -> assertThat(pool.on(machine, "find", "/srv", test, value)).isEmpty());
   }
 
-  private void haveMachinesOfTheirOwn(TestSet members) {
+  static void haveMachinesOfTheirOwn(StoragePool pool, TestSet members) {
     assertThat(List.of("mongo-0", "mongo-1", "mongo-2"))
         .extracting(pod -> pool.machineOf(volumeOf(members, pod)))
         .doesNotHaveDuplicates();

@@ -60,6 +60,11 @@ final class Nodes implements AutoCloseable {
     return nodes;
   }
 
+  /** Ends the nodes, so that they take no processor time from later tests. */
+  static void down() {
+    new Nodes(Target.fromProperties()).workers("down");
+  }
+
   /**
    * Makes the pods of a StatefulSet run on the workers, each on its own as long as one is free. A
    * fourth pod, or the successor of one whose node is dead, shares a worker.
