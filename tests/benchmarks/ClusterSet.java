@@ -138,6 +138,24 @@ final class ClusterSet implements AutoCloseable {
     objects.forEach(object -> kubernetes.resource(object).inNamespace(namespace).create());
   }
 
+  /** Restarts the pods one by one, and waits for the end. */
+  void restart() throws Exception {
+    statefulSet().rolling().restart();
+    awaitRollout();
+  }
+
+  void awaitRollout() throws Exception {
+    harness.await(
+        "the rollout",
+        () -> {
+          StatefulSet now = statefulSet().get();
+          var status = now.getStatus();
+          return now.getMetadata().getGeneration().equals(status.getObservedGeneration())
+              && status.getUpdateRevision().equals(status.getCurrentRevision())
+              && Integer.valueOf(3).equals(status.getReadyReplicas());
+        });
+  }
+
   String uri() {
     return Stream.of(0, 1, 2)
         .map(i -> "mongo-%d.mongo.%s.svc.cluster.local:27017".formatted(i, namespace))

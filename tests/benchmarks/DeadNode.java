@@ -16,10 +16,10 @@ import java.util.function.Consumer;
  * {@code e2e/cluster workers up}.
  *
  * <p>It measures three sets, each with one member on each worker: the one that {@code modernize}
- * writes, the same with an election timeout of 3 s, and one with MongoDB's default settings and
- * parameters, whose sidecars are paused. Each set loses its primary's node {@code N} times (3 by
- * default), for a minute. The client makes one majority write after the other, with a pause of 40
- * ms, and has the timeouts that docs/node-failure.md recommends.
+ * writes, the same with an election timeout of 3 s after a rolling restart, and one with MongoDB's
+ * default settings and parameters, whose sidecars are paused. Each set loses its primary's node
+ * {@code N} times (3 by default), for a minute. The client makes one majority write after the
+ * other, with a pause of 40 ms, and has the timeouts that docs/node-failure.md recommends.
  */
 public final class DeadNode {
   private static final long ASK_MILLIS = 500;
@@ -28,29 +28,27 @@ public final class DeadNode {
   private static final String WORKER = "e2e.setkeeper/worker";
   private static final String ELECTION_TIMEOUT = "setkeeper.io/election-timeout";
 
+  /** A change to a set that runs. */
+  private interface Change {
+    void to(ClusterSet set) throws Exception;
+  }
+
   private DeadNode() {}
 
   public static void main(String[] args) throws Exception {
     Harness ours = measure(args, "figures-node", it -> {}, it -> {});
-    measure(args, "figures-node-3s", it -> annotate(it, ELECTION_TIMEOUT, "3s"), it -> {});
-    Harness mongodb =
-        measure(
-            args,
-            "figures-node-mongodb",
-            DeadNode::useDefaults,
-            it -> annotate(it, "setkeeper.io/paused", "true"));
+    measure(
+        args, "figures-node-3s", it -> annotate(it, ELECTION_TIMEOUT, "3s"), ClusterSet::restart);
+    Harness mongodb = measure(args, "figures-node-mongodb", DeadNode::useDefaults, DeadNode::pause);
     ours.printBeside("MongoDB's defaults", mongodb);
   }
 
   /**
    * @param atFirst changes the StatefulSet before it is created
-   * @param whenFormed changes it when the set has formed
+   * @param whenFormed what is done when the set has formed
    */
   private static Harness measure(
-      String[] args,
-      String namespace,
-      Consumer<StatefulSet> atFirst,
-      Consumer<StatefulSet> whenFormed)
+      String[] args, String namespace, Consumer<StatefulSet> atFirst, Change whenFormed)
       throws Exception {
     int runs = Integer.parseInt(Harness.option(args, "--runs", "3"));
     Harness harness = new Harness(ASK_MILLIS);
@@ -60,7 +58,8 @@ public final class DeadNode {
           () -> {
             set.create(set.recipe(it -> changed(it, atFirst.andThen(DeadNode::place))));
             set.mongods().awaitWhole(3);
-            set.statefulSet().edit(it -> changed(it, whenFormed));
+            whenFormed.to(set);
+            set.mongods().awaitWhole(3);
             try (Writer writer = new Writer(set.uri() + TIMEOUTS, WRITE_PAUSE_MILLIS)) {
               for (int run = 1; run <= runs; run++) {
                 losePrimary(harness, set, writer);
@@ -121,6 +120,10 @@ public final class DeadNode {
       throw new IllegalStateException("no parameters in " + command);
     }
     mongod.setCommand(command);
+  }
+
+  private static void pause(ClusterSet set) {
+    set.statefulSet().edit(it -> changed(it, _ -> annotate(it, "setkeeper.io/paused", "true")));
   }
 
   private static void annotate(StatefulSet set, String key, String value) {

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * A benchmark for what a client sees of the operations that replace all pods of a set with a login:
- * {@code rotate key-file}, {@code tls on} and {@code tls off}, beside a rolling restart.
+ * {@code tls on}, {@code rotate key-file} with TLS, and {@code tls off}, beside a rolling restart
+ * with TLS.
  *
  * <p>Run it like {@link OnCluster}: {@code e2e/cluster enter java -cp 'cli/target/dist/lib/*'
  * tests/benchmarks/Rotations.java [--runs N] [--version IMAGES' TAG] [--mongod-image IMAGE]}. It
@@ -50,14 +51,17 @@ public final class Rotations {
     secret("key", Map.of("key", "TheMembersKnowEachOtherByThisKeyOfTheirs"));
     secret("tls", certificates());
     set.create(set.recipe(Rotations::withLogin));
-    awaitRollout();
+    set.awaitRollout();
     String uri = set.uri().replace("://", "://" + USER + ":" + PASSWORD + "@");
     try (Writer writer = new Writer(uri, WRITE_PAUSE_MILLIS)) {
       harness.await("writes", () -> writer.done() > 100);
       for (int run = 1; run <= runs; run++) {
+        underWrites(
+            writer,
+            "tls on",
+            () -> setkeeper("tls", "on", "--secret", "tls", "--clients-without-certificates"));
         underWrites(writer, "two rolling restarts", this::restartTwice);
         underWrites(writer, "rotate key-file", () -> setkeeper("rotate", "key-file"));
-        underWrites(writer, "tls on", () -> setkeeper("tls", "on", "--secret", "tls"));
         underWrites(writer, "tls off", () -> setkeeper("tls", "off"));
       }
       harness.note("acknowledged writes that are not there", writer.end().size());
@@ -75,22 +79,8 @@ public final class Rotations {
   }
 
   private void restartTwice() throws Exception {
-    for (int i = 0; i < 2; i++) {
-      set.statefulSet().rolling().restart();
-      awaitRollout();
-    }
-  }
-
-  private void awaitRollout() throws Exception {
-    harness.await(
-        "the rollout",
-        () -> {
-          StatefulSet now = set.statefulSet().get();
-          var status = now.getStatus();
-          return now.getMetadata().getGeneration().equals(status.getObservedGeneration())
-              && status.getUpdateRevision().equals(status.getCurrentRevision())
-              && Integer.valueOf(3).equals(status.getReadyReplicas());
-        });
+    set.restart();
+    set.restart();
   }
 
   private void setkeeper(String... words) throws Exception {
