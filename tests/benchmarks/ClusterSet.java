@@ -1,3 +1,4 @@
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -138,6 +139,46 @@ final class ClusterSet implements AutoCloseable {
     return objects.stream()
         .map(object -> object instanceof StatefulSet set ? change.apply(set) : object)
         .toList();
+  }
+
+  /** The StatefulSet with an image of the old sidecar, and without probes and hook. */
+  StatefulSet withOldSidecar(StatefulSet recipe, String image) {
+    return recipe
+        .edit()
+        .editSpec()
+        .editTemplate()
+        .editSpec()
+        .withTerminationGracePeriodSeconds(10L)
+        .removeMatchingFromInitContainers(c -> c.getName().equals("mongo-sidecar"))
+        .removeMatchingFromContainers(c -> c.getName().equals("mongo-sidecar"))
+        .editMatchingContainer(c -> c.getName().equals("mongo"))
+        .withLifecycle(null)
+        .withReadinessProbe(null)
+        .endContainer()
+        .addNewContainer()
+        .withName("mongo-sidecar")
+        .withImage(image)
+        .withEnv(
+            new EnvVar("MONGO_SIDECAR_POD_LABELS", "role=mongo,environment=test", null),
+            new EnvVar("KUBERNETES_MONGO_SERVICE_NAME", "mongo", null),
+            new EnvVar("KUBE_NAMESPACE", namespace, null))
+        .endContainer()
+        .endSpec()
+        .endTemplate()
+        .endSpec()
+        .build();
+  }
+
+  /** The ids of the processes of a container. */
+  List<Long> processes(String pod, String container) throws Exception {
+    var status = kubernetes.pods().inNamespace(namespace).withName(pod).get().getStatus();
+    return NodeProcesses.of(
+        Stream.concat(
+                status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+            .filter(it -> it.getName().equals(container))
+            .findFirst()
+            .orElseThrow()
+            .getContainerID());
   }
 
   void create(List<HasMetadata> objects) {

@@ -37,6 +37,14 @@ final class NodeProcesses {
     ProcessHandle.of(process).orElseThrow().destroyForcibly();
   }
 
+  /** The processor time since the start, of all threads. */
+  static double cpuMillis(long process) {
+    return ProcessHandle.of(process)
+        .flatMap(handle -> handle.info().totalCpuDuration())
+        .orElseThrow(() -> new IllegalStateException("process " + process + " has ended"))
+        .toMillis();
+  }
+
   /** The resident memory in MiB. */
   static double rss(long process) {
     return read(Path.of("/proc/" + process + "/status"))

@@ -1,4 +1,3 @@
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A benchmark for the example's replica set on the real Kubernetes of {@code e2e/cluster}: how fast
@@ -145,32 +143,7 @@ public final class OnCluster implements AutoCloseable {
 
   private StatefulSet withSidecar(StatefulSet recipe, String policy) {
     recipe.getSpec().setPodManagementPolicy(policy);
-    return oldSidecar.isEmpty()
-        ? recipe
-        : recipe
-            .edit()
-            .editSpec()
-            .editTemplate()
-            .editSpec()
-            .withTerminationGracePeriodSeconds(10L)
-            .removeMatchingFromInitContainers(c -> c.getName().equals("mongo-sidecar"))
-            .removeMatchingFromContainers(c -> c.getName().equals("mongo-sidecar"))
-            .editMatchingContainer(c -> c.getName().equals("mongo"))
-            .withLifecycle(null)
-            .withReadinessProbe(null)
-            .endContainer()
-            .addNewContainer()
-            .withName("mongo-sidecar")
-            .withImage(oldSidecar)
-            .withEnv(
-                new EnvVar("MONGO_SIDECAR_POD_LABELS", "role=mongo,environment=test", null),
-                new EnvVar("KUBERNETES_MONGO_SERVICE_NAME", "mongo", null),
-                new EnvVar("KUBE_NAMESPACE", set.namespace(), null))
-            .endContainer()
-            .endSpec()
-            .endTemplate()
-            .endSpec()
-            .build();
+    return oldSidecar.isEmpty() ? recipe : set.withOldSidecar(recipe, oldSidecar);
   }
 
   /** Scales the set, stops its primary and restarts it while a client writes. */
@@ -193,7 +166,7 @@ public final class OnCluster implements AutoCloseable {
           () -> {
             String before = mongods.primary();
             long term = mongods.term();
-            processes(before, "mongo").forEach(NodeProcesses::kill);
+            set.processes(before, "mongo").forEach(NodeProcesses::kill);
             harness.await("an election", () -> mongods.term() > term);
             mongods.awaitWhole(3);
           });
@@ -228,19 +201,8 @@ public final class OnCluster implements AutoCloseable {
       for (String container : List.of("mongo-sidecar", "mongo")) {
         harness.note(
             "RSS of the container %s (MiB)".formatted(container),
-            processes(pod, container).stream().mapToDouble(NodeProcesses::rss).sum());
+            set.processes(pod, container).stream().mapToDouble(NodeProcesses::rss).sum());
       }
     }
-  }
-
-  private List<Long> processes(String pod, String container) throws Exception {
-    var status = kubernetes.pods().inNamespace(set.namespace()).withName(pod).get().getStatus();
-    return NodeProcesses.of(
-        Stream.concat(
-                status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
-            .filter(it -> it.getName().equals(container))
-            .findFirst()
-            .orElseThrow()
-            .getContainerID());
   }
 }
