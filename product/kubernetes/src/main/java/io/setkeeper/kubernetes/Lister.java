@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.utils.URLUtils;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -13,6 +14,7 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -51,28 +53,59 @@ record Lister(KubernetesClient client, String namespace) {
     return new ListPage(items, page.resourceVersion(), "");
   }
 
-  private ListPage page(Selection selection, String token) {
-    HttpRequest.Builder request =
-        client
-            .getHttpClient()
-            .newHttpRequestBuilder()
-            .uri(uri(selection, token))
-            .header("Accept", selection.onlyMetadata() ? METADATA : WHOLE);
-    Duration timeout = Duration.ofMillis(client.getConfiguration().getRequestTimeout());
-    try (ResponseBody body = ResponseBody.of(client.getHttpClient(), request, timeout)) {
-      if (body.code() != HttpURLConnection.HTTP_OK) {
-        String text = new String(body.readNBytes(LONGEST_ERROR), UTF_8);
-        throw new KubernetesClientException(message(text), body.code(), null);
+  /**
+   * Reads one object; empty if it does not exist. The client's own way leads through its typed
+   * models, whose inspection takes a new process longer than the request.
+   *
+   * @throws KubernetesClientException if the API server refuses, or its answer is no object
+   */
+  Optional<ObjectNode> get(Kind kind, String name) {
+    try (ResponseBody body = send(uri(kind) + "/" + URLEncoder.encode(name, UTF_8), WHOLE)) {
+      if (body.code() == HttpURLConnection.HTTP_NOT_FOUND) {
+        var _ = body.readNBytes(LONGEST_ERROR); // an unread body would cost the connection
+        return Optional.empty();
       }
+      requireOk(body);
+      if (JsonMapper.shared().readTree(body.readAllBytes()) instanceof ObjectNode object) {
+        return Optional.of(object);
+      }
+      throw new IOException("the answer is not an object");
+    } catch (IOException | JacksonException e) {
+      throw new KubernetesClientException("the object can't be read", e);
+    }
+  }
+
+  private ListPage page(Selection selection, String token) {
+    try (ResponseBody body =
+        send(uri(selection, token), selection.onlyMetadata() ? METADATA : WHOLE)) {
+      requireOk(body);
       return ListPage.read(body, selection.names());
     } catch (IOException e) {
       throw new KubernetesClientException("the list can't be read", e);
     }
   }
 
+  private ResponseBody send(String uri, String accept) throws IOException {
+    HttpRequest.Builder request =
+        client.getHttpClient().newHttpRequestBuilder().uri(uri).header("Accept", accept);
+    Duration timeout = Duration.ofMillis(client.getConfiguration().getRequestTimeout());
+    return ResponseBody.of(client.getHttpClient(), request, timeout);
+  }
+
+  private static void requireOk(ResponseBody body) throws IOException {
+    if (body.code() != HttpURLConnection.HTTP_OK) {
+      String text = new String(body.readNBytes(LONGEST_ERROR), UTF_8);
+      throw new KubernetesClientException(message(text), body.code(), null);
+    }
+  }
+
+  private String uri(Kind kind) {
+    return URLUtils.join(client.getMasterUrl().toString(), kind.path(namespace));
+  }
+
   private String uri(Selection selection, String token) {
     String labels = SidecarContract.text(selection.labels());
-    return URLUtils.join(client.getMasterUrl().toString(), selection.kind().path(namespace))
+    return uri(selection.kind())
         + "?limit="
         + PAGE
         + parameter("labelSelector", labels)

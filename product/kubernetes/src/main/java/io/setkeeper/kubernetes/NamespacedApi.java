@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 record NamespacedApi(KubernetesClient client, String namespace) {
   /** Reads one object; empty if it does not exist. */
   Optional<ObjectNode> get(Kind kind, String name) throws ApiFailure {
-    return call("get", kind, name, () -> resources(kind).withName(name).get()).map(this::tree);
+    return call("get", kind, name, () -> lister().get(kind, name)).orElseThrow();
   }
 
   /** Lists the selected objects. */

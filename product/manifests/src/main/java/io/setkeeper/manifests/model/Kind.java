@@ -111,10 +111,10 @@ public enum Kind {
     return "{apiGroups: [\"%s\"], resources: [%s], verbs: [%s]}".formatted(group(), plural, verbs);
   }
 
-  /** The path of the objects in a namespace, below the API server's address. */
+  /** The path of the objects, in a namespace if they have one, below the API server's address. */
   public String path(String namespace) {
-    return "%s/%s/namespaces/%s/%s"
-        .formatted(group().isEmpty() ? "api" : "apis", apiVersion, namespace, plural);
+    String in = namespaced() ? "/namespaces/" + namespace : "";
+    return "%s/%s%s/%s".formatted(group().isEmpty() ? "api" : "apis", apiVersion, in, plural);
   }
 
   /** Whether a kind is one that the manifests of a replica set have. */
