@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.ServerSocketChannel;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
  * as long as the pod lives, and it keeps every one of them in memory.
  */
 final class Forward implements AutoCloseable {
+  /** Enough for a driver's first message, so that it is not split. */
+  private static final int FIRST_BYTES = 2048;
+
   private final PodResource pod;
   private final int podPort;
   private final ServerSocketChannel listener;
@@ -35,7 +39,7 @@ final class Forward implements AutoCloseable {
     this.listener = listener;
   }
 
-  /** Listens on a free port. The pod is contacted when a client connects. */
+  /** Listens on a free port. The pod is contacted when a client sends its first byte. */
   static Forward open(PodResource pod, int podPort) throws IOException {
     ServerSocketChannel listener = ServerSocketChannel.open();
     listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -61,15 +65,31 @@ final class Forward implements AutoCloseable {
         removeClosed();
         Connection connection = new Connection(client);
         connections.add(connection);
-        connection.handle = Optional.of(pod.portForward(podPort, connection, answers(client)));
-        if (!listener.isOpen()) {
-          connection.end();
-        }
-      } catch (IOException | RuntimeException e) {
-        if (listener.isOpen()) {
-          lastFailure = Optional.of(e);
-        }
+        Thread.ofVirtual().start(() -> forward(connection));
+      } catch (IOException e) {
+        failed(e);
       }
+    }
+  }
+
+  /** A client that only checks the port sends nothing, and is not worth a TLS handshake. */
+  private void forward(Connection connection) {
+    try {
+      if (listener.isOpen() && connection.awaitFirstByte()) {
+        connection.handle =
+            Optional.of(pod.portForward(podPort, connection, answers(connection.client)));
+      }
+    } catch (RuntimeException e) {
+      failed(e);
+    }
+    if (connection.handle.isEmpty() || !listener.isOpen() || connection.ended) {
+      connection.end();
+    }
+  }
+
+  private void failed(Exception e) {
+    if (listener.isOpen()) {
+      lastFailure = Optional.of(e);
     }
   }
 
@@ -113,10 +133,23 @@ final class Forward implements AutoCloseable {
   /** A client's connection, as the channel of what the client sends. */
   private static final class Connection implements ReadableByteChannel {
     private final SocketChannel client;
+    private final ByteBuffer first = ByteBuffer.allocate(FIRST_BYTES);
+    private volatile boolean ended;
     private volatile Optional<PortForward> handle = Optional.empty();
 
     Connection(SocketChannel client) {
       this.client = client;
+    }
+
+    /** Returns false if the client leaves without one. */
+    boolean awaitFirstByte() {
+      try {
+        client.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        client.read(first);
+        return first.flip().hasRemaining();
+      } catch (IOException left) {
+        return false;
+      }
     }
 
     /**
@@ -125,6 +158,12 @@ final class Forward implements AutoCloseable {
      */
     @Override
     public int read(ByteBuffer buffer) throws IOException {
+      if (first.hasRemaining()) {
+        byte[] bytes = new byte[Math.min(first.remaining(), buffer.remaining())];
+        first.get(bytes);
+        buffer.put(bytes);
+        return bytes.length;
+      }
       int got = client.read(buffer);
       if (got < 0) {
         end();
@@ -133,7 +172,7 @@ final class Forward implements AutoCloseable {
     }
 
     boolean isAlive() {
-      return handle.map(PortForward::isAlive).orElse(true);
+      return handle.map(PortForward::isAlive).orElse(!ended);
     }
 
     Optional<Throwable> failure() {
@@ -146,6 +185,7 @@ final class Forward implements AutoCloseable {
     }
 
     void end() {
+      ended = true;
       try {
         if (handle.isPresent()) {
           handle.get().close();

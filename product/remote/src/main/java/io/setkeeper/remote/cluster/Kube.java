@@ -1,25 +1,21 @@
 package io.setkeeper.remote.cluster;
 
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.VersionInfo;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.http.Tunnel;
 import io.setkeeper.remote.kubeconfig.ApiConnection;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
@@ -44,20 +40,10 @@ public final class Kube implements AutoCloseable {
     this.client = connection.client();
   }
 
-  /** Opens a client. It sends no request yet. */
+  /** Opens a client of a file's current context, without a proxy. It sends no request yet. */
   public static Kube open(Path kubeconfig) {
-    try {
-      return open(Config.fromKubeconfig(Files.readString(kubeconfig)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Opens a client with fabric8's settings. */
-  static Kube open(Config config) {
-    config.setRequestRetryBackoffLimit(0);
-    KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build();
-    return new Kube(new ApiConnection(client, Optional.empty()));
+    return KubeContext.read(Optional.of(kubeconfig), Optional.empty(), new Environment(Map.of()))
+        .open();
   }
 
   /** fabric8's client, for requests that this class does not offer. */
@@ -67,8 +53,8 @@ public final class Kube implements AutoCloseable {
 
   /** The version of Kubernetes, such as {@code 1.34}. */
   public String version() {
-    VersionInfo version = request(client::getKubernetesVersion);
-    return version.getMajor() + "." + version.getMinor();
+    JsonNode version = Json.parse(request(() -> client.raw("/version", "GET", null)));
+    return Json.text(version, "major") + "." + Json.text(version, "minor");
   }
 
   /** The object, if it exists. */

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
-import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import io.setkeeper.remote.Environment;
@@ -54,7 +53,7 @@ public record ApiConnection(KubernetesClient client, Optional<Tunnel> tunnel)
   }
 
   private static HttpClient http(Config config, Optional<Tunnel> tunnel, Authorization login) {
-    HttpClient.Builder http = HttpClientUtils.getHttpClientFactory().newBuilder(config);
+    HttpClient.Builder http = HttpClients.builder(config);
     tunnel.ifPresentOrElse(
         way -> http.proxyAddress(way.address()), () -> http.proxyType(HttpClient.ProxyType.DIRECT));
     if (config.getAuthProvider() == null) {

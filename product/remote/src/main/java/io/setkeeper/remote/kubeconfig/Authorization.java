@@ -1,6 +1,5 @@
 package io.setkeeper.remote.kubeconfig;
 
-import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.setkeeper.remote.Environment;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,30 +28,29 @@ interface Authorization {
    * The login of a context's user. As with kubectl, a plugin runs only if there is no other way.
    */
   static Authorization of(KubeconfigContext context, Environment environment) {
-    AuthInfo user = context.credentials();
-    Optional<String> token = KubeconfigContext.text(user.getToken());
-    Optional<Path> file = KubeconfigContext.path(context.user(), user.getTokenFile());
+    Section user = context.credentials();
+    Optional<String> token = user.text("token");
+    Optional<Path> file = user.path("tokenFile");
     if (file.isPresent()) {
       return new TokenFile(file.get(), token);
     }
-    Optional<String> password = KubeconfigContext.text(user.getUsername());
+    Optional<String> password = user.text("username");
     boolean certificate =
-        KubeconfigContext.text(user.getClientCertificate())
-            .or(() -> KubeconfigContext.text(user.getClientCertificateData()))
-            .isPresent();
-    if (user.getExec() != null && token.isEmpty() && password.isEmpty() && !certificate) {
-      CredentialPlugin plugin = new CredentialPlugin(user.getExec(), context, environment);
+        user.text("client-certificate").or(() -> user.text("client-certificate-data")).isPresent();
+    Optional<Section> exec = user.section("exec");
+    if (exec.isPresent() && token.isEmpty() && password.isEmpty() && !certificate) {
+      CredentialPlugin plugin = new CredentialPlugin(exec.get(), context, environment);
       return new PluginLogin(plugin::run, Clock.systemUTC());
     }
     Optional<String> header =
         token
             .map(text -> "Bearer " + text)
-            .or(() -> password.map(name -> basic(name, user.getPassword())));
+            .or(() -> password.map(name -> basic(name, user.text("password").orElse(""))));
     return () -> header;
   }
 
   private static String basic(String name, String password) {
-    String login = name + ":" + Optional.ofNullable(password).orElse("");
+    String login = name + ":" + password;
     return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
   }
 }

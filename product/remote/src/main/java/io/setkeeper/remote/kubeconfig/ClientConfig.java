@@ -1,6 +1,5 @@
 package io.setkeeper.remote.kubeconfig;
 
-import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.AuthProviderConfig;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
@@ -37,8 +36,10 @@ final class ClientConfig {
     config.setRequestRetryBackoffLimit(0);
     config.setTrustCerts(context.isInsecure());
     config.setDisableHostnameVerification(context.isInsecure());
-    config.setCaCertData(context.cluster().entry().getCertificateAuthorityData());
-    KubeconfigContext.path(context.cluster(), context.cluster().entry().getCertificateAuthority())
+    context.cluster().text("certificate-authority-data").ifPresent(config::setCaCertData);
+    context
+        .cluster()
+        .path("certificate-authority")
         .map(Path::toString)
         .ifPresent(config::setCaCertFile);
     fromPlugin.ifPresentOrElse(
@@ -54,8 +55,8 @@ final class ClientConfig {
 
   /** Settings without anything but the login through an OpenID provider, which fabric8 does. */
   private static Config empty(KubeconfigContext context) {
-    AuthProviderConfig provider = context.credentials().getAuthProvider();
-    if (provider == null) {
+    Optional<Section> provider = context.credentials().section("auth-provider");
+    if (provider.isEmpty()) {
       return Config.empty();
     }
     // Renewed tokens are stored in the kubeconfig. From this method fabric8 knows in which file.
@@ -65,22 +66,19 @@ final class ClientConfig {
       return config;
     }
     Config inMemory = Config.empty();
-    inMemory.setAuthProvider(provider);
-    inMemory.setAutoOAuthToken(
-        Optional.ofNullable(provider.getConfig()).orElse(Map.of()).get("id-token"));
+    Map<String, String> settings = provider.get().map("config", Section::text);
+    inMemory.setAuthProvider(
+        new AuthProviderConfig(settings, provider.get().text("name").orElse("")));
+    inMemory.setAutoOAuthToken(settings.get("id-token"));
     return inMemory;
   }
 
   private static void certificate(Config config, KubeconfigContext context) {
-    AuthInfo user = context.credentials();
-    config.setClientCertData(user.getClientCertificateData());
-    config.setClientKeyData(user.getClientKeyData());
-    KubeconfigContext.path(context.user(), user.getClientCertificate())
-        .map(Path::toString)
-        .ifPresent(config::setClientCertFile);
-    KubeconfigContext.path(context.user(), user.getClientKey())
-        .map(Path::toString)
-        .ifPresent(config::setClientKeyFile);
+    Section user = context.credentials();
+    user.text("client-certificate-data").ifPresent(config::setClientCertData);
+    user.text("client-key-data").ifPresent(config::setClientKeyData);
+    user.path("client-certificate").map(Path::toString).ifPresent(config::setClientCertFile);
+    user.path("client-key").map(Path::toString).ifPresent(config::setClientKeyFile);
   }
 
   private static String base64(String pem) {
@@ -89,11 +87,11 @@ final class ClientConfig {
 
   /** Sets the user and groups whose rights the requests have, instead of the own ones. */
   private static void impersonate(Config config, KubeconfigContext context) {
-    AuthInfo user = context.user().entry();
-    List<String> groups = Optional.ofNullable(user.getAsGroups()).orElse(List.of());
-    Map<String, List<String>> extra = Optional.ofNullable(user.getAsUserExtra()).orElse(Map.of());
-    Optional<String> uid = KubeconfigContext.text(user.getAsUid());
-    Optional<String> as = KubeconfigContext.text(user.getAs());
+    Section user = context.user();
+    List<String> groups = user.texts("as-groups");
+    Map<String, List<String>> extra = user.map("as-user-extra", Section::texts);
+    Optional<String> uid = user.text("as-uid");
+    Optional<String> as = user.text("as");
     if (as.isEmpty() && (uid.isPresent() || !groups.isEmpty() || !extra.isEmpty())) {
       throw new Refusal(
           "User '%s' in %s has as-groups, as-uid or as-user-extra, but no as"

@@ -1,6 +1,5 @@
 package io.setkeeper.remote.kubeconfig;
 
-import io.fabric8.kubernetes.api.model.ExecConfig;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import java.io.File;
@@ -9,14 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A program that returns the user's credential ({@code exec} in a kubeconfig). It has the user's
  * terminal, if there is one, and its messages go to the standard error.
  */
-record CredentialPlugin(ExecConfig exec, KubeconfigContext context, Environment environment) {
+record CredentialPlugin(Section exec, KubeconfigContext context, Environment environment) {
   private static final String INPUT = "KUBERNETES_EXEC_INFO";
 
   /**
@@ -25,7 +22,7 @@ record CredentialPlugin(ExecConfig exec, KubeconfigContext context, Environment 
    * @throws Refusal if it is not installed, needs a terminal that is not there, or fails
    */
   PluginCredential run() {
-    String mode = Optional.ofNullable(exec.getInteractiveMode()).orElse("IfAvailable");
+    String mode = exec.text("interactiveMode").orElse("IfAvailable");
     boolean terminal = !mode.equals("Never") && hasTerminal();
     if (mode.equals("Always") && !terminal) {
       throw refusal("needs a terminal to ask you", "Run this command at a terminal, not in a pipe");
@@ -44,10 +41,11 @@ record CredentialPlugin(ExecConfig exec, KubeconfigContext context, Environment 
         terminal
             ? ProcessBuilder.Redirect.INHERIT
             : ProcessBuilder.Redirect.from(new File("/dev/null")));
-    Stream.ofNullable(exec.getEnv())
-        .flatMap(List::stream)
-        .forEach(variable -> builder.environment().put(variable.getName(), variable.getValue()));
-    boolean cluster = Boolean.TRUE.equals(exec.getProvideClusterInfo());
+    for (Section variable : exec.list("env")) {
+      String value = variable.text("value").orElse("");
+      variable.text("name").ifPresent(name -> builder.environment().put(name, value));
+    }
+    boolean cluster = exec.flag("provideClusterInfo");
     builder
         .environment()
         .put(INPUT, PluginInput.of(apiVersion(), terminal, cluster, context, environment));
@@ -69,18 +67,18 @@ record CredentialPlugin(ExecConfig exec, KubeconfigContext context, Environment 
 
   /** The command line. A relative path starts from the kubeconfig; a name is found on the PATH. */
   private List<String> command() {
-    String program = Optional.ofNullable(exec.getCommand()).orElse("");
+    String program = exec.text("command").orElse("");
     List<String> command = new ArrayList<>();
     command.add(
         program.contains(File.separator)
-            ? KubeconfigContext.path(context.user(), program).map(Path::toString).orElse(program)
+            ? exec.path("command").map(Path::toString).orElse(program)
             : program);
-    Stream.ofNullable(exec.getArgs()).forEach(command::addAll);
+    command.addAll(exec.texts("args"));
     return command;
   }
 
   private String apiVersion() {
-    return Optional.ofNullable(exec.getApiVersion()).orElse("");
+    return exec.text("apiVersion").orElse("");
   }
 
   /** Whether the standard input is a terminal. Java reports that only if the output is one too. */
@@ -101,7 +99,7 @@ record CredentialPlugin(ExecConfig exec, KubeconfigContext context, Environment 
 
   /** The kubeconfig's hint, without characters that could control the terminal. */
   private String installHint() {
-    return KubeconfigContext.text(exec.getInstallHint())
+    return exec.text("installHint")
         .map(hint -> hint.strip().replaceAll("[\\p{Cntrl}&&[^\n\t]]", ""))
         .orElse("Install it, or correct the path in " + context.user().file());
   }
@@ -113,7 +111,7 @@ record CredentialPlugin(ExecConfig exec, KubeconfigContext context, Environment 
   private Refusal refusal(String what, String remedy) {
     return new Refusal(
         "The credential plugin '%s' of user '%s' %s"
-            .formatted(exec.getCommand(), context.userName(), what),
+            .formatted(exec.text("command").orElse(""), context.userName(), what),
         remedy);
   }
 }

@@ -1,12 +1,7 @@
 package io.setkeeper.remote.kubeconfig;
 
-import io.fabric8.kubernetes.api.model.AuthInfo;
-import io.fabric8.kubernetes.api.model.Config;
-import io.fabric8.kubernetes.api.model.Context;
-import io.fabric8.kubernetes.api.model.NamedAuthInfo;
-import io.fabric8.kubernetes.api.model.NamedCluster;
-import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import java.io.File;
@@ -16,31 +11,23 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The kubeconfig files that kubectl would use, merged as kubectl merges them: the first file that
  * has an entry wins, and its whole entry counts.
  */
 public final class Kubeconfig {
-  private final List<Source> sources;
+  private static final List<String> LISTS =
+      List.of("contexts", "clusters", "users", "as-groups", "args", "env");
 
-  private Kubeconfig(List<Source> sources) {
+  private final List<Section> sources;
+
+  private Kubeconfig(List<Section> sources) {
     this.sources = sources;
   }
-
-  /** One file. */
-  private record Source(Path file, Config content) {
-    /** The entries of a list that may be missing. */
-    <T> Stream<T> entries(Function<Config, List<T>> list) {
-      return Stream.ofNullable(list.apply(content)).flatMap(List::stream);
-    }
-  }
-
-  /** An entry, and the file that relative paths in it start from. */
-  record Found<T>(T entry, Path file) {}
 
   /**
    * Reads the files.
@@ -49,8 +36,9 @@ public final class Kubeconfig {
    * @throws Refusal if there is none, or if one can't be read
    */
   public static Kubeconfig read(Optional<Path> given, Environment environment) {
+    TlsWarmUp.start(); // a connection follows
     List<Path> files = given.map(List::of).orElseGet(() -> usual(environment));
-    List<Source> sources =
+    List<Section> sources =
         files.stream().filter(Files::isRegularFile).map(Kubeconfig::parse).toList();
     if (sources.isEmpty()) {
       throw new Refusal(
@@ -73,15 +61,31 @@ public final class Kubeconfig {
         .orElseGet(() -> List.of(Path.of(environment.get("HOME").orElse(""), ".kube", "config")));
   }
 
-  private static Source parse(Path file) {
+  private static Section parse(Path file) {
     try {
-      Config content = Serialization.unmarshal(Files.readString(file), Config.class);
-      return new Source(file, Optional.ofNullable(content).orElseGet(Config::new));
+      String text = Files.readString(file);
+      JsonNode tree =
+          Optional.ofNullable(Serialization.unmarshal(text, JsonNode.class))
+              .orElseGet(Json::object);
+      if (!tree.isObject() || !hasShape(tree)) {
+        throw new IOException("a field has the wrong type");
+      }
+      return new Section(tree, file);
     } catch (IOException | RuntimeException e) {
       throw new Refusal(
           "%s can't be read as a kubeconfig".formatted(file),
           "Check it: kubectl config view --kubeconfig=%s".formatted(file));
     }
+  }
+
+  /** Whether the lists are lists, also within a user and its plugin. */
+  private static boolean hasShape(JsonNode tree) {
+    return LISTS.stream().allMatch(list -> !tree.hasNonNull(list) || tree.path(list).isArray())
+        && tree.path("users").valueStream().allMatch(Kubeconfig::hasShape)
+        && Stream.of("user", "exec")
+            .filter(tree::hasNonNull)
+            .map(tree::path)
+            .allMatch(it -> it.isObject() && hasShape(it));
   }
 
   /**
@@ -92,22 +96,21 @@ public final class Kubeconfig {
    */
   public KubeconfigContext context(Optional<String> wanted) {
     String name = wanted.or(this::current).orElseThrow(this::noCurrent);
-    Context context =
-        find(Config::getContexts, NamedContext::getName, NamedContext::getContext, name)
-            .map(Found::entry)
+    Section context =
+        find("context", name)
             .orElseThrow(
                 () ->
                     new Refusal(
                         "There is no context '%s' in %s".formatted(name, this),
                         "There are: " + contexts()));
-    String cluster = Optional.ofNullable(context.getCluster()).orElse("");
-    String user = Optional.ofNullable(context.getUser()).orElse("");
+    String cluster = context.text("cluster").orElse("");
+    String user = context.text("user").orElse("");
     return checked(
         new KubeconfigContext(
             name,
-            Optional.ofNullable(context.getNamespace()).filter(n -> !n.isBlank()).orElse("default"),
-            find(Config::getClusters, NamedCluster::getName, NamedCluster::getCluster, cluster)
-                .filter(found -> found.entry().getServer() != null)
+            context.text("namespace").filter(n -> !n.isBlank()).orElse("default"),
+            find("cluster", cluster)
+                .filter(found -> found.text("server").isPresent())
                 .orElseThrow(
                     () ->
                         new Refusal(
@@ -115,8 +118,8 @@ public final class Kubeconfig {
                                 .formatted(name, cluster, this),
                             "Name another context: --context " + contexts())),
             user,
-            find(Config::getUsers, NamedAuthInfo::getName, NamedAuthInfo::getUser, user)
-                .orElseGet(() -> new Found<>(new AuthInfo(), sources.getFirst().file()))));
+            find("user", user)
+                .orElseGet(() -> new Section(Json.object(), sources.getFirst().file()))));
   }
 
   private static KubeconfigContext checked(KubeconfigContext context) {
@@ -129,15 +132,12 @@ public final class Kubeconfig {
     }
     throw new Refusal(
         "The server of context %s is no address: %s"
-            .formatted(context.name(), context.cluster().entry().getServer()),
+            .formatted(context.name(), context.cluster().text("server").orElse("")),
         "Correct it in " + context.cluster().file());
   }
 
   private Optional<String> current() {
-    return sources.stream()
-        .flatMap(source -> Stream.ofNullable(source.content().getCurrentContext()))
-        .filter(name -> !name.isEmpty())
-        .findFirst();
+    return sources.stream().flatMap(source -> source.text("current-context").stream()).findFirst();
   }
 
   private Refusal noCurrent() {
@@ -149,26 +149,18 @@ public final class Kubeconfig {
 
   private String contexts() {
     return sources.stream()
-        .flatMap(source -> source.entries(Config::getContexts))
-        .map(NamedContext::getName)
+        .flatMap(source -> source.list("contexts").stream())
+        .flatMap(context -> context.text("name").stream())
         .distinct()
         .sorted()
         .collect(Collectors.joining(", "));
   }
 
-  private <N, T> Optional<Found<T>> find(
-      Function<Config, List<N>> list,
-      Function<N, String> name,
-      Function<N, T> entry,
-      String wanted) {
+  private Optional<Section> find(String kind, String name) {
     return sources.stream()
-        .flatMap(source -> source.entries(list).map(named -> new Found<>(named, source.file())))
-        .filter(found -> wanted.equals(name.apply(found.entry())))
+        .flatMap(source -> source.named(kind + "s", name).stream())
         .findFirst()
-        .flatMap(
-            found ->
-                Optional.ofNullable(entry.apply(found.entry()))
-                    .map(content -> new Found<>(content, found.file())));
+        .flatMap(named -> named.section(kind));
   }
 
   private static String join(List<Path> files) {
@@ -178,6 +170,6 @@ public final class Kubeconfig {
   /** The names of the files. */
   @Override
   public String toString() {
-    return join(sources.stream().map(Source::file).toList());
+    return join(sources.stream().map(Section::file).toList());
   }
 }

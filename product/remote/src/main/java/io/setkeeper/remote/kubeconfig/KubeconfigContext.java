@@ -1,14 +1,11 @@
 package io.setkeeper.remote.kubeconfig;
 
-import io.fabric8.kubernetes.api.model.AuthInfo;
-import io.fabric8.kubernetes.api.model.Cluster;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.http.EnvironmentProxies;
 import io.setkeeper.remote.http.ProxyAddress;
-import io.setkeeper.remote.kubeconfig.Kubeconfig.Found;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,34 +18,33 @@ import java.util.stream.Stream;
  * @param user the user's entry; empty for an anonymous user
  */
 public record KubeconfigContext(
-    String name, String namespace, Found<Cluster> cluster, String userName, Found<AuthInfo> user) {
+    String name, String namespace, Section cluster, String userName, Section user) {
 
   /** The API server's URL. */
   public URI server() {
-    String server = cluster.entry().getServer();
+    String server = cluster.text("server").orElseThrow();
     if (server.matches("(?i)https?://.+")) {
       return URI.create(server);
     }
     boolean tls =
         isInsecure()
             || Stream.of(
-                    cluster.entry().getCertificateAuthority(),
-                    cluster.entry().getCertificateAuthorityData(),
-                    user.entry().getClientCertificate(),
-                    user.entry().getClientCertificateData())
-                .anyMatch(file -> file != null && !file.isEmpty());
+                    cluster.text("certificate-authority"),
+                    cluster.text("certificate-authority-data"),
+                    user.text("client-certificate"),
+                    user.text("client-certificate-data"))
+                .anyMatch(Optional::isPresent);
     return URI.create((tls ? "https://" : "http://") + server);
   }
 
   /** Whether the API server's certificate is not checked. */
   boolean isInsecure() {
-    return Boolean.TRUE.equals(cluster.entry().getInsecureSkipTlsVerify());
+    return cluster.flag("insecure-skip-tls-verify");
   }
 
   /** The name that the API server's certificate has, if it is not the one in the URL. */
   Optional<String> tlsServerName() {
-    return text(cluster.entry().getTlsServerName())
-        .filter(name -> !name.equals(server().getHost()));
+    return cluster.text("tls-server-name").filter(name -> !name.equals(server().getHost()));
   }
 
   /**
@@ -58,7 +54,7 @@ public record KubeconfigContext(
    */
   Optional<ProxyAddress> proxy(Environment environment) {
     try {
-      Optional<ProxyAddress> own = text(cluster.entry().getProxyUrl()).map(ProxyAddress::parse);
+      Optional<ProxyAddress> own = cluster.text("proxy-url").map(ProxyAddress::parse);
       return own.or(() -> new EnvironmentProxies(environment).to(server()));
     } catch (IllegalArgumentException e) {
       throw new Refusal(
@@ -68,13 +64,10 @@ public record KubeconfigContext(
   }
 
   /** The user's credentials. As with kubectl, a connection without TLS gets none. */
-  AuthInfo credentials() {
-    return server().getScheme().equalsIgnoreCase("https") ? user.entry() : new AuthInfo();
-  }
-
-  /** A path in the cluster's or the user's entry. Relative ones start from the entry's file. */
-  static Optional<Path> path(Found<?> entry, String path) {
-    return text(path).map(p -> entry.file().toAbsolutePath().resolveSibling(p).normalize());
+  Section credentials() {
+    return server().getScheme().equalsIgnoreCase("https")
+        ? user
+        : new Section(Json.object(), user.file());
   }
 
   static Optional<String> text(String text) {

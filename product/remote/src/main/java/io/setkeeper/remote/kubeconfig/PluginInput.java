@@ -1,7 +1,5 @@
 package io.setkeeper.remote.kubeconfig;
 
-import io.fabric8.kubernetes.api.model.Cluster;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
@@ -9,8 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The text of the variable {@code KUBERNETES_EXEC_INFO}, which tells a plugin what it is for. */
@@ -41,31 +37,33 @@ final class PluginInput {
   }
 
   private static ObjectNode cluster(KubeconfigContext context, Environment environment) {
-    Cluster entry = context.cluster().entry();
+    Section entry = context.cluster();
     ObjectNode cluster = Json.object().put("server", context.server().toString());
     context.tlsServerName().ifPresent(name -> cluster.put("tls-server-name", name));
     if (context.isInsecure()) {
       cluster.put("insecure-skip-tls-verify", true);
     }
     authority(context).ifPresent(data -> cluster.put("certificate-authority-data", data));
-    KubeconfigContext.text(entry.getProxyUrl())
+    entry
+        .text("proxy-url")
         .or(() -> context.proxy(environment).map(Object::toString))
         .ifPresent(url -> cluster.put("proxy-url", url));
-    Stream.ofNullable(entry.getExtensions())
-        .flatMap(extensions -> extensions.stream())
-        .filter(extension -> extension.getName().equals(SETTINGS))
-        .map(extension -> Serialization.asJson(extension.getExtension()))
-        .forEach(json -> cluster.set("config", Json.MAPPER.readValue(json, JsonNode.class)));
+    entry
+        .named("extensions", SETTINGS)
+        .flatMap(named -> named.section("extension"))
+        .ifPresent(settings -> cluster.set("config", settings.tree()));
     return cluster;
   }
 
   /** The CA certificate in base64, whether it is in the kubeconfig or in a file of its own. */
   private static Optional<String> authority(KubeconfigContext context) {
-    Cluster entry = context.cluster().entry();
-    return KubeconfigContext.text(entry.getCertificateAuthorityData())
+    Section entry = context.cluster();
+    return entry
+        .text("certificate-authority-data")
         .or(
             () ->
-                KubeconfigContext.path(context.cluster(), entry.getCertificateAuthority())
+                entry
+                    .path("certificate-authority")
                     .map(
                         file -> {
                           try {

@@ -4,17 +4,20 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ForwardsTest {
+  @TempDir private Path folder = Path.of("");
+
   private static Pod pod(boolean running) {
     return new Pod(
         "db-0",
@@ -27,8 +30,15 @@ class ForwardsTest {
         Optional.empty());
   }
 
-  private static Kube kube(ForwardingServer server) {
-    return Kube.open(new ConfigBuilder(Config.empty()).withMasterUrl(server.url()).build());
+  private Kube kube(ForwardingServer server) throws IOException {
+    String kubeconfig =
+        """
+        current-context: x
+        contexts: [{name: x, context: {cluster: c}}]
+        clusters: [{name: c, cluster: {server: '%s'}}]
+        """
+            .formatted(server.url());
+    return Kube.open(Files.writeString(folder.resolve("kubeconfig"), kubeconfig));
   }
 
   private static void send(HostPort address, String text) throws IOException {
@@ -94,7 +104,9 @@ class ForwardsTest {
         Kube kube = kube(server);
         Forwards forwards = new Forwards(kube, "shop")) {
       HostPort address = forwards.to(pod(true)).orElseThrow();
-      assertThat(accepts(address)).isTrue();
+      try (Socket socket = new Socket(address.host(), address.port())) {
+        socket.getOutputStream().write(1);
+      }
 
       await()
           .atMost(1, MINUTES)
@@ -113,6 +125,23 @@ class ForwardsTest {
         Kube kube = kube(server);
         Forwards forwards = new Forwards(kube, "shop")) {
       assertThat(forwards.to(pod(false))).isEmpty();
+    }
+  }
+
+  @Test
+  void aCheckOfThePortCostsNoConnectionToTheApiServer() throws IOException {
+    try (ForwardingServer server = new ForwardingServer(Optional.empty());
+        Kube kube = kube(server);
+        Forwards forwards = new Forwards(kube, "shop")) {
+      HostPort address = forwards.to(pod(true)).orElseThrow();
+      try (Socket check = new Socket(address.host(), address.port())) {
+        check.shutdownOutput();
+        assertThat(check.getInputStream().read()).isEqualTo(-1);
+      }
+
+      send(address, "hello");
+
+      assertThat(server.requests()).hasSize(1);
     }
   }
 }

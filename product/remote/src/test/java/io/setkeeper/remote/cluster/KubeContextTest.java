@@ -445,4 +445,21 @@ class KubeContextTest {
       System.clearProperty("kubernetes.namespace");
     }
   }
+
+  @Test
+  void aServerIsNotTrustedByAnotherAuthority() throws IOException {
+    Files.writeString(folder.resolve("ca.pem"), TestCertificate.of("other", TlsApi.NAME).pem());
+
+    assertThatThrownBy(() -> request(direct(), "{token: t}")).isInstanceOf(ApiRefusal.class);
+    assertThat(api.requests()).isEmpty();
+  }
+
+  @Test
+  void eachAuthorityOfABundleWithCommentsCounts() throws IOException {
+    String old = TestCertificate.of("old", TlsApi.NAME).pem();
+    Files.writeString(
+        folder.resolve("ca.pem"), "# old\n%s\n# new\n%s\n# end\n".formatted(old, api.authority()));
+
+    assertThat(request(direct(), "{token: t}").header("Authorization")).isEqualTo("Bearer t");
+  }
 }

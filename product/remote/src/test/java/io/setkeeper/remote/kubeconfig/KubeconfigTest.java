@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KubeconfigTest {
   private static final String PROD =
@@ -71,10 +72,8 @@ class KubeconfigTest {
 
     KubeconfigContext context = current(read("contexts", "team/clusters", "users"));
 
-    assertThat(context.user().entry().getToken()).isEqualTo("t");
-    assertThat(
-            KubeconfigContext.path(
-                context.cluster(), context.cluster().entry().getCertificateAuthority()))
+    assertThat(context.user().text("token")).hasValue("t");
+    assertThat(context.cluster().path("certificate-authority"))
         .hasValue(folder.resolve("team/ca.pem"));
   }
 
@@ -135,10 +134,18 @@ class KubeconfigTest {
         .hasMessageContainingAll("prod", "cluster 'c'", "a");
   }
 
-  @Test
-  void aFileThatIsNoKubeconfigIsNamed() throws IOException {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "contexts: {",
+        "some words",
+        "contexts: 5",
+        "users: [{user: {as-groups: a}}]",
+        "users: [{user: {exec: login}}]"
+      })
+  void aFileThatIsNoKubeconfigIsNamed(String text) throws IOException {
     write("good", PROD);
-    write("bad", "contexts: {");
+    write("bad", text);
     assertThatThrownBy(() -> read("good", "bad"))
         .isInstanceOf(Refusal.class)
         .hasMessageContaining(folder.resolve("bad") + " can't be read");
@@ -148,5 +155,17 @@ class KubeconfigTest {
   void anEmptyFileHasNoContexts() throws IOException {
     write("a", "");
     assertThatThrownBy(() -> current(read("a"))).hasMessageContaining("has no contexts");
+  }
+
+  @Test
+  void numbersAreNamesAndNullsAreMissing() throws IOException {
+    write(
+        "a",
+        "current-context: 7\nusers: null\n" + PROD.replace("prod", "7").replace("shop", "null"));
+
+    KubeconfigContext context = current(read("a"));
+
+    assertThat(context.name()).isEqualTo("7");
+    assertThat(context.namespace()).isEqualTo("default");
   }
 }
