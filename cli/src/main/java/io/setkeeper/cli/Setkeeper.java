@@ -49,7 +49,8 @@ final class Setkeeper {
           CommandLine.HelpCommand.class,
           ServeVerb.class,
           ControlVerb.class,
-          TrainVerb.class);
+          TrainVerb.class,
+          RehearseVerb.class);
 
   /**
    * The verbs to register: the called one, or all of them if the arguments name none. Reading the

@@ -1,6 +1,7 @@
 package io.setkeeper.server.train;
 
 import io.setkeeper.server.Dist;
+import io.setkeeper.server.ServerProcess;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The creation of the AOT caches. It starts and stops a sandbox with one pod, then creates a cache
- * for each program.
+ * The creation of the AOT caches. It runs a {@link Rehearsal} on a sandbox with one pod, then
+ * creates a cache for each program.
  */
 public final class Training {
   private static final long TIMEOUT_SECONDS = 120;
@@ -83,22 +84,13 @@ public final class Training {
 
   private void run() throws IOException, InterruptedException {
     Files.deleteIfExists(log);
-    String state = folder.resolve("state").toString();
-    Dist recording = dist.trainingTo(folder);
+    Rehearsal rehearsal = new Rehearsal(folder);
+    writeOnePod(rehearsal.manifests());
     try {
       await(
-          start(
-              recording.command(Dist.Program.CLI),
-              "up",
-              "--detach",
-              "--mongod=standin",
-              "--timeout=60",
-              "--train=" + folder,
-              "--state=" + state,
-              "-f",
-              onePod()));
+          start(dist.trainingTo(folder).command(Dist.Program.CLI), "rehearse", folder.toString()));
     } finally {
-      await(start(dist.command(Dist.Program.CLI), "down", "--state=" + state));
+      ServerProcess.find(rehearsal.state()).ifPresent(ServerProcess::stop);
     }
     Files.createDirectories(dist.root().resolve("aot"));
     List<Process> makers = new ArrayList<>();
@@ -118,9 +110,9 @@ public final class Training {
     }
   }
 
-  /** The example manifests with one replica. */
-  private String onePod() throws IOException {
-    Path files = Files.createDirectories(folder.resolve("manifests"));
+  /** Writes the example manifests with one replica. */
+  private void writeOnePod(Path files) throws IOException {
+    Files.createDirectories(files);
     try (Stream<Path> examples = Files.list(dist.examples())) {
       for (Path example : examples.toList()) {
         String text =
@@ -132,7 +124,6 @@ public final class Training {
         Files.writeString(files.resolve(example.getFileName()), text);
       }
     }
-    return files.toString();
   }
 
   private Path fresh(Dist.Program program) {

@@ -1,0 +1,82 @@
+package io.setkeeper.server.train;
+
+import io.setkeeper.server.StateFolder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * The commands of a training run. A cache holds the classes that they load.
+ *
+ * @param folder the folder of the training
+ */
+public record Rehearsal(Path folder) {
+
+  /** The command that starts the sandbox. */
+  public List<String> up() {
+    return List.of(
+        "up",
+        "--detach",
+        "--mongod=standin",
+        "--timeout=60",
+        "--train=" + folder,
+        stateOption(),
+        "--filename=" + manifests());
+  }
+
+  /** The other commands. With a kubeconfig, a verb takes the path through a cluster. */
+  public List<List<String>> afterUp() throws IOException {
+    return List.of(
+        List.of("status", stateOption()),
+        List.of("status", "--output=json", stateOption()),
+        List.of("status", "--kubeconfig=" + writeKubeconfig()),
+        List.of("uri", stateOption()),
+        List.of("down", stateOption()),
+        List.of("down", "--volumes", stateOption()));
+  }
+
+  /**
+   * Copies the sandbox's kubeconfig, and adds a client certificate. The sandbox never asks for one,
+   * so any certificate and any key will do.
+   */
+  private Path writeKubeconfig() throws IOException {
+    String text =
+        Files.readString(state().kubeconfig())
+            .replace("certificate-authority-data:", "certificate-authority-data: &ca")
+            .replaceFirst(
+                "( +)token:",
+                "$1client-certificate-data: *ca\n$1client-key-data: " + newKey() + "\n$0");
+    // Only its owner can read a temporary file.
+    return Files.writeString(Files.createTempFile(folder, "kubeconfig", ""), text);
+  }
+
+  private static String newKey() {
+    try {
+      Base64.Encoder base64 = Base64.getEncoder();
+      byte[] key = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate().getEncoded();
+      String pem =
+          "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n"
+              .formatted(base64.encodeToString(key));
+      return base64.encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has elliptic curves", e);
+    }
+  }
+
+  Path manifests() {
+    return folder.resolve("manifests");
+  }
+
+  StateFolder state() {
+    return new StateFolder(folder.resolve("state"));
+  }
+
+  private String stateOption() {
+    return "--state=" + state().path();
+  }
+}
