@@ -145,6 +145,7 @@ class ModuleRulesTest {
                       "io.setkeeper.keeper.",
                       "io.setkeeper.proxy.",
                       "io.fabric8.",
+                      "javax.net.",
                       "tools.jackson.",
                       "org.slf4j.")),
               Map.entry(
