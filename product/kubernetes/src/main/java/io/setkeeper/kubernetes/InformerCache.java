@@ -6,6 +6,7 @@ import io.setkeeper.core.reconcile.RecordCache;
 import io.setkeeper.core.reconcile.StatefulSetCache;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.kubernetes.exit.MongodEnd;
@@ -14,9 +15,11 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The cached objects of a replica set. Watches keep the StatefulSet, the pods and the record up to
@@ -29,11 +32,17 @@ public final class InformerCache implements AutoCloseable {
   private final Informer statefulSet;
   private final Informer pods;
   private final Informer configMap;
+  private final MappedObjects<StatefulSetView> mappedStatefulSet;
+  private final MappedObjects<Pods> mappedPods;
+  private final MappedObjects<SetRecord> mappedRecord;
   private volatile List<Claim> claims = List.of();
   private volatile LeaseView lease = new LeaseView.Free();
   private volatile LeaseAge leaseAge = LeaseAge.UNREAD;
   private volatile RecordCache record = RecordCache.EMPTY;
   private final StatefulSetCache statefulSetCache = new StatefulSetCache();
+
+  /** The pods, their mongods' last failures, and the names of the pods that make backups. */
+  private record Pods(List<Pod> all, Map<String, MongodEnd> ends, List<String> withBackup) {}
 
   /**
    * Opens the watches. Their objects arrive later.
@@ -71,7 +80,28 @@ public final class InformerCache implements AutoCloseable {
             api.informer(Kind.CONFIG_MAP, scope.recordName()),
             nanos,
             onChange);
+    this.mappedStatefulSet =
+        new MappedObjects<>(
+            statefulSet::objects,
+            objects -> StateMapper.statefulSet(objects.stream().findFirst(), false));
+    this.mappedPods = new MappedObjects<>(pods::objects, this::mapPods);
+    this.mappedRecord =
+        new MappedObjects<>(
+            configMap::objects,
+            objects ->
+                objects.stream().findFirst().map(Records::read).orElseGet(SetRecord.None::new));
     watches().forEach(Informer::start);
+  }
+
+  private Pods mapPods(List<ObjectNode> objects) {
+    return new Pods(
+        StateMapper.pods(objects, scope, cluster.zones()::of),
+        Map.copyOf(Containers.ends(objects)),
+        objects.stream()
+            .map(PodObject::new)
+            .filter(Containers::hasBackup)
+            .map(PodObject::name)
+            .toList());
   }
 
   /**
@@ -85,10 +115,11 @@ public final class InformerCache implements AutoCloseable {
     if (missing.isPresent()) {
       return ClusterReader.unknown(missing.get().problem());
     }
+    Pods watched = mappedPods.get();
     return new ClusterView(
-        statefulSetCache.newest(watchedStatefulSet(), statefulSet.deafFor()),
-        StateMapper.pods(pods.objects(), scope, cluster.zones()::of),
-        Containers.ends(pods.objects()),
+        statefulSetCache.newest(mappedStatefulSet.get(), statefulSet.deafFor()),
+        watched.all(),
+        watched.ends(),
         claims,
         record(),
         lease);
@@ -96,15 +127,12 @@ public final class InformerCache implements AutoCloseable {
 
   /** The last failure of a pod's mongod, as the watch shows it. */
   public Optional<MongodEnd> mongodEnd(String pod) {
-    return Optional.ofNullable(Containers.ends(pods.objects()).get(pod));
+    return Optional.ofNullable(mappedPods.get().ends().get(pod));
   }
 
   /** Whether a process beside a pod's mongod makes backups, as the watch shows the pod. */
   public boolean hasBackup(String pod) {
-    return pods.objects().stream()
-        .filter(object -> Json.name(object).equals(pod))
-        .map(PodObject::new)
-        .anyMatch(Containers::hasBackup);
+    return mappedPods.get().withBackup().contains(pod);
   }
 
   /** An annotation of the StatefulSet, as the watch shows it. A missing one has no text. */
@@ -117,6 +145,7 @@ public final class InformerCache implements AutoCloseable {
   /** Reads everything as the API server has it now. */
   public ClusterView fresh() {
     ClusterView view = cluster.read();
+    mappedPods.invalidate(); // this read may have found a zone that was unknown
     claims = view.claims();
     lease = measured(view.lease(), Instant.now());
     if (!(view.record() instanceof SetRecord.Unknown)) {
@@ -145,10 +174,6 @@ public final class InformerCache implements AutoCloseable {
     return StatefulSetCache.isOld(statefulSet.deafFor());
   }
 
-  private StatefulSetView watchedStatefulSet() {
-    return StateMapper.statefulSet(statefulSet.objects().stream().findFirst(), false);
-  }
-
   /** Stores a record that was just written, or read from the API server. */
   void wrote(SetRecord written) {
     record = record.with(watchedRecord(), written);
@@ -164,10 +189,7 @@ public final class InformerCache implements AutoCloseable {
     if (!configMap.synced()) {
       return new SetRecord.Unknown(configMap.problem());
     }
-    return configMap.objects().stream()
-        .findFirst()
-        .map(Records::read)
-        .orElseGet(SetRecord.None::new);
+    return mappedRecord.get();
   }
 
   private Stream<Informer> watches() {

@@ -39,6 +39,7 @@ final class FakeApi implements AutoCloseable {
   private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
   private final Set<String> hidden = ConcurrentHashMap.newKeySet();
   private final Set<String> lacking = ConcurrentHashMap.newKeySet();
+  private final Set<String> failing = ConcurrentHashMap.newKeySet();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private volatile CountDownLatch watches = new CountDownLatch(1);
   private volatile boolean refusesWatches;
@@ -81,6 +82,11 @@ final class FakeApi implements AutoCloseable {
   /** Does not know a resource, as a cluster without its CRD. */
   void lacks(String resource) {
     lacking.add(resource);
+  }
+
+  /** Answers the next request with this verb and resource with 503. */
+  void failsOnce(String verbAndResource) {
+    failing.add(verbAndResource);
   }
 
   FakeApi allows(String verbAndResource) {
@@ -143,6 +149,10 @@ final class FakeApi implements AutoCloseable {
       requests.add(verb + " " + resource);
       if (forbidden.contains(verb + " " + resource)) {
         answer(exchange, 403, status(403, "Forbidden", words(verb, resource)));
+        return;
+      }
+      if (failing.remove(verb + " " + resource)) {
+        answer(exchange, 503, status(503, "ServiceUnavailable", "try again"));
         return;
       }
       if (lacking.contains(resource)) {

@@ -92,6 +92,17 @@ class RightsTest {
   }
 
   @Test
+  void aZoneThatAFreshReadFindsIsCachedThoughNoPodHasChanged() {
+    api.failsOnce("get nodes");
+    try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
+      await().atMost(Duration.ofMinutes(1)).until(() -> !cluster.cached().pods().isEmpty());
+      assertThat(cluster.cached().pods()).extracting(Pod::zone).containsOnly(Optional.empty());
+      cluster.fresh();
+      assertThat(cluster.cached().pods()).extracting(Pod::zone).containsOnly(Optional.of("b"));
+    }
+  }
+
+  @Test
   void withoutTheRightToReadNodesOnlyTheZonesAreMissing() {
     api.forbids("get nodes");
     ClusterReader cluster = new ClusterReader(client, SCOPE);
