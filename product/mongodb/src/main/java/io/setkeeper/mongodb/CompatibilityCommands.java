@@ -28,11 +28,12 @@ final class CompatibilityCommands {
    * <p>The FCV is read from its document, as a majority has it. {@code getParameter} waits for that
    * majority (source: feature_compatibility_version.cpp), and there may be none.
    *
+   * @param cached the same mongod, for what does not change while it runs
    * @param config the config of the set, which says whether its members are config servers
    */
-  static Optional<Compatibility> ask(Commands mongod, BsonDocument config) {
+  static Optional<Compatibility> ask(Commands mongod, Commands cached, BsonDocument config) {
     try {
-      return version(mongod)
+      return version(cached)
           .flatMap(MongoVersion::parse)
           .flatMap(release -> of(release, documents(mongod), config));
     } catch (MongoException e) {

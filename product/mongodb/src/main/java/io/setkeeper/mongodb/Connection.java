@@ -46,6 +46,7 @@ final class Connection implements Commands, AutoCloseable {
   private final boolean hasUser;
   private final Optional<PeerLogin> key;
   private final RefusedLogin refusedLogin;
+  private final ReplyCache replyCache = new ReplyCache();
   private volatile @Nullable Session guest;
   private volatile boolean usesKey;
   private volatile boolean userMayBeKnown;
@@ -132,6 +133,10 @@ final class Connection implements Commands, AutoCloseable {
   /** Whether the driver's last heartbeat was answered. */
   boolean isConnected() {
     return connected;
+  }
+
+  ReplyCache replyCache() {
+    return replyCache;
   }
 
   HostPort address() {

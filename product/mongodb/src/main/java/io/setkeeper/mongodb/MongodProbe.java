@@ -7,6 +7,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bson.BsonBoolean;
@@ -22,10 +23,9 @@ final class MongodProbe {
    */
   private static final String UNKNOWN_CONTENTS =
       "it has no config, and no MongoDB before 5.0 shows whether it has data; initiate the set by"
-          + " hand, once, with only the first pod:"
-          + " rs.initiate({_id: SET, members: [{_id: 0, host: POD.SERVICE.NAMESPACE.svc.DOMAIN:PORT}]}),"
-          + " and add each other pod that is empty: rs.add({host: …, votes: 0, priority: 0});"
-          + " then the sidecars take over";
+          + " hand, once, with only the first pod: rs.initiate({_id: SET, members: [{_id: 0, host:"
+          + " POD.SERVICE.NAMESPACE.svc.DOMAIN:PORT}]}), and add each other pod that is empty:"
+          + " rs.add({host: …, votes: 0, priority: 0}); then the sidecars take over";
 
   /**
    * The reason for an arbiter that requires a login. Users are data, so an arbiter has none,
@@ -38,16 +38,23 @@ final class MongodProbe {
 
   private final Commands commands;
   private final VolumeContents stored;
+  private final ReplyCache cache;
 
-  private MongodProbe(Commands commands) {
+  private MongodProbe(Commands commands, ReplyCache cache) {
+    this.cache = cache;
     this.commands = commands;
     this.stored = new VolumeContents(commands);
   }
 
   /** Probes a mongod. The state is {@link Mongod.Unknown} if it does not answer. */
   static Mongod ask(Commands commands) {
+    return ask(commands, new ReplyCache());
+  }
+
+  /** As above, with the replies of earlier probes of this mongod. */
+  static Mongod ask(Commands commands, ReplyCache cache) {
     try {
-      return new MongodProbe(commands).state();
+      return new MongodProbe(commands, cache).state();
     } catch (MongoException e) {
       return e.getCode() == ErrorCodes.UNAUTHORIZED && commands.isArbiter()
           ? new Mongod.Unknown(LOCKED_ARBITER, false)
@@ -87,23 +94,28 @@ final class MongodProbe {
               : "the set has no user yet, so its config can't be read";
       return new Mongod.Unknown(why, false);
     }
-    BsonDocument config = commands.ask("admin", getConfig);
+    Commands cached = cache.of(commands, status, hello);
+    // The commitment of a config changes without a new version, so a primary is always asked.
+    BsonDocument config = (writable ? commands : cached).ask("admin", getConfig);
     Set<Integer> newlyAdded =
-        writable ? stored.config().map(Replies::newlyAdded).orElse(Set.of()) : Set.of();
+        writable
+            ? new VolumeContents(cached).config().map(Replies::newlyAdded).orElse(Set.of())
+            : Set.of();
+    List<PeerView> peers = Replies.peers(status);
     return new Mongod.InSet(
         self,
-        ownState(status, self),
+        ownState(peers, self),
         writable,
         Replies.integer(status, "term", -1),
         Replies.config(config.getDocument("config"), newlyAdded),
         Replies.flag(config, "commitmentStatus"),
-        Replies.peers(status),
+        peers,
         heartbeatInterval(status),
         writable
             ? new WriteConcernProbe(commands).ask(hello, config.getDocument("config"))
             : DefaultWriteConcern.of(DefaultWriteConcern.Source.UNCHECKED),
         writable
-            ? CompatibilityCommands.ask(commands, config.getDocument("config"))
+            ? CompatibilityCommands.ask(commands, cached, config.getDocument("config"))
             : Optional.empty());
   }
 
@@ -113,8 +125,8 @@ final class MongodProbe {
             status, "heartbeatIntervalMillis", Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL.toMillis()));
   }
 
-  private static MemberState ownState(BsonDocument status, int self) {
-    return Replies.peers(status).stream()
+  private static MemberState ownState(List<PeerView> peers, int self) {
+    return peers.stream()
         .filter(p -> p.id() == self)
         .findFirst()
         .map(PeerView::state)

@@ -66,7 +66,8 @@ public final class Mongods implements AutoCloseable {
 
   /** Probes a mongod with a few commands, each within the time-out for an answer. */
   public Mongod ask(HostPort address) {
-    return MongodProbe.ask(connection(address));
+    Connection mongod = connection(address);
+    return MongodProbe.ask(mongod, mongod.replyCache());
   }
 
   /** Asks a mongod for the name of its replica set. */

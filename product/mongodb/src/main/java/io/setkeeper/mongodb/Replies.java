@@ -120,12 +120,14 @@ final class Replies {
         : Duration.ZERO;
   }
 
+  /** The status of the member that answered. */
+  static Optional<BsonDocument> self(BsonDocument status) {
+    return documents(status, "members").filter(m -> flag(m, "self")).findFirst();
+  }
+
   /** The {@code _id} of the member that answered. */
   static Optional<Integer> selfId(BsonDocument status) {
-    return documents(status, "members")
-        .filter(m -> flag(m, "self"))
-        .map(Replies::memberId)
-        .findFirst();
+    return self(status).map(Replies::memberId);
   }
 
   /** The {@code ts} and {@code t} of an optime, or of an entry in the oplog. */

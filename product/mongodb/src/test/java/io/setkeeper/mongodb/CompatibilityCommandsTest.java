@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
+import java.util.Optional;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Test;
 
@@ -23,13 +24,13 @@ class CompatibilityCommandsTest {
 
   @Test
   void afterAnUpgradeTheFeaturesAreThoseOfTheFormerRelease() {
-    assertThat(CompatibilityCommands.ask(mongod("version: '4.4'"), PLAIN))
+    assertThat(ask(mongod("version: '4.4'"), PLAIN))
         .contains(new Compatibility(V5, new MongoVersion(4, 4), false));
   }
 
   @Test
   void aChangeThatHasNotEndedIsSeen() {
-    assertThat(CompatibilityCommands.ask(mongod("version: '4.4', targetVersion: '5.0'"), PLAIN))
+    assertThat(ask(mongod("version: '4.4', targetVersion: '5.0'"), PLAIN))
         .contains(new Compatibility(V5, new MongoVersion(4, 4), true));
   }
 
@@ -41,9 +42,10 @@ class CompatibilityCommandsTest {
                 "system.version",
                 """
                 {cursor: {firstBatch: [{_id: 'shardIdentity', shardName: 'rs0'},
-                  {_id: 'featureCompatibilityVersion', version: '4.4'}]}, ok: 1}""");
+                  {_id: 'featureCompatibilityVersion', version: '4.4'}]}, ok: 1}\
+                """);
 
-    assertThat(CompatibilityCommands.ask(shard, PLAIN))
+    assertThat(ask(shard, PLAIN))
         .contains(new Compatibility(V5, new MongoVersion(4, 4), false, true));
   }
 
@@ -51,15 +53,13 @@ class CompatibilityCommandsTest {
   void configServersAreKnownByTheirConfig() {
     BsonDocument config = BsonDocument.parse("{_id: 'rs0', configsvr: true}");
 
-    assertThat(CompatibilityCommands.ask(mongod("version: '5.0'"), config))
+    assertThat(ask(mongod("version: '5.0'"), config))
         .contains(new Compatibility(V5, V5, false, true));
   }
 
   @Test
   void aMongodThatDoesNotSayItIsStillProbed() {
-    assertThat(
-            CompatibilityCommands.ask(new Script().error("buildInfo", 13, "not authorized"), PLAIN))
-        .isEmpty();
+    assertThat(ask(new Script().error("buildInfo", 13, "not authorized"), PLAIN)).isEmpty();
   }
 
   @Test
@@ -74,5 +74,9 @@ class CompatibilityCommandsTest {
         .containsExactly(
             BsonDocument.parse("{setFeatureCompatibilityVersion: '6.0'}"),
             BsonDocument.parse("{setFeatureCompatibilityVersion: '7.0', confirm: true}"));
+  }
+
+  private static Optional<Compatibility> ask(Commands mongod, BsonDocument config) {
+    return CompatibilityCommands.ask(mongod, mongod, config);
   }
 }

@@ -13,6 +13,7 @@ import org.bson.BsonDocument;
 final class Script implements Commands {
   private final Map<String, BsonDocument> replies = new HashMap<>();
   private final Map<String, MongoException> failures = new HashMap<>();
+  final List<String> asked = new ArrayList<>();
   final List<BsonDocument> told = new ArrayList<>();
 
   Script reply(String command, BsonDocument reply) {
@@ -45,6 +46,7 @@ final class Script implements Commands {
   @Override
   public BsonDocument ask(String database, BsonDocument command) {
     String name = key(command);
+    asked.add(name);
     MongoException failure = failures.get(name);
     if (failure != null) {
       throw failure;
