@@ -4,6 +4,7 @@ import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.ShutdownSignal;
 import io.setkeeper.server.StateFolder;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -51,15 +52,9 @@ final class CommandRun {
                               + " with members",
                           "Name files with a StatefulSet whose mongod has --replSet, and with 1"
                               + " replica or more"));
-      ChildProcess child =
-          ChildProcess.start(
-              command,
-              Map.of(
-                  ChildProcess.VARIABLE,
-                  uri,
-                  StateFolder.VARIABLE,
-                  server.state().path().toString()),
-              this::end);
+      Map<String, String> variables = new HashMap<>(workflow.suite().variables(uri));
+      variables.put(StateFolder.VARIABLE, server.state().path().toString());
+      ChildProcess child = ChildProcess.start(command, variables, this::end);
       started = true;
       return child;
     } finally {

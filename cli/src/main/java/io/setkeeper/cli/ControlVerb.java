@@ -2,13 +2,16 @@ package io.setkeeper.cli;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.StateFolder;
 import io.setkeeper.server.control.Control;
+import io.setkeeper.server.seed.TestData;
 import io.setkeeper.status.StatusReader;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,9 +40,17 @@ final class ControlVerb implements Callable<Integer> {
             .get(ChildProcess.VARIABLE)
             .orElseThrow(() -> new Refusal("No connection string", "Run it with: up --"));
     try (StatusReader observer = opened.statusReader();
+        TestData data = new TestData(uri);
         BufferedReader requests =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-      Control control = new Control(opened.kube(), opened.set(), observer, uri);
+      Control control =
+          new Control(
+              opened.kube(),
+              opened.set(),
+              observer,
+              uri,
+              data,
+              StateFolder.of(Optional.empty(), Environment.ofProcess()));
       for (String line = requests.readLine(); line != null; line = requests.readLine()) {
         streams.println(answer(control, line));
       }
@@ -52,7 +63,7 @@ final class ControlVerb implements Callable<Integer> {
   private static String answer(Control control, String request) throws InterruptedException {
     try {
       return "ok " + control.answer(request);
-    } catch (RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       // Whatever it is, the replica set stays for the next request.
       return "error " + String.valueOf(e.getMessage()).replaceAll("\\s*\n\\s*", ". ");
     }

@@ -81,6 +81,7 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       description = "The number of members of a new replica set, instead of the file's.")
   private Optional<Integer> replicas = Optional.empty();
 
+  @Mixin private SuiteOptions suite = new SuiteOptions();
   @Mixin private GlusterOption gluster = new GlusterOption();
   @Mixin private BackupOption backup = new BackupOption();
 
@@ -111,11 +112,13 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
     if (!command.isEmpty()) {
       checkCommand();
     }
+    suite.check(!command.isEmpty());
     Dist dist = training.map(Dist.ofProcess()::trainingTo).orElseGet(Dist::ofProcess);
     List<SourceFile> sources = sources(dist);
     sources.forEach(file -> file.warning().ifPresent(streams.err()::println));
     List<Manifest> manifests =
-        Manifests.of(sources, container -> Images.canRun(dist, container), words()::println);
+        suite.addTo(
+            Manifests.of(sources, container -> Images.canRun(dist, container), words()::println));
     replicas.ifPresent(number -> Replicas.set(manifests, number));
     backup.addTo(manifests);
     UpServer.Wish wish = new UpServer.Wish(dist, mongod, gluster, backup, words());
@@ -133,7 +136,7 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
 
   private UpWorkflow workflow(UpServer server, List<Manifest> manifests) {
     return new UpWorkflow(
-        server.process(), server.ours(), manifests, backup, timeout, verbose, words());
+        server.process(), server.ours(), manifests, backup, suite, timeout, verbose, words());
   }
 
   private void checkCommand() {

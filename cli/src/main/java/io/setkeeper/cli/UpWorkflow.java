@@ -31,6 +31,7 @@ import tools.jackson.databind.JsonNode;
  * @param ours whether this {@code up} started the server. If so, it stops the server when it fails
  *     early.
  * @param backup whether the sets are backed up
+ * @param suite what an application needs of the set
  * @param verbose whether to show every state that the sets go through
  */
 record UpWorkflow(
@@ -38,6 +39,7 @@ record UpWorkflow(
     boolean ours,
     List<Manifest> manifests,
     BackupOption backup,
+    SuiteOptions suite,
     Duration timeout,
     boolean verbose,
     PrintWriter out) {
@@ -61,7 +63,7 @@ record UpWorkflow(
       Optional<String> connection = Optional.empty();
       for (MongoSet set : awaitOthers(kube, created(kube))) {
         try (StatusWatch show = show(kube, set)) {
-          connection = untilHealthy(kube, show).connection();
+          connection = untilHealthy(kube, show);
         }
       }
       return connection;
@@ -111,11 +113,14 @@ record UpWorkflow(
                 .isPresent();
     MongodAccess access =
         StartingAccess.await(needsTls, () -> Access.at(place(), set, Environment.ofProcess()));
+    if (ours && set.demandsLogin()) {
+      access = UpLogin.atStart(kube, set, access);
+    }
     return StatusWatch.of(kube, place(), set, access, verbose, out);
   }
 
   private SandboxPlace place() {
-    return new SandboxPlace(server.state(), Environment.ofProcess());
+    return new SandboxPlace(server.state(), Environment.ofProcess(), suite.database());
   }
 
   private void end() {
@@ -132,8 +137,9 @@ record UpWorkflow(
    * Creates the objects, and returns the StatefulSets among them. If that fails, a server that was
    * started for them is stopped.
    */
-  private List<JsonNode> created(Kube kube) {
+  private List<JsonNode> created(Kube kube) throws InterruptedException {
     try {
+      suite.beforeCreation(manifests, kube, place());
       backup.updateExisting(manifests, kube, out::println);
       ProvidedClasses classes = ProvidedClasses.of(manifests, ref -> kube.find(ref).isPresent());
       new Creation(
@@ -168,15 +174,18 @@ record UpWorkflow(
     return statefulSets.stream().flatMap(object -> MongoSet.of(kube, object).stream()).toList();
   }
 
-  /** Returns the set's last state. */
-  private StatusSnapshot untilHealthy(Kube kube, StatusWatch show) throws InterruptedException {
+  /** Returns the connection string for the set's clients; empty if it has no members. */
+  private Optional<String> untilHealthy(Kube kube, StatusWatch show) throws InterruptedException {
     BackupRollOut rollOut = new BackupRollOut(kube, show.set().ref(), timeout, out);
     try {
       StatusSnapshot last = show.untilHealthy(timeout);
       while (backup.isGiven() && rollOut.replaceNext()) {
         last = show.untilHealthy(timeout);
       }
-      return last;
+      Optional<String> uri = last.connection();
+      return uri.isEmpty() || last.wanted() == 0
+          ? Optional.empty()
+          : Optional.of(suite.whenHealthy(kube, place(), show.set(), uri.get(), timeout, out));
     } catch (Refusal e) {
       stopIfInVain(e);
       throw e;

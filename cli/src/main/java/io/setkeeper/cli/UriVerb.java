@@ -1,13 +1,18 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.proxy.ConnectionString;
 import io.setkeeper.proxy.MemberAddress;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.server.ClientUri;
 import io.setkeeper.server.SandboxPlace;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,6 +40,15 @@ final class UriVerb implements Callable<Integer> {
               + " always so.")
   private boolean internal;
 
+  @Mixin private DatabaseOption database = new DatabaseOption();
+
+  @Option(
+      names = "--login",
+      description =
+          "Adds the user and the password, if the set requires them: those in MONGODB_USERNAME and"
+              + " MONGODB_PASSWORD, or else, in the sandbox, those of its Secrets.")
+  private boolean login;
+
   @Override
   public Integer call() throws InterruptedException {
     streams.println(option.reading(ClusterRights.TO_NAME_MEMBERS, this::uri));
@@ -42,6 +56,24 @@ final class UriVerb implements Callable<Integer> {
   }
 
   private String uri(SetOption.Opened opened) {
+    String members = members(opened);
+    String uri = database.name().map(name -> ClientUri.withDatabase(members, name)).orElse(members);
+    if (!login) {
+      return uri;
+    }
+    Optional<Credentials> user =
+        Access.at(opened.place(), opened.set(), Environment.ofProcess())
+            .credentials()
+            .filter(it -> !it.isCertificate());
+    if (user.isEmpty() && opened.set().demandsLogin()) {
+      throw new Refusal(
+          "--login finds no password for " + opened.set().setName(),
+          "Set MONGODB_USERNAME and MONGODB_PASSWORD in this command's environment");
+    }
+    return user.map(it -> ClientUri.withLogin(uri, it)).orElse(uri);
+  }
+
+  private String members(SetOption.Opened opened) {
     MongoSet set = opened.set();
     List<String> pods = set.pods(opened.kube()).stream().map(Json::name).toList();
     if (opened.place() instanceof SandboxPlace sandbox) {

@@ -188,6 +188,8 @@ class ModuleRulesTest {
                       "io.setkeeper.sandbox.",
                       "io.setkeeper.standin.",
                       "tools.jackson.",
+                      "com.mongodb.",
+                      "org.bson.",
                       "org.apache.commons.compress.",
                       "org.slf4j.")),
               Map.entry(

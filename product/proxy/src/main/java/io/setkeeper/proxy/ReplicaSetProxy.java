@@ -89,6 +89,30 @@ public final class ReplicaSetProxy implements AutoCloseable {
     remembered.put(member, Ports.check(port));
   }
 
+  /**
+   * Reserves ports for members. A proxy of theirs on another port is closed, and the next {@link
+   * #update} opens it again. Removed members lose their claim to these ports.
+   *
+   * @throws IllegalArgumentException if a port is out of range
+   */
+  public synchronized void reserve(Map<MemberAddress, Integer> ports) {
+    ports.values().forEach(Ports::check);
+    Map<MemberAddress, MemberProxy> kept = new HashMap<>();
+    open.forEach(
+        (member, proxy) -> {
+          if (ports.getOrDefault(member, proxy.port()) == proxy.port()) {
+            kept.put(member, proxy);
+          } else {
+            proxy.close();
+          }
+        });
+    open = Map.copyOf(kept);
+    remembered
+        .entrySet()
+        .removeIf(it -> !kept.containsKey(it.getKey()) && ports.containsValue(it.getValue()));
+    remembered.putAll(ports);
+  }
+
   /** The ports of the open proxies, in the order of the members. */
   public SortedMap<MemberAddress, Integer> ports() {
     SortedMap<MemberAddress, Integer> ports = new TreeMap<>();

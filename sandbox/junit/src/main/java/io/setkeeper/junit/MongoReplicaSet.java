@@ -28,7 +28,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * </pre>
  *
  * <p>The first class starts the set. Later classes that ask for the same get the same set, with its
- * databases dropped. It ends with the tests. Classes that share a set never run in parallel.
+ * databases dropped and its seed data restored. It ends with the tests. Static methods get it from
+ * {@link ReplicaSet#of}. Classes that share a set never run in parallel.
  */
 @Documented
 @Inherited
@@ -47,4 +48,31 @@ public @interface MongoReplicaSet {
    * decides, or else {@code auto}.
    */
   String mongod() default "";
+
+  /** The default database in the connection string. If it is empty, the string names none. */
+  String database() default "";
+
+  /** The port of the first member. The others get the next ones. With 0, free ports are found. */
+  int port() default 0;
+
+  /** Whether the set requires a login. The connection string has it. Needs a real mongod. */
+  boolean auth() default false;
+
+  /**
+   * The data with which each class begins, by the rules of {@code setkeeper up --seed}: scripts,
+   * mongodump's files, or folders with them, such as {@code src/test/resources/seed}.
+   */
+  String[] seed() default {};
+
+  /** Options for mongod, such as {@code notablescan} or {@code profile=2}. */
+  String[] mongodOptions() default {};
+
+  /** Server parameters for mongod, such as {@code enableTestCommands=1}. */
+  String[] setParameters() default {};
+
+  /**
+   * System properties that have the connection string from the class's {@code @BeforeAll} methods
+   * to its end. The set is kept as with {@link ReplicaSet#of}.
+   */
+  String[] uriProperties() default {};
 }

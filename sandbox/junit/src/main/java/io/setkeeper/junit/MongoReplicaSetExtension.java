@@ -1,8 +1,10 @@
 package io.setkeeper.junit;
 
 import java.util.Optional;
+import java.util.Properties;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -11,21 +13,27 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** The extension behind {@link MongoReplicaSet}. */
 final class MongoReplicaSetExtension
-    implements ParameterResolver, AfterEachCallback, AfterAllCallback {
+    implements ParameterResolver, BeforeAllCallback, AfterEachCallback, AfterAllCallback {
   private static final Namespace NAMESPACE = Namespace.create(MongoReplicaSetExtension.class);
 
   MongoReplicaSetExtension() {}
 
-  /** The replica set of a test run, by what was asked for. It ends when JUnit closes its stores. */
-  private record Shared(Sandbox sandbox, ReplicaSet set) implements AutoCloseable {
-    static Shared start(MongoReplicaSet wanted) {
-      Sandbox sandbox = Sandbox.start(wanted.members(), wanted.mongod());
-      return new Shared(sandbox, new ReplicaSet(sandbox));
-    }
-
+  /** A test run's use of a set. It ends when JUnit closes its stores. */
+  private record Use(MongoReplicaSet wanted) implements AutoCloseable {
     @Override
     public void close() {
-      sandbox.close();
+      SharedSet.release(wanted);
+    }
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    MongoReplicaSet wanted = wanted(context.getRequiredTestClass());
+    Properties before = new Properties();
+    context.getStore(NAMESPACE).put(Properties.class, before);
+    before.putAll(System.getProperties());
+    for (String name : wanted.uriProperties()) {
+      System.setProperty(name, SharedSet.of(wanted).keep().uri());
     }
   }
 
@@ -36,43 +44,73 @@ final class MongoReplicaSetExtension
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    MongoReplicaSet wanted = wanted(context);
-    return context
-        .getRoot()
-        .getStore(NAMESPACE)
-        .getOrComputeIfAbsent(wanted, Shared::start, Shared.class)
-        .set();
+    MongoReplicaSet wanted = wanted(context.getRequiredTestClass());
+    context.getRoot().getStore(NAMESPACE).put(wanted, new Use(wanted));
+    return SharedSet.of(wanted).set();
   }
 
+  /** Build tools hide the standard error, so a failure on the stand-in carries the warning too. */
   @Override
   public void afterEach(ExtensionContext context) {
+    started(context)
+        .flatMap(SharedSet::warning)
+        .ifPresent(
+            warning ->
+                context
+                    .getExecutionException()
+                    .ifPresent(
+                        failure ->
+                            failure.addSuppressed(new IllegalStateException("\n" + warning))));
     started(context).ifPresent(shared -> shared.set().repair());
   }
 
   /** Runs for nested classes too. They share the data of the class around them. */
   @Override
   public void afterAll(ExtensionContext context) {
+    MongoReplicaSet wanted = wanted(context.getRequiredTestClass());
+    Properties before = context.getStore(NAMESPACE).remove(Properties.class, Properties.class);
+    if (before != null) {
+      for (String name : wanted.uriProperties()) {
+        Optional.ofNullable(before.getProperty(name))
+            .ifPresentOrElse(
+                value -> System.setProperty(name, value), () -> System.clearProperty(name));
+      }
+    }
     if (annotation(context.getRequiredTestClass()).isPresent()) {
-      started(context).ifPresent(shared -> shared.set().clean());
+      if (wanted.port() != 0 && !isUsedAround(context, wanted)) {
+        SharedSet.release(wanted); // the next class may want the port for another set
+      }
+      started(context).ifPresent(SharedSet::clean);
     }
   }
 
-  private static Optional<Shared> started(ExtensionContext context) {
-    return Optional.ofNullable(
-        context.getRoot().getStore(NAMESPACE).get(wanted(context), Shared.class));
+  private static boolean isUsedAround(ExtensionContext context, MongoReplicaSet wanted) {
+    return context
+        .getParent()
+        .filter(
+            outer ->
+                outer
+                        .getTestClass()
+                        .flatMap(type -> annotation(type))
+                        .filter(it -> it.port() == wanted.port())
+                        .isPresent()
+                    || isUsedAround(outer, wanted))
+        .isPresent();
   }
 
-  private static MongoReplicaSet wanted(ExtensionContext context) {
-    for (Class<?> type = context.getRequiredTestClass();
-        type != null;
-        type = type.getEnclosingClass()) {
+  private static Optional<SharedSet> started(ExtensionContext context) {
+    return SharedSet.running(wanted(context.getRequiredTestClass()));
+  }
+
+  /** The annotation of a class, or of a class around it. */
+  static MongoReplicaSet wanted(Class<?> testClass) {
+    for (Class<?> type = testClass; type != null; type = type.getEnclosingClass()) {
       Optional<MongoReplicaSet> found = annotation(type);
       if (found.isPresent()) {
         return found.get();
       }
     }
-    throw new IllegalStateException(
-        context.getRequiredTestClass() + " has no annotation @MongoReplicaSet");
+    throw new IllegalStateException(testClass + " has no annotation @MongoReplicaSet");
   }
 
   private static Optional<MongoReplicaSet> annotation(Class<?> type) {

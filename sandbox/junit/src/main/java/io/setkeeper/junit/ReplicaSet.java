@@ -16,7 +16,32 @@ public final class ReplicaSet {
     this.uri = sandbox.ask("uri");
   }
 
-  /** The connection string, for any client on this machine. */
+  /**
+   * The set of a class with {@link MongoReplicaSet}, for code that gets no parameter, such as a
+   * method with Spring's {@code @DynamicPropertySource}. It is started if it does not run.
+   *
+   * <p>The application may stay connected from one class to the next. So this set runs until the
+   * JVM has ended, and after each class it is {@linkplain #reset reset} instead of losing its
+   * databases.
+   *
+   * @throws IllegalStateException if the class lacks the annotation, or if the set does not start
+   */
+  public static ReplicaSet of(Class<?> testClass) {
+    return SharedSet.of(MongoReplicaSetExtension.wanted(testClass)).keep();
+  }
+
+  /** Whether the members are stand-ins, which have no transactions and no change streams. */
+  public boolean isStandIn() {
+    return Boolean.parseBoolean(sandbox.ask("standin"));
+  }
+
+  /** Deletes all documents, and restores the seed data. Collections and their indexes stay. */
+  public void reset() {
+    repair();
+    sandbox.ask("reset");
+  }
+
+  /** The connection string, with the database and the login, for any client on this machine. */
   public String uri() {
     return uri;
   }

@@ -36,13 +36,10 @@ final class Sandbox implements AutoCloseable {
   }
 
   /** Starts a replica set. The first request waits until it is healthy. */
-  static Sandbox start(int members, String mongod) {
+  static Sandbox start(List<String> options) {
     String setkeeper = Program.unpacked().toString();
-    List<String> command =
-        new ArrayList<>(List.of(setkeeper, "up", "--replicas", Integer.toString(members)));
-    if (!mongod.isEmpty()) {
-      command.addAll(List.of("--mongod", mongod));
-    }
+    List<String> command = new ArrayList<>(List.of(setkeeper, "up"));
+    command.addAll(options);
     command.addAll(List.of("--", setkeeper, "control"));
     ProcessBuilder builder = new ProcessBuilder(command);
     if (Runtime.version().feature() == JAVA) {
@@ -55,11 +52,11 @@ final class Sandbox implements AutoCloseable {
     }
   }
 
-  /** Keeps the last lines for a failure, and shows which mongod runs. */
+  /** Keeps the last lines for a failure, and shows which mongod runs and what is loaded. */
   private void listen() {
     try (BufferedReader lines = process.errorReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.startsWith("mongod: ")) {
+        if (line.startsWith("mongod: ") || line.startsWith("seed: ")) {
           System.err.println("setkeeper: " + line);
         }
         keep(line);

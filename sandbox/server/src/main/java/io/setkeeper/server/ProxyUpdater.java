@@ -17,9 +17,11 @@ import io.setkeeper.sandbox.store.WatchEvent;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +32,8 @@ final class ProxyUpdater implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProxyUpdater.class);
 
   private final ObjectStore store;
-  private final Watch watch;
+  private final Watch pods;
+  private final Watch statefulSets;
   private final ReplicaSetProxy proxies;
   private final StateFolder state;
   private final Map<MemberAddress, Upstream> members = new HashMap<>();
@@ -40,7 +43,10 @@ final class ProxyUpdater implements AutoCloseable {
    */
   private final Map<String, MemberAddress> addresses = new HashMap<>();
 
-  private final Thread thread;
+  /** The fixed ports of each StatefulSet, by uid. */
+  private final Map<String, Map<MemberAddress, Integer>> fixed = new HashMap<>();
+
+  private final List<Thread> threads;
 
   /**
    * Starts an updater, which runs until it is closed.
@@ -49,23 +55,42 @@ final class ProxyUpdater implements AutoCloseable {
    */
   ProxyUpdater(ObjectStore store, ReplicaSetProxy proxies, StateFolder state) {
     this.store = store;
-    this.watch = store.watch(Kinds.POD, "", Selector.ALL, OptionalLong.empty());
+    this.statefulSets = store.watch(Kinds.STATEFUL_SET, "", Selector.ALL, OptionalLong.empty());
+    this.pods = store.watch(Kinds.POD, "", Selector.ALL, OptionalLong.empty());
     this.proxies = proxies;
     this.state = state;
-    this.thread = Thread.ofVirtual().name("proxies").start(this::follow);
+    this.threads =
+        List.of(
+            Thread.ofVirtual().name("ports").start(() -> follow(statefulSets, this::reserve)),
+            Thread.ofVirtual().name("proxies").start(() -> follow(pods, this::handle)));
   }
 
-  private void follow() {
+  private static void follow(Watch watch, Consumer<WatchEvent> handler) {
     try {
       while (!watch.closed()) {
-        handle(watch.next());
+        handler.accept(watch.next());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // closed
     }
   }
 
-  private void handle(WatchEvent event) {
+  /** Acts only on a change, so that a proxy whose port is in use stays on its other one. */
+  private synchronized void reserve(WatchEvent event) {
+    JsonNode set = event.object();
+    if (event.type() == WatchEvent.Type.DELETED) {
+      fixed.remove(Json.uid(set));
+      return;
+    }
+    Map<MemberAddress, Integer> ports =
+        FixedPorts.of(set, name -> configMap(Json.namespace(set), name));
+    if (!ports.equals(fixed.put(Json.uid(set), ports)) && !ports.isEmpty()) {
+      proxies.reserve(ports);
+      update(event);
+    }
+  }
+
+  private synchronized void handle(WatchEvent event) {
     String pod = Json.uid(event.object());
     if (event.type() == WatchEvent.Type.DELETED) {
       Optional.ofNullable(addresses.remove(pod)).ifPresent(members::remove);
@@ -80,6 +105,10 @@ final class ProxyUpdater implements AutoCloseable {
       }
       members.put(address, upstream(event.object(), ip, address));
     }
+    update(event);
+  }
+
+  private void update(WatchEvent event) {
     try {
       proxies.update(members);
       ProxyFile.write(state.proxies(), proxies.rememberedPorts());
@@ -138,7 +167,8 @@ final class ProxyUpdater implements AutoCloseable {
 
   @Override
   public void close() {
-    watch.close();
-    thread.interrupt();
+    pods.close();
+    statefulSets.close();
+    threads.forEach(Thread::interrupt);
   }
 }

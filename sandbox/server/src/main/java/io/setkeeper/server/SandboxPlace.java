@@ -1,5 +1,6 @@
 package io.setkeeper.server;
 
+import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.proxy.ConnectionString;
 import io.setkeeper.proxy.MemberAddress;
@@ -7,6 +8,7 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.server.manifest.Manifests;
@@ -20,8 +22,15 @@ import java.util.function.Supplier;
  * The sandbox in a folder.
  *
  * @param environment the variables that name the default folder
+ * @param database the default database in its connection strings
  */
-public record SandboxPlace(StateFolder folder, Environment environment) implements Place {
+public record SandboxPlace(StateFolder folder, Environment environment, Optional<String> database)
+    implements Place {
+  /** The sandbox, with connection strings that name no database. */
+  public SandboxPlace(StateFolder folder, Environment environment) {
+    this(folder, environment, Optional.empty());
+  }
+
   @Override
   public Refusal refusal(ApiRefusal e, String rights) {
     return new Refusal("The sandbox refused: " + e.getMessage(), "Check it: setkeeper status");
@@ -40,7 +49,7 @@ public record SandboxPlace(StateFolder folder, Environment environment) implemen
 
   /**
    * The user's settings count only as far as the mongods require them, because they may be meant
-   * for a cluster. The certificates are on this machine, so they need no setting.
+   * for a cluster. The Secrets and the certificates are on this machine, so they need no setting.
    */
   @Override
   public MongodAccess access(MongoSet set, Supplier<MongodAccess> given) {
@@ -49,8 +58,14 @@ public record SandboxPlace(StateFolder folder, Environment environment) implemen
     }
     MongodAccess own = given.get();
     return new MongodAccess(
-        own.credentials().filter(_ -> set.demandsLogin()),
+        set.demandsLogin() ? own.credentials().or(() -> login(set)) : Optional.empty(),
         set.demandsTls() ? own.tls().or(() -> PodTls.of(folder, set)) : Optional.empty());
+  }
+
+  private Optional<Credentials> login(MongoSet set) {
+    try (Kube kube = Kube.open(folder.kubeconfig())) {
+      return SetLogin.of(kube, set).preferred();
+    }
   }
 
   @Override
@@ -72,7 +87,8 @@ public record SandboxPlace(StateFolder folder, Environment environment) implemen
   public Optional<String> connection(MongoSet set, List<String> pods) {
     return Optional.of(proxies(set, pods))
         .filter(proxies -> !proxies.isEmpty())
-        .map(proxies -> ConnectionString.outside(set.setName(), proxies));
+        .map(proxies -> ConnectionString.outside(set.setName(), proxies))
+        .map(uri -> database.map(name -> ClientUri.withDatabase(uri, name)).orElse(uri));
   }
 
   /** The ports of these pods' proxies. */

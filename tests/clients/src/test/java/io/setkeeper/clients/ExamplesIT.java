@@ -3,6 +3,8 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,21 +56,42 @@ class ExamplesIT {
     assertThat(beside("npm", "test").succeeded().out()).contains("pass 1");
   }
 
+  @Test
+  @Tag("long")
+  @Needs(Need.MONGOD)
+  void theMongooseTestsPassWithATransactionAndAChangeStream() throws IOException {
+    copy("mongoose");
+    Run.of(folder, Map.of(), List.of("npm", "install", "--no-audit", "--no-fund")).succeeded();
+    assertThat(beside("npm", "test").succeeded().out()).contains("pass 2");
+  }
+
   /**
    * No repository has the artifact, so this installs it as it is built. Other tests use that build
    * meanwhile.
    */
-  @Test
-  void theJavaTestsPassWithTheJUnitExtension() throws IOException {
+  private String mavenTest(String example) throws IOException {
     var maven = List.of("mvn", "-B", "-ntp");
     var install = new ArrayList<>(maven);
     install.addAll(
         List.of("-pl", "sandbox/junit", "-am", "validate", "jar:jar", "install:install"));
     Run.of(Checkout.ROOT, Map.of(), install).succeeded();
-    copy("retry-java");
+    copy(example);
     var test = new ArrayList<>(maven);
     test.add("test");
 
-    assertThat(Run.of(folder, Map.of(), test).succeeded().out()).contains("Tests run: 1");
+    return Run.of(folder, Map.of(), test).succeeded().out();
+  }
+
+  @Test
+  void theJavaTestsPassWithTheJUnitExtension() throws IOException {
+    assertThat(mavenTest("retry-java")).contains("Tests run: 1");
+  }
+
+  @Test
+  @Tag("long")
+  void twoClassesOfSpringBootShareAContextAndItsSet() throws IOException {
+    assertThat(mavenTest("spring-boot"))
+        .contains("Tests run: 2")
+        .containsOnlyOnce(":: Spring Boot ::");
   }
 }

@@ -14,6 +14,10 @@ public enum Need {
   MONGOD("a real mongod: -Dstory.mongod=PATH"),
   /** A real mongod of the major release before that of {@link #MONGOD}. */
   FORMER_MONGOD("a mongod of the release before: -Dstory.formerMongod=PATH"),
+  /** MongoDB's shell. */
+  MONGOSH("mongosh on the PATH, which npm has"),
+  /** The program that writes dumps. */
+  MONGODUMP("mongodump on the PATH, which conda-forge's package mongo-tools has"),
   /** The program that keeps the backups. */
   RESTIC("restic on the PATH"),
   /** SeaweedFS, which {@link S3Server} starts. */
@@ -58,6 +62,8 @@ public enum Need {
     return switch (this) {
       case MONGOD -> namedBy("story.mongod");
       case FORMER_MONGOD -> namedBy("story.formerMongod");
+      case MONGOSH -> onPath("mongosh");
+      case MONGODUMP -> onPath("mongodump");
       case RESTIC -> onPath("restic");
       case S3 -> onPath("weed");
       case PROMTOOL -> onPath("promtool");

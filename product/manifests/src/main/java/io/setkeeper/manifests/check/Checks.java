@@ -36,6 +36,25 @@ public final class Checks {
           new MeshCheck(),
           new PodSecurityCheck());
 
+  /** The checks that have the findings of {@link #IN_SANDBOX} and {@link #OF_FILES}. */
+  private static final List<Check> FOR_SANDBOX =
+      List.of(
+          new OperatorCheck(),
+          new CommandCheck(),
+          new SidecarCheck(),
+          new VariableCheck(),
+          new InitiatorCheck(),
+          new ServiceCheck(),
+          new LabelCheck(),
+          new PodNetworkCheck(),
+          new AccessCheck(),
+          new KeyFileCheck(),
+          new ShellCheck(),
+          new VolumeCheck());
+
+  /** The findings that matter for the files of a sandbox, and not for the objects in it. */
+  public static final Set<String> OF_FILES = Set.of("api-version", "key-file", "unknown-variable");
+
   private static final Set<String> IN_SANDBOX =
       Set.of(
           "headless-service",
@@ -106,8 +125,18 @@ public final class Checks {
    * address, and leaves out options that are refused.
    */
   public static List<Finding> runInSandbox(Scope scope) {
-    return sorted(scope, ofSets(scope.objects().sets(), scope)).stream()
-        .filter(f -> IN_SANDBOX.contains(f.check()))
+    return runBeforeSandbox(scope).stream().filter(f -> IN_SANDBOX.contains(f.check())).toList();
+  }
+
+  /** The same for files from which a sandbox is about to create objects. */
+  public static List<Finding> runBeforeSandbox(Scope scope) {
+    Stream<Finding> ofSets =
+        scope
+            .objects()
+            .sets()
+            .flatMap(set -> FOR_SANDBOX.stream().flatMap(check -> check.findings(set, scope)));
+    return sorted(scope, ofSets).stream()
+        .filter(f -> IN_SANDBOX.contains(f.check()) || OF_FILES.contains(f.check()))
         .toList();
   }
 }

@@ -116,7 +116,7 @@ public record OptionEditor(PodTemplate template, Mongod mongod) {
     Stream<String> kept =
         commandLine(mongod).filter(it -> !removed.contains(it)).map(OptionEditor::text);
     List<String> wanted =
-        Stream.concat(kept, added.stream().map(it -> String.join(" ", it))).sorted().toList();
+        Stream.concat(kept, added.stream().map(OptionEditor::text)).sorted().toList();
     return edited
         .flatMap(it -> new PodTemplate(it.at(Pods.POD), template.configMaps()).member())
         .filter(it -> commandLine(it).map(OptionEditor::text).sorted().toList().equals(wanted))
@@ -129,6 +129,11 @@ public record OptionEditor(PodTemplate template, Mongod mongod) {
 
   private static String text(MongodOption option) {
     return (option.flag() + " " + option.value()).strip();
+  }
+
+  /** The same text for {@code --flag=value} as for {@code --flag value}. */
+  private static String text(List<String> words) {
+    return String.join(" ", words).replaceFirst("^(--[^= ]+)=", "$1 ");
   }
 
   /** The place of new words. The words before it are the same before and after the removal. */

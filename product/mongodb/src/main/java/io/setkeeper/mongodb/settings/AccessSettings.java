@@ -47,6 +47,14 @@ public final class AccessSettings {
         reader.credentials(), reader.tls(), environment.read(AccessVariables.KEY_FILE));
   }
 
+  /** Reads only the user's login. Empty if there is none, or if it has a fault. */
+  public static Optional<Credentials> login(Map<String, String> variables) {
+    CheckedEnvironment environment = new CheckedEnvironment(variables);
+    return new AccessSettings(environment, new ArrayList<>())
+        .credentials()
+        .filter(_ -> environment.faults().isEmpty());
+  }
+
   private Optional<Credentials> credentials() {
     Optional<String> user = environment.read(AccessVariables.USER);
     Optional<String> password = environment.read(AccessVariables.PASSWORD);

@@ -3,16 +3,19 @@ package io.setkeeper.server.control;
 import static java.util.stream.Collectors.joining;
 
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.mongodb.Databases;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.mongod.MongodMemory;
+import io.setkeeper.server.seed.TestData;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.system.Poll;
 import io.setkeeper.system.Signals;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,6 +33,8 @@ public final class Control {
   private final MongoSet set;
   private final StatusReader observer;
   private final String uri;
+  private final TestData data;
+  private final StateFolder state;
   private final Set<String> frozen = new TreeSet<>();
 
   /**
@@ -37,11 +42,19 @@ public final class Control {
    *
    * @param uri its connection string
    */
-  public Control(Kube kube, MongoSet set, StatusReader observer, String uri) {
+  public Control(
+      Kube kube,
+      MongoSet set,
+      StatusReader observer,
+      String uri,
+      TestData data,
+      StateFolder state) {
     this.kube = kube;
     this.set = set;
     this.observer = observer;
     this.uri = uri;
+    this.data = data;
+    this.state = state;
   }
 
   /**
@@ -50,7 +63,7 @@ public final class Control {
    * @return the answer; empty if there is nothing to say
    * @throws Refusal if it can't be done
    */
-  public String answer(String request) throws InterruptedException {
+  public String answer(String request) throws IOException, InterruptedException {
     String[] words = request.split(" ", 2);
     String pod = words.length > 1 ? words[1] : "";
     switch (words[0]) {
@@ -82,7 +95,12 @@ public final class Control {
       case "healthy" -> awaitHealthy();
       case "clean" -> {
         awaitHealthy();
-        Databases.dropAll(uri);
+        data.resetDatabases();
+      }
+      case "reset" -> data.resetDocuments();
+      case "save" -> data.save(state.path().resolve("seed"));
+      case "standin" -> {
+        return Boolean.toString(MongodMemory.runsStandIn(state));
       }
       default -> throw new Refusal("There is no request '%s'".formatted(request), "Correct it");
     }

@@ -4,6 +4,7 @@ import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.remote.Refusal;
 import java.util.List;
@@ -29,9 +30,6 @@ final class SandboxChecks {
           "sidecar-service",
           "two-sidecars");
 
-  /** The checks of files that are not run for the objects of a sandbox. */
-  private static final Set<String> OF_FILES = Set.of("api-version", "key-file", "unknown-variable");
-
   /** A Service may be in the sandbox already. */
   private static final String SERVICE = "service";
 
@@ -45,22 +43,23 @@ final class SandboxChecks {
    */
   static void run(Bundle bundle, Consumer<String> out) {
     Requirements.checkManageable(bundle);
-    Scope scope = Scope.ofFiles(bundle, Optional.empty());
-    List<Finding> findings =
+    List<Finding> asWritten = findings(bundle);
+    List<Finding> withVariables =
+        hasStoredVariables(bundle) ? findings(bundle.withVariables()) : asWritten;
+    // A running sandbox keeps its own ConfigMaps, so what those of the files cause is not certain.
+    List<Finding> certain =
         Stream.concat(
-                Checks.run(scope).stream().filter(finding -> OF_FILES.contains(finding.check())),
-                Checks.runInSandbox(scope).stream())
+                withVariables.stream().filter(SandboxChecks::isOfFiles),
+                asWritten.stream().filter(finding -> !isOfFiles(finding)))
             .toList();
-    for (Finding finding : findings) {
+    for (Finding finding : certain) {
       if (finding.isError() && FATAL.contains(finding.check())) {
         throw new Refusal(
             "%s in %s: %s".formatted(finding.object(), finding.file(), finding.problem()),
             finding.remedy());
       }
     }
-    // A running sandbox keeps its own ConfigMaps, so what those of the files cause is not certain.
-    Scope withVariables = Scope.ofFiles(bundle.withVariables(), Optional.empty());
-    Stream.concat(findings.stream(), Checks.runInSandbox(withVariables).stream())
+    Stream.concat(certain.stream(), withVariables.stream())
         .distinct()
         .filter(finding -> !finding.check().equals(SERVICE))
         .map(
@@ -68,5 +67,25 @@ final class SandboxChecks {
                 "Warning: %s in %s: %s. %s"
                     .formatted(f.object(), f.file(), f.problem(), f.remedy()))
         .forEach(out);
+    bundle.sets().forEach(set -> EntryPoint.warnings(set, bundle).forEach(out));
+  }
+
+  private static List<Finding> findings(Bundle bundle) {
+    return Checks.runBeforeSandbox(Scope.ofFiles(bundle, Optional.empty()));
+  }
+
+  private static boolean isOfFiles(Finding finding) {
+    return Checks.OF_FILES.contains(finding.check());
+  }
+
+  /** Whether a container has variables that {@link Bundle#withVariables} writes out. */
+  private static boolean hasStoredVariables(Bundle bundle) {
+    return bundle
+        .items("StatefulSet")
+        .map(Item::tree)
+        .anyMatch(
+            tree ->
+                !tree.findValues("envFrom").isEmpty()
+                    || !tree.findValues("configMapKeyRef").isEmpty());
   }
 }

@@ -110,6 +110,11 @@ public final class MongodMemory {
     return MongodProgram.parse(read(state).orElse(MongodProgram.STANDIN));
   }
 
+  /** Whether a running sandbox has the stand-in. */
+  public static boolean runsStandIn(StateFolder state) {
+    return read(state).filter(MongodProgram.STANDIN::equals).isPresent();
+  }
+
   /** Records the mongod that runs from now on. */
   public static void write(StateFolder state, MongodProgram program) {
     try {

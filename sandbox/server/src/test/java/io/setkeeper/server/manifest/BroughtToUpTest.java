@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.remote.cluster.Manifest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Files as people bring them: {@code up} refuses what a cluster would, before it starts anything.
@@ -98,10 +100,13 @@ class BroughtToUpTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "apiVersion: apps/v1, kind: Deployment, spec: {template: {spec: {containers: [{image: mongo, args: [--replSet, rs0]}]}}}"
-            + " | Deployment db in db.yaml runs the replica set's mongod, and has to become a StatefulSet",
-        "apiVersion: v1, kind: Pod, spec: {containers: [{image: mongo}]} | Pod db in db.yaml runs mongod, and",
-        "apiVersion: psmdb.percona.com/v1, kind: PerconaServerMongoDB | is the resource of an operator",
+        "apiVersion: apps/v1, kind: Deployment, spec: {template: {spec: {containers: [{image:"
+            + " mongo, args: [--replSet, rs0]}]}}} | Deployment db in db.yaml runs the replica"
+            + " set's mongod, and has to become a StatefulSet",
+        "apiVersion: v1, kind: Pod, spec: {containers: [{image: mongo}]} | Pod db in db.yaml runs"
+            + " mongod, and",
+        "apiVersion: psmdb.percona.com/v1, kind: PerconaServerMongoDB | is the resource of an"
+            + " operator",
         "services: {db: {image: mongo}} | a file of Docker Compose"
       })
   void aMongoDbOfAnotherKindIsCalledByItsName(String content, String message) {
@@ -123,8 +128,60 @@ class BroughtToUpTest {
   void aFaultInAVariableFromAConfigMapIsNamed() {
     up(
         SET.replace("env:", "envFrom: [{configMapRef: {name: db}}]\n        env:")
-            + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: db}, data: {MONGO_PORT: '1'}}");
+            + "---\n"
+            + "{apiVersion: v1, kind: ConfigMap, metadata: {name: db}, data: {MONGO_PORT: '1'}}");
 
     assertThat(said).singleElement().asString().contains("connects to port 1");
+  }
+
+  @Test
+  void whatTheEntryPointWouldRunIsNamedWithTheOptionForIt() {
+    String seeded =
+        SET.replace("volumes: [", "volumes: [{name: init, configMap: {name: init}}, ")
+                .replace(
+                    "volumeMounts: [",
+                    "env: [{name: MONGO_INITDB_DATABASE, value: shop}, {name:"
+                        + " MONGO_INITDB_ROOT_USERNAME, value: ann}]\n"
+                        + "        volumeMounts: [{name: init, mountPath:"
+                        + " /docker-entrypoint-initdb.d}, ")
+            + "---\n"
+            + "{apiVersion: v1, kind: ConfigMap, metadata: {name: init}, data: {tea.js: a, notes:"
+            + " b}}";
+    up(seeded);
+    assertThat(said).as("a command replaces the entry point").isEmpty();
+
+    up(seeded.replace("command: [mongod, ", "args: [").replace(", --keyFile, /keys/key", ""));
+
+    assertThat(said).hasSize(2);
+    assertThat(said.getFirst())
+        .contains("would run /docker-entrypoint-initdb.d/tea.js.", "--seed DIR --database shop");
+    assertThat(said.getLast()).contains("would create the user in MONGO_INITDB_ROOT_USERNAME");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[mongod, --replSet, rs0, --setParameter, a=1, --setParameter=b=1, --slowms, '5']",
+        "[sh, -c, 'exec mongod --replSet rs0 --setParameter a=1 --setParameter=b=1 --slowms 5']"
+      })
+  void anOptionForMongodReplacesOnlyTheOneThatSetsTheSame(String command) {
+    SetManifest set =
+        SetManifest.only(
+            up(SET.replace("[mongod, --replSet, rs0, --keyFile, /keys/key]", command)),
+            "--mongod-option");
+
+    set.add(
+        Stream.of("--setParameter b=2", "slowms=-1", "notablescan")
+            .map(MongodFlag::parse)
+            .toList());
+
+    assertThat(set.mongod().options())
+        .map(it -> MongodFlag.of(it).word())
+        .containsExactlyInAnyOrder(
+            "--replSet=rs0",
+            "--setParameter=a=1",
+            "--setParameter=b=2",
+            "--slowms=-1",
+            "--notablescan");
   }
 }

@@ -1,0 +1,67 @@
+package io.setkeeper.cli;
+
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.server.manifest.MongodFlag;
+import io.setkeeper.server.manifest.SetManifest;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options of {@code up} that become options of mongod. */
+final class MongodFlagOptions {
+  @Option(
+      names = "--mongod-option",
+      paramLabel = "NAME[=VALUE]",
+      description =
+          "An option for the mongods of a new replica set, such as notablescan or profile=2. It can"
+              + " be repeated.")
+  private List<String> options = List.of();
+
+  @Option(
+      names = "--set-parameter",
+      paramLabel = "NAME=VALUE",
+      description =
+          "A server parameter for them, such as enableTestCommands=1. It can be repeated.")
+  private List<String> parameters = List.of();
+
+  boolean isGiven() {
+    return !options.isEmpty() || !parameters.isEmpty();
+  }
+
+  /** The option that messages name. */
+  String name() {
+    return options.isEmpty() ? "--set-parameter" : "--mongod-option";
+  }
+
+  /**
+   * The options for mongod. Of two for the same setting, the later one counts.
+   *
+   * @throws Refusal if one is not valid
+   */
+  List<MongodFlag> flags() {
+    Map<String, MongodFlag> flags = new LinkedHashMap<>();
+    Stream.concat(
+            options.stream().map(MongodFlag::parse), parameters.stream().map(MongodFlag::parameter))
+        .forEach(flag -> flags.put(flag.setting(), flag));
+    return List.copyOf(flags.values());
+  }
+
+  /**
+   * Refuses a set that the sandbox has with other options, because {@code up} keeps it as it is.
+   */
+  void checkExisting(SetManifest set, Kube kube) {
+    Optional<Mongod> mongod =
+        set.existing(kube).flatMap(it -> MongoSet.template(kube, it).member());
+    for (MongodFlag flag : flags()) {
+      if (mongod.isPresent()
+          && mongod.get().options().stream().map(MongodFlag::of).noneMatch(flag::equals)) {
+        throw set.existsWithout("this " + flag.setting());
+      }
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.setkeeper.cli;
+
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.manifest.AddedLogin;
+import io.setkeeper.server.manifest.SetManifest;
+import io.setkeeper.server.mongod.MongodMemory;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of {@code up} that fit a replica set to an application and its tests. The methods are
+ * in the order of their calls.
+ */
+final class SuiteOptions {
+  @Mixin private DatabaseOption database = new DatabaseOption();
+  @Mixin private PortOption port = new PortOption();
+
+  @Option(
+      names = "--uri-env",
+      paramLabel = "NAME",
+      description =
+          "Gives the command the connection string in this variable too, such as DATABASE_URL. It"
+              + " can be repeated.")
+  private List<String> variables = List.of();
+
+  @Option(
+      names = "--auth",
+      description =
+          "Makes a new replica set require a login: that in MONGODB_USERNAME and MONGODB_PASSWORD,"
+              + " or else root with a random password. The command's connection string has it.")
+  private boolean auth;
+
+  @Mixin private SeedOption seed = new SeedOption();
+  @Mixin private MongodFlagOptions mongod = new MongodFlagOptions();
+
+  /** Refuses values that can't be used, before anything starts. */
+  void check(boolean hasCommand) {
+    var _ = database.name();
+    port.check();
+    for (String name : variables) {
+      if (!hasCommand) {
+        throw new Refusal(
+            "--uri-env needs a command",
+            "Add -- COMMAND, or set the variable to the output of setkeeper uri");
+      }
+      if (!name.matches("[A-Za-z_][\\w.-]*") || name.equals(StateFolder.VARIABLE)) {
+        throw new Refusal(
+            "--uri-env can't be '%s'".formatted(name),
+            "Give only the name of the application's variable, such as DATABASE_URL");
+      }
+    }
+    if (mongod.isGiven()) {
+      var _ = mongod.flags();
+    }
+    seed.find(database.name());
+  }
+
+  /** Changes the replica set of the files, and returns the objects to create. */
+  List<Manifest> addTo(List<Manifest> manifests) {
+    List<Manifest> all = new ArrayList<>(manifests);
+    if (seed.isGiven()) {
+      var _ = SetManifest.only(manifests, "--seed");
+    }
+    if (mongod.isGiven()) {
+      SetManifest.only(manifests, mongod.name()).add(mongod.flags());
+    }
+    if (auth) {
+      SetManifest set = SetManifest.only(manifests, "--auth");
+      if (!set.mongod().demandsLogin()) {
+        all.add(
+            all.indexOf(set.manifest()),
+            AddedLogin.to(set, Access.of(Environment.ofProcess()).credentials()));
+      }
+    }
+    return all;
+  }
+
+  /** Checks that the sandbox can have the set, before any object is created. */
+  void beforeCreation(List<Manifest> manifests, Kube kube, SandboxPlace place)
+      throws InterruptedException {
+    if ((auth || mongod.isGiven()) && MongodMemory.runsStandIn(place.folder())) {
+      throw new Refusal(
+          "%s needs a real mongod, and this sandbox has the stand-in"
+              .formatted(auth ? "--auth" : mongod.name()),
+          "Name one for a new sandbox: --mongod 8.0, or --mongod PATH");
+    }
+    for (SetManifest set : SetManifest.in(manifests)) {
+      if (auth
+          && set.existing(kube)
+              .flatMap(it -> MongoSet.of(kube, it))
+              .filter(it -> !it.demandsLogin())
+              .isPresent()) {
+        throw set.existsWithout("--auth");
+      }
+      if (mongod.isGiven()) {
+        mongod.checkExisting(set, kube);
+      }
+      if (set.mongod().demandsLogin()) {
+        UpLogin.check(set, kube);
+      }
+    }
+    port.reserve(manifests, kube, place);
+  }
+
+  Optional<String> database() {
+    return database.name();
+  }
+
+  /** Makes a healthy set ready for clients, and returns their connection string, with the login. */
+  String whenHealthy(
+      Kube kube, SandboxPlace place, MongoSet set, String uri, Duration timeout, PrintWriter out)
+      throws InterruptedException {
+    port.await(set, place);
+    String usable = uri;
+    if (set.demandsLogin()) {
+      usable = UpLogin.await(kube, set, uri, timeout);
+      out.printf(
+          "%s requires a login. For a connection string with it: setkeeper uri statefulset/%s"
+              + " --login%s%s%n",
+          set.setName(),
+          set.name(),
+          database().map(name -> " --database " + ShellWord.of(name)).orElse(""),
+          place.options(set.namespace()));
+    }
+    seed.load(kube, set, usable, out);
+    return usable;
+  }
+
+  /** The variables that give a command the connection string. */
+  Map<String, String> variables(String uri) {
+    Map<String, String> all = new HashMap<>(Map.of(ChildProcess.VARIABLE, uri));
+    for (String name : variables) {
+      all.put(name, uri);
+    }
+    return all;
+  }
+}

@@ -1,0 +1,1 @@
+db.items.insertOne({ _id: 'tea' })

@@ -1,0 +1,34 @@
+package io.setkeeper.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.setkeeper.mongodb.Credentials;
+import java.net.URLEncoder;
+
+/** The parts that an application needs in the connection string of a set. */
+public final class ClientUri {
+  private static final String SCHEME = "mongodb://";
+
+  private ClientUri() {}
+
+  /** Adds the default database to a connection string that has options. */
+  public static String withDatabase(String uri, String database) {
+    return uri.replace("/?", "/" + encoded(database) + "?");
+  }
+
+  /** Adds a login to a connection string that has options. The result is not for logs. */
+  public static String withLogin(String uri, Credentials login) {
+    return "%s%s:%s@%s&authSource=%s%s"
+        .formatted(
+            SCHEME,
+            encoded(login.user()),
+            encoded(login.password()),
+            uri.substring(SCHEME.length()),
+            encoded(login.authSource()),
+            login.mechanism().map(name -> "&authMechanism=" + name).orElse(""));
+  }
+
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+  }
+}

@@ -1,0 +1,72 @@
+package io.setkeeper.server;
+
+import io.setkeeper.core.state.MemberKeys;
+import io.setkeeper.manifests.model.ContainerVariables;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.mongodb.Credentials;
+import io.setkeeper.mongodb.settings.AccessSettings;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The logins that a set in a sandbox has in its Secrets. The sandbox belongs to the caller, who may
+ * read them.
+ *
+ * @param user the sidecar's user
+ * @param key the members' own login, with the key of their key file
+ */
+public record SetLogin(Optional<Credentials> user, Optional<Credentials> key) {
+  private static final SetLogin NONE = new SetLogin(Optional.empty(), Optional.empty());
+
+  /** Reads the logins of a set. */
+  public static SetLogin of(Kube kube, MongoSet set) {
+    return kube.find(set.ref())
+        .map(
+            found ->
+                of(
+                    MongoSet.template(kube, found),
+                    (kind, name) -> kube.find(Ref.to(kind, set.namespace(), name))))
+        .orElse(NONE);
+  }
+
+  /** Finds the logins of a pod template in the Secrets and ConfigMaps of its namespace. */
+  public static SetLogin of(PodTemplate template, ContainerVariables.Sources sources) {
+    return new SetLogin(
+        template.sidecars().stream().findFirst().flatMap(sidecar -> userOf(sidecar, sources)),
+        template.member().flatMap(mongod -> keyOf(template, mongod, sources)));
+  }
+
+  /** The user, or else the key. */
+  public Optional<Credentials> preferred() {
+    return user.or(() -> key);
+  }
+
+  private static Optional<Credentials> userOf(
+      Container sidecar, ContainerVariables.Sources sources) {
+    return AccessSettings.login(
+            ContainerVariables.of(sidecar.tree(), sources).values(Map.of(), _ -> Optional.empty()))
+        .filter(login -> !login.isCertificate());
+  }
+
+  private static Optional<Credentials> keyOf(
+      PodTemplate template, Mongod mongod, ContainerVariables.Sources sources) {
+    return mongod
+        .value("--keyFile")
+        .filter(_ -> !mongod.value("--clusterAuthMode").equals(Optional.of("x509")))
+        .flatMap(path -> SecretEntry.ofFile(template.spec(), mongod.container(), path))
+        .flatMap(
+            entry ->
+                ContainerVariables.data(
+                        new ContainerVariables.Source(Kind.SECRET, entry.secret(), false), sources)
+                    .map(data -> data.getOrDefault(entry.key(), "")))
+        .flatMap(text -> MemberKeys.parse(text).keys().stream().findFirst())
+        .map(Credentials::ofMembers);
+  }
+}

@@ -1,0 +1,134 @@
+package io.setkeeper.server.manifest;
+
+import static java.util.stream.Collectors.joining;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.option.OptionEditor;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The StatefulSet of a replica set, which options of {@code up} change before it is created.
+ *
+ * @param all the objects of the files
+ */
+public record SetManifest(Manifest manifest, List<Manifest> all) {
+  /** The replica sets in the files. */
+  public static List<SetManifest> in(List<Manifest> all) {
+    return all.stream()
+        .filter(manifest -> manifest.ref().type().equals(Kind.STATEFUL_SET))
+        .map(manifest -> new SetManifest(manifest, all))
+        .filter(set -> set.template().member().filter(Mongod::mayBeMember).isPresent())
+        .toList();
+  }
+
+  /**
+   * The replica set that an option is for.
+   *
+   * @throws Refusal unless the files have exactly one
+   */
+  public static SetManifest only(List<Manifest> all, String option) {
+    List<SetManifest> sets = in(all);
+    if (sets.size() != 1) {
+      throw new Refusal(
+          "%s is for one replica set, and the files have %d".formatted(option, sets.size()),
+          "Name the files of one set, or omit " + option);
+    }
+    return sets.getFirst();
+  }
+
+  /** What its pods run now. */
+  public PodTemplate template() {
+    return new StatefulSetObject(manifest.object()).template(name -> find(Kind.CONFIG_MAP, name));
+  }
+
+  /** The mongod of its pods. */
+  public Mongod mongod() {
+    return template().member().orElseThrow();
+  }
+
+  /** The set that it forms. */
+  public MongoSet set() {
+    ObjectNode object = manifest.object().deepCopy();
+    Json.with(object, "metadata").put("namespace", manifest.ref().namespace());
+    return MongoSet.of(object, template()).orElseThrow();
+  }
+
+  /** The reference to an object in its namespace. */
+  public Ref ref(Kind kind, String name) {
+    return Ref.to(kind, manifest.ref().namespace(), name);
+  }
+
+  /** An object of the files in its namespace. */
+  public Optional<ObjectNode> find(Kind kind, String name) {
+    return all.stream()
+        .filter(it -> it.ref().equals(ref(kind, name)))
+        .map(Manifest::object)
+        .findFirst();
+  }
+
+  /** The StatefulSet of this name, if the sandbox has it already. */
+  public Optional<ObjectNode> existing(Kube kube) {
+    return kube.find(ref(Kind.STATEFUL_SET, manifest.ref().name()));
+  }
+
+  /** The refusal of an option that only a new set can get. */
+  public Refusal existsWithout(String option) {
+    return new Refusal(
+        "The sandbox has %s already, without %s".formatted(manifest.ref(), option),
+        "Omit the option, delete the data with setkeeper down --volumes, or name another folder:"
+            + " --state DIR");
+  }
+
+  /**
+   * Gives mongod options, in place of those that set the same.
+   *
+   * @throws Refusal if its command can't be edited
+   */
+  public void add(List<MongodFlag> flags) {
+    Mongod mongod = mongod();
+    List<MongodFlag> written =
+        mongod.options().stream().filter(it -> !it.isFromConfigFile()).map(MongodFlag::of).toList();
+    Predicate<MongodFlag> isReplaced =
+        old -> flags.stream().anyMatch(it -> it.setting().equals(old.setting()));
+    List<String> removed = written.stream().filter(isReplaced).map(MongodFlag::flag).toList();
+    // The editor removes every --setParameter or none.
+    Stream<MongodFlag> again =
+        written.stream().filter(old -> removed.contains(old.flag()) && !isReplaced.test(old));
+    JsonNode edited =
+        new OptionEditor(template(), mongod)
+            .replace(
+                removed::contains,
+                Stream.concat(again, flags.stream()).map(it -> List.of(it.word())).toList(),
+                Set.of())
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        "%s: %s can't be added to the command of container %s"
+                            .formatted(
+                                this,
+                                flags.stream().map(MongodFlag::setting).collect(joining(", ")),
+                                mongod.container().name()),
+                        "Write it into the file"));
+    ((ObjectNode) mongod.container().tree()).setAll((ObjectNode) edited);
+  }
+
+  @Override
+  public String toString() {
+    return "StatefulSet %s in %s".formatted(manifest.ref().name(), manifest.file());
+  }
+}

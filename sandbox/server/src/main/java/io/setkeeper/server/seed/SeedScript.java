@@ -1,0 +1,125 @@
+package io.setkeeper.server.seed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.ShutdownSignal;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A script for mongosh or for the shell. It runs in its own folder, and gets the connection string
+ * in its environment, because other users can read a process's arguments.
+ *
+ * @param program what runs it
+ */
+record SeedScript(Path path, Path program) implements SeedFile {
+  private static final String VARIABLE = "MONGODB_URI";
+
+  /** Whether a file is a script, by its name. */
+  static boolean isAt(Path path) {
+    return isShell(path) || path.toString().endsWith(".js");
+  }
+
+  private static boolean isShell(Path path) {
+    return path.toString().endsWith(".sh");
+  }
+
+  /**
+   * Finds the program for a script.
+   *
+   * @throws Refusal if there is none, or if the script would write to another server
+   */
+  static SeedScript of(Path path, Environment environment) throws IOException {
+    String text = SeedData.text(Files.readAllBytes(path));
+    if (!isShell(path)) {
+      return new SeedScript(
+          path,
+          environment
+              .onPath("mongosh")
+              .orElseThrow(
+                  () ->
+                      new Refusal(
+                          "The seed script %s needs mongosh, which is not on the PATH"
+                              .formatted(path),
+                          "Install it (npm install --global mongosh), or use mongodump's files,"
+                              + " which need no program")));
+    }
+    if (!text.contains(VARIABLE)) {
+      throw new Refusal(
+          "The seed script %s does not use %s, so its programs would write to whatever listens on localhost:27017"
+              .formatted(path, VARIABLE),
+          "Give them the connection string, as in: mongoimport --uri \"$MONGODB_URI\"");
+    }
+    return new SeedScript(path, environment.onPath("bash").orElse(Path.of("/bin/sh")));
+  }
+
+  /** The programs read only UTF-8, and the shell only Unix line ends. Other files are copied. */
+  @Override
+  public void load(TestData target, Consumer<String> out) throws IOException, InterruptedException {
+    out.accept("seed: running " + path);
+    byte[] saved = Files.readAllBytes(path);
+    String text = SeedData.text(saved);
+    byte[] plain = (isShell(path) ? text.replace("\r\n", "\n") : text).getBytes(UTF_8);
+    if (Arrays.equals(saved, plain)) {
+      run(path, target.uri(), out);
+      return;
+    }
+    Path copy = Files.createTempFile("seed-", "-" + path.getFileName());
+    try {
+      run(Files.write(copy, plain), target.uri(), out);
+    } finally {
+      Files.delete(copy);
+    }
+  }
+
+  private void run(Path file, String uri, Consumer<String> out)
+      throws IOException, InterruptedException {
+    String start = program.toAbsolutePath().toString();
+    String script = file.toAbsolutePath().toString();
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            isShell(path)
+                ? List.of(start, "-ec", ". \"$1\"", path.toAbsolutePath().toString(), script)
+                : List.of(
+                    start,
+                    "--nodb",
+                    "--norc",
+                    "--quiet",
+                    "--eval",
+                    "void (db = connect(process.env.MONGODB_URI))",
+                    "--file",
+                    script));
+    builder.directory(path.toAbsolutePath().resolveSibling(".").toFile()).redirectErrorStream(true);
+    builder.environment().put(VARIABLE, uri);
+    builder.environment().put("MONGOSH_FORCE_DISABLE_TELEMETRY_FOR_TESTING", "1");
+    Process process = builder.start();
+    try (ShutdownSignal.Action _ = ShutdownSignal.then("seed", () -> end(process));
+        BufferedReader lines = process.inputReader(UTF_8)) {
+      process.getOutputStream().close();
+      lines
+          .lines()
+          .filter(line -> !line.isBlank())
+          .forEach(
+              line ->
+                  out.accept(
+                      "  " + line.replaceAll("(mongodb://[^:/@\\s]+):[^@/\\s]+@", "$1:***@")));
+      if (process.waitFor() != 0) {
+        throw new IOException(
+            "%s ended with exit code %d".formatted(program.getFileName(), process.exitValue()));
+      }
+    }
+  }
+
+  private static void end(Process process) {
+    List<ProcessHandle> children = process.descendants().toList();
+    process.destroy();
+    children.forEach(ProcessHandle::destroy);
+  }
+}
