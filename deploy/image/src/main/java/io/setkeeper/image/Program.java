@@ -11,7 +11,8 @@ enum Program {
       "65532:65532",
       """
       java.base java.logging java.management java.naming java.net.http java.security.jgss \
-      java.security.sasl java.sql jdk.httpserver jdk.management"""),
+      java.security.sasl java.sql jdk.management\
+      """),
   /** The stand-in for mongod, for tests. It runs as root, as in MongoDB's own image. */
   STANDIN(
       "Setkeeper's stand-in for mongod",
@@ -19,7 +20,8 @@ enum Program {
       "0:0",
       """
       java.base java.logging java.management java.naming java.sql jdk.jfr jdk.management \
-      jdk.unsupported"""),
+      jdk.unsupported\
+      """),
   /** The provisioner and the CSI node driver for GlusterFS. The build finds its modules. */
   GLUSTERFS(
       "Setkeeper's GlusterFS volumes",

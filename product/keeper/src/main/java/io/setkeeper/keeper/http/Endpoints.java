@@ -1,29 +1,28 @@
 package io.setkeeper.keeper.http;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.net.ProtocolException;
+import java.net.Socket;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The sidecar's HTTP server. It serves a few paths, and accepts any method. It also takes what
- * other processes of its pod post. Each request has its own virtual thread, which may block for as
- * long as it needs.
+ * other processes of its pod post. Each request has a thread to itself, which may block for as long
+ * as it needs.
  */
 public final class Endpoints implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Endpoints.class);
 
   private static final int LONGEST = 64 * 1024;
 
-  private final HttpServer server;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final InetAddress host;
+  private final Map<String, Answer> answers;
+  private final Map<String, Receiver> receivers;
+  private final Acceptor acceptor;
 
   /** The handler of one path. */
   @FunctionalInterface
@@ -47,25 +46,21 @@ public final class Endpoints implements AutoCloseable {
   public Endpoints(
       InetSocketAddress address, Map<String, Answer> answers, Map<String, Receiver> receivers)
       throws IOException {
-    server = HttpServer.create(address, 0);
-    server.setExecutor(threads);
-    server.createContext("/", exchange -> reply(exchange, answer(exchange, answers)));
-    receivers.forEach(
-        (path, receiver) ->
-            server.createContext(path, exchange -> reply(exchange, receive(exchange, receiver))));
-    server.start();
+    this.host = address.getAddress();
+    this.answers = answers;
+    this.receivers = receivers;
+    this.acceptor = new Acceptor(address, this::serve);
   }
 
   /** The address that the server listens on. */
   public InetSocketAddress address() {
-    return server.getAddress();
+    return acceptor.address();
   }
 
   /** Stops the server at once. Requests that are still waiting get no answer. */
   @Override
   public void close() {
-    server.stop(0);
-    threads.shutdownNow();
+    acceptor.close();
   }
 
   /**
@@ -80,53 +75,56 @@ public final class Endpoints implements AutoCloseable {
         || (!listens.isAnyLocalAddress() && from.equals(to));
   }
 
-  private EndpointResponse receive(HttpExchange exchange, Receiver receiver) throws IOException {
-    if (!isOfThisPod(
-        address().getAddress(),
-        exchange.getRemoteAddress().getAddress(),
-        exchange.getLocalAddress().getAddress())) {
-      return EndpointResponse.text(403, "only processes of this pod may post here");
+  private void serve(Socket connection) throws IOException {
+    Exchange exchange = new Exchange(connection);
+    try {
+      RequestHead head = exchange.readHead();
+      Receiver receiver = receivers.get(head.path());
+      exchange.respond(
+          receiver == null ? answer(head.path()) : receive(connection, exchange, head, receiver));
+    } catch (ProtocolException e) {
+      exchange.respond(EndpointResponse.refused(String.valueOf(e.getMessage())));
     }
-    if (!exchange.getRequestMethod().equals("POST")) {
-      return EndpointResponse.text(405, "only POST is allowed here");
-    }
-    byte[] body = exchange.getRequestBody().readNBytes(LONGEST + 1);
-    return body.length > LONGEST
-        ? EndpointResponse.refused("more than %d bytes".formatted(LONGEST))
-        : guarded(exchange, () -> receiver.receive(new String(body, StandardCharsets.UTF_8)));
   }
 
-  private static EndpointResponse answer(HttpExchange exchange, Map<String, Answer> answers) {
-    String path = exchange.getRequestURI().getPath();
+  private EndpointResponse receive(
+      Socket connection, Exchange exchange, RequestHead head, Receiver receiver)
+      throws IOException {
+    if (!isOfThisPod(host, connection.getInetAddress(), connection.getLocalAddress())) {
+      return EndpointResponse.text(403, "only processes of this pod may post here");
+    }
+    if (!head.method().equals("POST")) {
+      return EndpointResponse.text(405, "only POST is allowed here");
+    }
+    if (head.bodyLength().isEmpty()) {
+      return EndpointResponse.text(411, "send the body with a Content-Length, not in chunks");
+    }
+    int length = head.bodyLength().getAsInt();
+    if (length > LONGEST) {
+      return EndpointResponse.refused("more than %d bytes".formatted(LONGEST));
+    }
+    String body = exchange.readBody(length);
+    return guarded(head.path(), () -> receiver.receive(body));
+  }
+
+  private EndpointResponse answer(String path) {
     Answer answer = answers.get(path);
     if (answer == null) {
       return EndpointResponse.text(
           404, "not found: " + path + "; paths: " + String.join(" ", answers.keySet()));
     }
-    return guarded(exchange, answer);
+    return guarded(path, answer);
   }
 
-  private static EndpointResponse guarded(HttpExchange exchange, Answer answer) {
+  private static EndpointResponse guarded(String path, Answer answer) {
     try {
       return answer.answer();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return EndpointResponse.unavailable("the sidecar is shutting down");
     } catch (RuntimeException e) {
-      log.error("Unexpected error while answering {}", exchange.getRequestURI().getPath(), e);
+      log.error("Unexpected error while answering {}", path, e);
       return EndpointResponse.text(500, "unexpected error in the sidecar");
-    }
-  }
-
-  private static void reply(HttpExchange exchange, EndpointResponse reply) throws IOException {
-    try (exchange) {
-      byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("Content-Type", reply.contentType());
-      boolean head = exchange.getRequestMethod().equals("HEAD");
-      exchange.sendResponseHeaders(reply.status(), head ? -1 : body.length);
-      if (!head) {
-        exchange.getResponseBody().write(body);
-      }
     }
   }
 }
