@@ -7,6 +7,8 @@ import com.mongodb.ServerAddress;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.connection.ClusterConnectionMode;
+import com.mongodb.connection.ServerMonitoringMode;
+import com.mongodb.connection.ServerSettings;
 import com.mongodb.connection.SslSettings;
 import com.mongodb.event.ServerListener;
 import java.net.InetAddress;
@@ -35,6 +37,7 @@ final class ClientFactory {
     MongoClientSettings.Builder settings =
         settings(target, tls, timeouts, listener)
             .applyToServerSettings(server -> server.minHeartbeatFrequency(100, MILLISECONDS));
+    timeouts.polling().ifPresent(every -> settings.applyToServerSettings(it -> poll(it, every)));
     credentials.ifPresent(user -> settings.credential(user.forDriver()));
     return MongoClients.create(settings.build());
   }
@@ -76,6 +79,12 @@ final class ClientFactory {
             .applyToConnectionPoolSettings(pool -> pool.maxSize(2).minSize(0));
     tls.ifPresent(t -> settings.applyToSslSettings(ssl -> apply(t, ssl)));
     return settings;
+  }
+
+  private static void poll(ServerSettings.Builder server, Duration every) {
+    server
+        .serverMonitoringMode(ServerMonitoringMode.POLL)
+        .heartbeatFrequency(every.toMillis(), MILLISECONDS);
   }
 
   /** Makes a client use TLS. */

@@ -1,14 +1,17 @@
 package io.setkeeper.mongodb;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The time-outs for a mongod.
  *
  * @param open for opening a connection, including the driver's first command
  * @param answer for each answer, and for getting a connection if there is none
+ * @param polling the time between the driver's heartbeats; empty if mongod pushes its changes,
+ *     which takes a third connection
  */
-public record Timeouts(Duration open, Duration answer) {
+public record Timeouts(Duration open, Duration answer, Optional<Duration> polling) {
   /** For a mongod in the same cluster. */
   public static final Timeouts NEAR = new Timeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
@@ -20,4 +23,14 @@ public record Timeouts(Duration open, Duration answer) {
 
   /** For a port that the API server forwards, over a slow network or from a busy node. */
   public static final Timeouts FAR = new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(5));
+
+  /** Time-outs for a mongod that pushes its changes. */
+  public Timeouts(Duration open, Duration answer) {
+    this(open, answer, Optional.empty());
+  }
+
+  /** The same time-outs for a mongod that the driver polls. */
+  public Timeouts polledEvery(Duration interval) {
+    return new Timeouts(open, answer, Optional.of(interval));
+  }
 }

@@ -9,6 +9,7 @@ import io.setkeeper.mongodb.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -62,11 +63,11 @@ public final class Forwards implements AddressResolver, AutoCloseable {
 
   /**
    * The timeouts for distant mongods. The API server, the node and its helpers first have to open
-   * each connection.
+   * each connection, and polling saves one for each mongod.
    */
   @Override
   public Timeouts timeouts() {
-    return Timeouts.FAR;
+    return Timeouts.FAR.polledEvery(Duration.ofSeconds(1));
   }
 
   @Override
