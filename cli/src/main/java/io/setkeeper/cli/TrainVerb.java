@@ -1,6 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.server.Dist;
+import io.setkeeper.server.train.OldClasses;
 import io.setkeeper.server.train.Training;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,14 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code setkeeper train}: the last step of the build. It deletes the jars of earlier builds,
- * creates each program's cache of loaded classes, and records when the build began. A cache that
- * can't be created does not fail the build: without one, a program only starts more slowly.
+ * {@code setkeeper train}: the last step of the build. It deletes the jars of earlier builds, makes
+ * picocli's fit for a cache, creates each program's cache of loaded classes, and records when the
+ * build began. A cache that can't be created does not fail the build: without one, a program only
+ * starts more slowly.
  */
 @Command(
     name = "train",
@@ -35,6 +38,7 @@ final class TrainVerb implements Runnable {
     Dist dist = Dist.ofProcess();
     try {
       dist.deleteOldJars();
+      OldClasses.convert(dist.root().resolve("lib/picocli-%s.jar".formatted(CommandLine.VERSION)));
       if (aot.equals("yes")) {
         Training.runWhereDue(dist)
             .ifPresent(why -> streams.println("setkeeper: warning: no AOT caches: " + why));
