@@ -146,7 +146,10 @@ public final class Training {
   private Process start(List<String> command, String... arguments) throws IOException {
     List<String> all = new ArrayList<>(command);
     all.addAll(List.of(arguments));
-    return new ProcessBuilder(all)
+    ProcessBuilder builder = new ProcessBuilder(all);
+    // The login and TLS settings of whoever builds are not meant for this sandbox.
+    builder.environment().keySet().removeIf(name -> name.startsWith("MONGO"));
+    return builder
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
         .start();
