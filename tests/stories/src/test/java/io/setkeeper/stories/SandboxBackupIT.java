@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.testkit.ArchiveDamage;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -186,7 +187,7 @@ class SandboxBackupIT {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptions()
-        .until(new ArchiveDamage(set.repository())::changeOneByteOfACopy, name -> !name.isEmpty());
+        .until(new ArchiveDamage(set.repository())::changeOneByteOfACopy, _ -> true);
 
     set.awaitBackup(it -> it.at("/proof/fault").asString().contains("WiredTiger.turtle"));
     assertThat(set.ordersAt(second)).contains("after the copy");
@@ -196,15 +197,15 @@ class SandboxBackupIT {
   @Order(8)
   void oneChangedByteOfTheArchiveFailsTheNextProof() {
     // The repository may just be pruned.
-    String file =
+    ArchiveDamage.Change damage =
         await()
             .atMost(TIMEOUT)
             .ignoreExceptions()
-            .until(new ArchiveDamage(set.repository())::changeOneByte, name -> !name.isEmpty());
+            .until(new ArchiveDamage(set.repository())::changeOneByte, _ -> true);
 
-    assertThat(set.nextProof()).contains("the archived oplog", file);
+    assertThat(set.nextProof()).contains("the archived oplog", damage.file());
     assertThat(set.setkeeper().run("status").out()).contains("FAILED: the archived oplog");
-    assertThat(refused(archived().toString())).contains(file);
+    assertThat(refused(damage.second().toString())).contains(damage.file());
   }
 
   private static Instant archived() {
