@@ -113,7 +113,8 @@ record Prover(
   }
 
   /**
-   * Returns what is wrong; empty if the data is identical, and every second fits on a volume.
+   * Returns what is wrong; empty if the data is identical, no earlier damage is left, and every
+   * second fits on a volume.
    *
    * @param bytes the size of the new copy, to which the earlier one grows
    */
@@ -134,6 +135,10 @@ record Prover(
       }
       // The catalogue of a snapshot's pod is as old as the proof.
       Backups own = repository.list().only(plan.copy().set());
+      Optional<String> earlier = new UnprovedBackups(repository, own, folder).fault(plan.copy());
+      if (earlier.isPresent()) {
+        return earlier.get();
+      }
       return RestoreRoom.obstacle(repository, own, volume.getAsLong(), folder)
           .or(() -> RestoreRoom.obstacle(plan.limit().second(), peak.get(), volume.getAsLong()))
           .map(why -> "the data is identical, but " + why)

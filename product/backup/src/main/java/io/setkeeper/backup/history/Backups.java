@@ -202,8 +202,30 @@ public record Backups(List<Copy> copies, List<Stretch> stretches, List<Proof> pr
   }
 
   /**
+   * The plans of the proofs that were due since the last successful one, the oldest first.
+   *
+   * @param upTo the last copy that counts
+   */
+  public List<Plan> unproved(Copy upTo) {
+    Backups own = only(upTo.set());
+    long proved =
+        own.lastSuccess()
+            .map(Proof::result)
+            .map(it -> it.ended().minus(it.took()).getEpochSecond())
+            .orElse(0L);
+    return own.copies.stream()
+        .filter(copy -> copy.at().seconds() > proved && copy.at().compareTo(upTo.at()) <= 0)
+        .flatMap(copy -> proofOf(copy).stream())
+        .toList();
+  }
+
+  private Optional<Proof> lastSuccess() {
+    return proofs.reversed().stream().filter(it -> it.result().fault().isEmpty()).findFirst();
+  }
+
+  /**
    * The names of what can be deleted without losing a second that is kept: see {@link Expiry}. Of
-   * the proofs, only the last one stays.
+   * the proofs, only the last one and the last successful one stay.
    *
    * <p>Nothing of another replica set is ever among them. A new backup replaces an old one only if
    * it has the same data. A StatefulSet that was lost and created anew has an empty set, so the
@@ -217,7 +239,10 @@ public record Backups(List<Copy> copies, List<Stretch> stretches, List<Proof> pr
     long begin = now.minus(kept.period()).getEpochSecond();
     return Stream.concat(
             new Expiry(own, begin, kept, zone).ids().stream(),
-            own.proofs.reversed().stream().skip(1).map(Proof::id))
+            own.proofs.reversed().stream()
+                .skip(1)
+                .filter(it -> !own.lastSuccess().equals(Optional.of(it)))
+                .map(Proof::id))
         .toList();
   }
 

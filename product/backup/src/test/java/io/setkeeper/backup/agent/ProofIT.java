@@ -19,8 +19,10 @@ import io.setkeeper.backup.oplog.StretchParts;
 import io.setkeeper.backup.repository.Contents;
 import io.setkeeper.backup.repository.Repository;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.testkit.ArchiveDamage;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -145,7 +147,8 @@ class ProofIT {
       run(shop, "{createIndexes: 'prices', indexes: [{key: {item: -1}, name: 'i'}]}");
       run(
           admin,
-          "{setClusterParameter: {changeStreamOptions: {preAndPostImages: {expireAfterSeconds: 1}}}}");
+          "{setClusterParameter: {changeStreamOptions: {preAndPostImages: {expireAfterSeconds:"
+              + " 1}}}}");
       Awaitility.await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> count(set, "system.preimages") == 0);
@@ -272,6 +275,37 @@ class ProofIT {
 
       assertThat(parts.read(copy.at(), _ -> {})).isEqualTo(wanted);
     }
+  }
+
+  @Test
+  @Tag("long")
+  void laterProofsFailForAsLongAsDamageBlocksSecondsThatAreOffered() throws Exception {
+    try (BackedUpMongod set = new BackedUpMongod(folder)) {
+      Copy first = set.saveCopy();
+
+      set.archive(first.at(), first.at());
+      ArchiveDamage damage = new ArchiveDamage(folder.resolve("repository"));
+      Files.writeString(damage.repository().resolve("password"), "secret");
+      var _ = damage.changeOneByteOfACopy();
+      ArchiveDamage.Change inOplog = damage.changeOneByte();
+      assertThat(nextProof(set)).isNotEmpty();
+
+      assertThat(nextProof(set)).startsWith("the archived oplog").endsWith("is identical");
+
+      inOplog.flip();
+      assertThat(nextProof(set)).startsWith("the copy of " + first.at().words());
+
+      set.repository().delete(List.of(first.id()), false);
+      assertThat(nextProof(set)).isEmpty();
+    }
+  }
+
+  private String nextProof(BackedUpMongod set) throws Exception {
+    Path files = folder.resolve("next");
+    var _ = set.insert("shop", "ticks", "{}");
+    Copy copy = saveShort(set, files);
+    set.archive(set.repository().list().archived(BackedUpMongod.SET).orElseThrow(), copy.at());
+    return prove(set, copy, files);
   }
 
   private static void holdCheckpoint(MongoDatabase admin, BsonTimestamp at) {

@@ -156,6 +156,28 @@ class BackupsTest {
     assertThat(backups.dispensable(SET, now, Duration.ofDays(14))).containsExactly("old");
   }
 
+  @Test
+  void whatFollowsTheLastSuccessfulProofStaysUnprovedAfterATidying() {
+    List<Copy> copies =
+        LongStream.of(100, 200, 300, 400)
+            .mapToObj(at -> new Copy("copy-" + at, SET, new OpTime(1, at, 1)))
+            .toList();
+    Stretch oplog = new Stretch("oplog", SET, copies.getFirst().at(), copies.getLast().at());
+    Instant now = Instant.ofEpochSecond(420);
+    Backups all =
+        new Backups(copies, List.of(oplog))
+            .plus(proof("green", Instant.ofEpochSecond(220)))
+            .plus(new Proof("red", SET, new ProofResult(now, Duration.ZERO, "damaged")));
+
+    Backups tidied = all.without(all.dispensable(SET, now, Duration.ofDays(14)));
+
+    assertThat(tidied.unproved(copies.getLast()))
+        .extracting(plan -> plan.copy().id())
+        .containsExactly("copy-200", "copy-300");
+    assertThat(tidied.plus(proof("green again", now.plusSeconds(1))).unproved(copies.getLast()))
+        .isEmpty();
+  }
+
   private static Proof proof(String id, Instant ended) {
     return new Proof(id, SET, new ProofResult(ended, Duration.ofSeconds(7), ""));
   }
