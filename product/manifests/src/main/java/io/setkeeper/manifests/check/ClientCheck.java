@@ -4,10 +4,10 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.network.PolicyRule;
 import io.setkeeper.manifests.network.PolicyRule.Direction;
+import io.setkeeper.manifests.network.Port;
 import io.setkeeper.manifests.rule.ClientAccess;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The check that NetworkPolicies let in the clients that the files show. */
@@ -34,16 +34,20 @@ final class ClientCheck implements Check {
                           "it cuts off the clients that come through %s".formatted(service),
                           "Add a rule without `from` for port %d".formatted(set.port()))));
     }
-    Set<Integer> closed = ClientAccess.otherPorts(set);
-    closed.removeIf(
-        port -> rules.stream().anyMatch(rule -> !rule.isOnlyForProbes() && rule.allows(port)));
+    List<String> closed =
+        ClientAccess.otherPorts(set).stream()
+            .filter(
+                port ->
+                    rules.stream().noneMatch(rule -> !rule.isOnlyForProbes() && rule.allows(port)))
+            .map(Port::toString)
+            .toList();
     if (!closed.isEmpty()) {
       findings.add(
           Finding.warning(
               NAME,
               policies.getFirst(),
               "it closes port %s of the pods, which another container serves"
-                  .formatted(closed.toString().replaceAll("[\\[\\]]", "")),
+                  .formatted(String.join(", ", closed)),
               "Add a rule for that port"));
     }
     return findings.stream();

@@ -64,22 +64,28 @@ public record PolicyRule(DeclaredSet set, Item policy, Direction direction, Json
    * Whether it allows a TCP port, by its number, a range, or the name that a container gives it.
    */
   public boolean allows(int port) {
+    return allows(new Port(port, Port.TCP));
+  }
+
+  /** The same for a port of any protocol. */
+  public boolean allows(Port port) {
     return tree().path("ports").isEmpty()
         || Fields.objects(tree(), "ports").stream()
-            .filter(entry -> Fields.optional(entry, "protocol").orElse("TCP").equals("TCP"))
+            .filter(entry -> Port.protocolOf(entry).equals(port.protocol()))
             .anyMatch(entry -> covers(entry, port));
   }
 
-  private boolean covers(JsonNode entry, int port) {
+  private boolean covers(JsonNode entry, Port port) {
     JsonNode first = entry.path("port");
     if (first.isNumber()) {
-      return first.asInt() <= port && port <= Fields.number(entry, first.asInt(), "endPort");
+      return first.asInt() <= port.number()
+          && port.number() <= Fields.number(entry, first.asInt(), "endPort");
     }
     return first.isMissingNode()
         || set.template().allContainers().stream()
             .flatMap(container -> Fields.objects(container.tree(), "ports").stream())
             .filter(it -> Json.text(it, "name").equals(Json.text(entry, "port")))
-            .anyMatch(it -> Fields.number(it, 0, "containerPort") == port);
+            .anyMatch(it -> Port.of(it).equals(port));
   }
 
   /** Whether it is for everybody. */

@@ -8,9 +8,10 @@ import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.network.Ipv6Options;
 import io.setkeeper.manifests.network.Mesh;
-import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.network.Port;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -83,18 +84,19 @@ public final class ClientAccess {
         || outside(set, bundle).findAny().isPresent();
   }
 
-  /** The TCP ports of the containers that are neither mongod nor the sidecar. */
-  public static Set<Integer> otherPorts(DeclaredSet set) {
-    Set<Integer> ports = new TreeSet<>();
-    for (Container container : set.template().containers()) {
-      if (!container.equals(set.mongod()) && !container.isSidecar()) {
-        Fields.objects(container.tree(), "ports").stream()
-            .filter(port -> Fields.optional(port, "protocol").orElse("TCP").equals("TCP"))
-            .forEach(port -> ports.add(Fields.number(port, 0, "containerPort")));
-      }
-    }
-    ports.remove(0);
-    return ports;
+  /** The ports of the containers that run beside mongod and the sidecar, in ascending order. */
+  public static List<Port> otherPorts(DeclaredSet set) {
+    return Stream.concat(
+            set.template().containers().stream(),
+            set.template().initContainers().stream()
+                .filter(it -> Json.text(it.tree(), "restartPolicy").equals("Always")))
+        .filter(container -> !container.equals(set.mongod()) && !container.isSidecar())
+        .flatMap(container -> Fields.objects(container.tree(), "ports").stream())
+        .map(Port::of)
+        .filter(port -> port.number() != 0)
+        .distinct()
+        .sorted(Comparator.comparingInt(Port::number))
+        .toList();
   }
 
   static String policy(DeclaredSet set, ModernizeOptions options) {
@@ -112,10 +114,15 @@ public final class ClientAccess {
     if (new Ipv6Options(set.member()).isOn()) {
       text.append("    - ipBlock:\n        cidr: %s\n".formatted(Mesh.PROBES_IPV6));
     }
-    Set<Integer> others = otherPorts(set);
+    List<Port> others = otherPorts(set);
     if (!others.isEmpty()) {
       text.append("  # The ports of the other containers are open for all.\n  - ports:\n");
-      others.forEach(port -> text.append("    - port: %d\n".formatted(port)));
+      for (Port port : others) {
+        text.append("    - port: %d\n".formatted(port.number()));
+        if (!port.isTcp()) {
+          text.append("      protocol: %s\n".formatted(port.protocol()));
+        }
+      }
     }
     return text.toString();
   }

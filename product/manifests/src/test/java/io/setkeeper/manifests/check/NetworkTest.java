@@ -265,11 +265,28 @@ class NetworkTest {
         .startsWith("warning network-policy");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"      - {", "      initContainers:\n      - {restartPolicy: Always, "})
+  void aNewPolicyLeavesAPortForUdpOpenAndARuleForTcpDoesNot(String container) {
+    String text =
+        SET
+            + container
+            + "name: statsd, image: statsd, ports: [{containerPort: 9125, protocol: UDP}]}\n";
+
+    assertThat(ingress(modernized(text, NetworkWish.NONE)).toString())
+        .contains("{\"ports\":[{\"port\":9125,\"protocol\":\"UDP\"}]}");
+    assertThat(check(text + policy("ingress: [" + PLAIN_RULE + ", {ports: [{port: 9125}]}]")))
+        .singleElement()
+        .asString()
+        .contains("it closes port 9125/UDP");
+  }
+
   @Test
   void aPortForUdpNeedsNoRuleForTcp() {
     String text =
         SET
-            + "      - {name: statsd, image: statsd, ports: [{containerPort: 9125, protocol: UDP}]}\n"
+            + "      - {name: statsd, image: statsd, ports: [{containerPort: 9125, protocol:"
+            + " UDP}]}\n"
             + policy("ingress: [" + PLAIN_RULE + ", {ports: [{port: 9125, protocol: UDP}]}]");
 
     assertThat(check(text)).isEmpty();
@@ -316,7 +333,8 @@ class NetworkTest {
         SET
             + namespace(
                 "annotations: {linkerd.io/inject: enabled, config.linkerd.io/opaque-ports:"
-                    + " '25,27000-27100', config.beta.linkerd.io/proxy-enable-native-sidecar: 'true'}")
+                    + " '25,27000-27100', config.beta.linkerd.io/proxy-enable-native-sidecar:"
+                    + " 'true'}")
             + policy("ingress: [" + PLAIN_RULE + "]");
 
     assertThat(check(text)).singleElement().asString().contains("error", "Linkerd", "port 4143");
@@ -327,9 +345,12 @@ class NetworkTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "labels: {istio-injection: enabled} | sidecar.istio.io/nativeSidecar | sidecar.istio.io/inject: 'false'",
-        "labels: {istio.io/rev: stable} | sidecar.istio.io/nativeSidecar | proxy.istio.io/config: 'terminationDrainDuration: 60s'",
-        "annotations: {linkerd.io/inject: enabled} | config.beta.linkerd.io/proxy-enable-native-sidecar | linkerd.io/inject: disabled"
+        "labels: {istio-injection: enabled} | sidecar.istio.io/nativeSidecar |"
+            + " sidecar.istio.io/inject: 'false'",
+        "labels: {istio.io/rev: stable} | sidecar.istio.io/nativeSidecar | proxy.istio.io/config:"
+            + " 'terminationDrainDuration: 60s'",
+        "annotations: {linkerd.io/inject: enabled} |"
+            + " config.beta.linkerd.io/proxy-enable-native-sidecar | linkerd.io/inject: disabled"
       })
   void aProxyThatMayStopBeforeTheHandOverIsNamedWithItsAnnotation(
       String marks, String remedy, String alternative) {
