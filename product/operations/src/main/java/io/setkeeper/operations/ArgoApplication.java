@@ -15,13 +15,18 @@ public final class ArgoApplication {
   /** Argo CD's default before its release 3.0. Charts and people set this label, too. */
   private static final String COMMON_LABEL = "app.kubernetes.io/instance";
 
-  /** The placeholder for a name in a label that an administrator has chosen. */
-  private static final String UNKNOWN = "APPLICATION";
-
   private ArgoApplication() {}
 
-  /** Its name, as {@code argocd} takes it; empty if Argo CD does not manage the object. */
-  public static Optional<String> of(JsonNode object) {
+  /** Whether Argo CD manages the object. */
+  public static boolean manages(JsonNode object) {
+    return isWrittenByArgo(object) || name(object).isPresent();
+  }
+
+  /**
+   * Its name, as {@code argocd} takes it. Empty if there is none, or if it is in a label that an
+   * administrator has chosen.
+   */
+  public static Optional<String> name(JsonNode object) {
     return Fields.optional(object, "metadata", "annotations", ID)
         .map(id -> id.replaceFirst(":.*$", ""))
         .or(() -> Fields.optional(object, "metadata", "labels", OWN_LABEL))
@@ -29,7 +34,6 @@ public final class ArgoApplication {
             () ->
                 Fields.optional(object, "metadata", "labels", COMMON_LABEL)
                     .filter(_ -> isWrittenByArgo(object) || mayBeArgos(object)))
-        .or(() -> Optional.of(UNKNOWN).filter(_ -> isWrittenByArgo(object)))
         // The marks of an application outside Argo CD's own namespace have NAMESPACE_NAME.
         .map(name -> name.replace('_', '/'));
   }

@@ -47,8 +47,10 @@ final class Ownership {
   }
 
   private static Optional<StepReason> argo(JsonNode statefulSet, StepReason request) {
-    return ArgoApplication.of(statefulSet)
-        .map(application -> VolumeReason.KEPT_BY_ARGO.with(application, request));
+    return ArgoApplication.name(statefulSet)
+        .map(application -> VolumeReason.KEPT_BY_ARGO.with(application, request))
+        .or(() -> Optional.of(VolumeReason.KEPT_BY_UNNAMED_ARGO.with(request)))
+        .filter(_ -> ArgoApplication.manages(statefulSet));
   }
 
   private static Optional<StepReason> flux(JsonNode statefulSet, StepReason request) {

@@ -45,6 +45,7 @@ public enum VolumeReason implements StepReason.Code {
   UNKNOWN_CLAIM_TEMPLATE("claim names"),
   OWNED_BY_OPERATOR("kind name"),
   KEPT_BY_ARGO("application request"),
+  KEPT_BY_UNNAMED_ARGO("request"),
   KEPT_BY_FLUX("kind name fluxNamespace request"),
   HAS_FINALIZER("finalizer"),
   CLASS_IS_FIXED("request"),

@@ -35,7 +35,7 @@ final class SecretOwner {
             Fields.objects(secret, "metadata", "ownerReferences").stream()
                 .map(owner -> Json.text(owner, "kind") + " " + Json.text(owner, "name")),
             TRACES.stream().filter(it -> note(secret, it.name()).isPresent()).map(Trace::tool),
-            ArgoApplication.of(secret).map(_ -> "Argo CD").stream(),
+            Stream.of("Argo CD").filter(_ -> ArgoApplication.manages(secret)),
             note(secret, MANAGED_BY).stream())
         .flatMap(found -> found)
         .findFirst();

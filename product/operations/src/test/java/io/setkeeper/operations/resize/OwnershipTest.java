@@ -24,14 +24,20 @@ class OwnershipTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "\"annotations\": {\"argocd.argoproj.io/tracking-id\": \"shop:apps/StatefulSet:a/db\"} | KEPT_BY_ARGO | shop",
+        "\"annotations\": {\"argocd.argoproj.io/tracking-id\": \"shop:apps/StatefulSet:a/db\"} |"
+            + " KEPT_BY_ARGO | shop",
         "\"labels\": {\"app.kubernetes.io/instance\": \"shop\"} | KEPT_BY_ARGO | shop",
-        "\"labels\": {\"app.kubernetes.io/instance\": \"shop\", \"app.kubernetes.io/name\": \"db\", \"app.kubernetes.io/managed-by\": \"Helm\"}, \"managedFields\": [{\"manager\": \"argocd-controller\"}] | KEPT_BY_ARGO | shop",
-        "\"annotations\": {\"argocd.argoproj.io/tracking-id\": \"team_shop:apps/StatefulSet:a/db\"} | KEPT_BY_ARGO | team/shop",
-        "\"labels\": {\"example.org/app\": \"shop\"}, \"managedFields\": [{\"manager\": \"argocd-controller\"}] | KEPT_BY_ARGO | APPLICATION",
+        "\"labels\": {\"app.kubernetes.io/instance\": \"shop\", \"app.kubernetes.io/name\": \"db\","
+            + " \"app.kubernetes.io/managed-by\": \"Helm\"}, \"managedFields\": [{\"manager\":"
+            + " \"argocd-controller\"}] | KEPT_BY_ARGO | shop",
+        "\"annotations\": {\"argocd.argoproj.io/tracking-id\": \"team_shop:apps/StatefulSet:a/db\"}"
+            + " | KEPT_BY_ARGO | team/shop",
         "\"labels\": {\"argocd.argoproj.io/instance\": \"shop\"} | KEPT_BY_ARGO | shop",
-        "\"labels\": {\"kustomize.toolkit.fluxcd.io/name\": \"apps\", \"kustomize.toolkit.fluxcd.io/namespace\": \"flux\"} | KEPT_BY_FLUX | kustomization apps flux",
-        "\"labels\": {\"helm.toolkit.fluxcd.io/name\": \"db\"} | KEPT_BY_FLUX | helmrelease db flux-system"
+        "\"labels\": {\"kustomize.toolkit.fluxcd.io/name\": \"apps\","
+            + " \"kustomize.toolkit.fluxcd.io/namespace\": \"flux\"} | KEPT_BY_FLUX | kustomization"
+            + " apps flux",
+        "\"labels\": {\"helm.toolkit.fluxcd.io/name\": \"db\"} | KEPT_BY_FLUX | helmrelease db"
+            + " flux-system"
       })
   void aToolThatFollowsGitHasToBeSuspendedFirst(String metadata, VolumeReason code, String facts) {
     assertThat(obstacles(metadata, false))
@@ -43,10 +49,22 @@ class OwnershipTest {
   }
 
   @Test
+  void anApplicationThatNoKnownLabelNamesGetsNoName() {
+    String metadata =
+        "\"labels\": {\"example.org/app\": \"shop\"}, \"managedFields\": [{\"manager\":"
+            + " \"argocd-controller\"}]";
+
+    assertThat(obstacles(metadata, false))
+        .containsExactly(VolumeReason.KEPT_BY_UNNAMED_ARGO.with(AnySet.REQUEST));
+    assertThat(obstacles(metadata, true)).isEmpty();
+  }
+
+  @Test
   void fluxSaysItselfThatItLeavesAnObjectAlone() {
     assertThat(
             obstacles(
-                "\"labels\": {\"kustomize.toolkit.fluxcd.io/name\": \"apps\"}, \"annotations\": {\"kustomize.toolkit.fluxcd.io/reconcile\": \"disabled\"}",
+                "\"labels\": {\"kustomize.toolkit.fluxcd.io/name\": \"apps\"}, \"annotations\":"
+                    + " {\"kustomize.toolkit.fluxcd.io/reconcile\": \"disabled\"}",
                 false))
         .isEmpty();
   }
@@ -55,7 +73,8 @@ class OwnershipTest {
   void anOperatorsStatefulSetIsLeftToIt() {
     assertThat(
             obstacles(
-                "\"ownerReferences\": [{\"kind\": \"Mongo\", \"name\": \"m\", \"controller\": true}]",
+                "\"ownerReferences\": [{\"kind\": \"Mongo\", \"name\": \"m\", \"controller\":"
+                    + " true}]",
                 true))
         .containsExactly(VolumeReason.OWNED_BY_OPERATOR.with("Mongo", "m"));
   }
