@@ -35,6 +35,14 @@ final class BackupFirstOption {
   @Option(names = "--no-backup-first", description = "Does not offer a backup before the upgrade.")
   private boolean declined;
 
+  /** Refuses options that contradict each other. */
+  void check() {
+    if (wanted && declined) {
+      throw new Refusal(
+          "--backup-first can't be combined with --no-backup-first", "Give one of them");
+    }
+  }
+
   /**
    * Makes the backup if the user wants it. A dry run only says so.
    *
@@ -42,10 +50,6 @@ final class BackupFirstOption {
    */
   void before(SetOption.Opened opened, boolean isDryRun, boolean offers)
       throws InterruptedException {
-    if (wanted && declined) {
-      throw new Refusal(
-          "--backup-first can't be combined with --no-backup-first", "Give one of them");
-    }
     if (wanted && isDryRun) {
       streams.println("First: make a copy, and prove it");
     } else if (wanted || (offers && !declined && isAccepted(opened, isDryRun))) {

@@ -68,7 +68,8 @@ final class UpgradeVerb implements Callable<Integer> {
       names = "--mongod",
       paramLabel = "PATH",
       description =
-          "In a sandbox: the mongod of that release. By default, it is downloaded from MongoDB or conda-forge.")
+          "In a sandbox: the mongod of that release. By default, it is downloaded from MongoDB or"
+              + " conda-forge.")
   private Optional<String> mongod = Optional.empty();
 
   @Mixin private BackupFirstOption backupFirst = new BackupFirstOption();
@@ -87,6 +88,7 @@ final class UpgradeVerb implements Callable<Integer> {
     if (!via.isEmpty() && to.isEmpty()) {
       throw new Refusal("--via needs --to", "Name the last release, or leave --via out");
     }
+    backupFirst.check();
     Optional<UpgradeTarget> target = to.map(this::target);
     target.ifPresent(UpgradeVerb::checkImages);
     return steps.runAfter(

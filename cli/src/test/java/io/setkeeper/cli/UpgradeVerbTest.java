@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,5 +31,27 @@ class UpgradeVerbTest {
 
     assertThat(exitCode).isEqualTo(ExitCode.WRONG);
     assertThat(printed.toString()).contains(message);
+  }
+
+  @Test
+  void bothAnswersToTheOfferOfABackupAreRefusedBeforeTheSetIsRead(@TempDir Path folder) {
+    StringWriter printed = new StringWriter();
+    PrintWriter out = new PrintWriter(printed, true);
+
+    int exitCode =
+        Main.run(
+            new String[] {
+              "upgrade",
+              "--finish",
+              "--backup-first",
+              "--no-backup-first",
+              "--state",
+              folder.toString()
+            },
+            out,
+            out);
+
+    assertThat(exitCode).isEqualTo(ExitCode.WRONG);
+    assertThat(printed.toString()).contains("can't be combined with --no-backup-first");
   }
 }
