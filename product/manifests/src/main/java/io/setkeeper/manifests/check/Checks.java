@@ -2,7 +2,6 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.manifests.model.DeclaredSet;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -82,13 +81,38 @@ public final class Checks {
   public static List<Finding> run(Scope scope) {
     Scope seen = new Scope(scope.objects().withVariables(), scope.complete(), scope.kubernetes());
     UnmanagedSets unmanaged = new UnmanagedSets(seen.objects());
-    Set<Finding> asWritten = new HashSet<>(ofSets(scope.objects().sets(), scope).toList());
+    List<DeclaredSet> sets =
+        seen.objects().sets().filter(set -> !unmanaged.covers(set.item())).toList();
     return sorted(
         scope,
         Stream.concat(
             unmanaged.findings().stream(),
-            ofSets(seen.objects().sets().filter(set -> !unmanaged.covers(set.item())), seen)
-                .map(finding -> asWritten.contains(finding) ? finding : byHand(finding))));
+            sets.stream()
+                .flatMap(set -> ALL.stream().flatMap(check -> findings(check, set, seen, scope)))));
+  }
+
+  /** A check runs again, on the set as it is written, only if it recommends {@code modernize}. */
+  private static Stream<Finding> findings(Check check, DeclaredSet set, Scope seen, Scope written) {
+    return check
+        .findings(set, seen)
+        .map(
+            it ->
+                recommendsModernize(it) && asWritten(check, set, written).noneMatch(it::equals)
+                    ? byHand(it)
+                    : it);
+  }
+
+  private static boolean recommendsModernize(Finding finding) {
+    return finding.remedy().contains("setkeeper modernize")
+        && !finding.check().equals("no-sidecar");
+  }
+
+  private static Stream<Finding> asWritten(Check check, DeclaredSet set, Scope written) {
+    return written
+        .objects()
+        .sets()
+        .filter(it -> it.name().equals(set.name()))
+        .flatMap(it -> check.findings(it, written));
   }
 
   private static Stream<Finding> ofSets(Stream<DeclaredSet> sets, Scope scope) {
@@ -109,15 +133,13 @@ public final class Checks {
 
   /** A fault in a variable from a ConfigMap or a Secret, which {@code modernize} does not edit. */
   private static Finding byHand(Finding finding) {
-    return finding.remedy().contains("setkeeper modernize") && !finding.check().equals("no-sidecar")
-        ? new Finding(
-            finding.check(),
-            finding.severity(),
-            finding.file(),
-            finding.object(),
-            finding.problem(),
-            "Correct it in the ConfigMap or Secret from which the container takes its variables")
-        : finding;
+    return new Finding(
+        finding.check(),
+        finding.severity(),
+        finding.file(),
+        finding.object(),
+        finding.problem(),
+        "Correct it in the ConfigMap or Secret from which the container takes its variables");
   }
 
   /**
