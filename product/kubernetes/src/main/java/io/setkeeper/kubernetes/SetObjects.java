@@ -1,16 +1,15 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** A StatefulSet and its pods, read once with the sidecar's rights. */
-public record SetObjects(JsonNode statefulSet, List<ObjectNode> pods) {
+public record SetObjects(StatefulSetObject statefulSet, List<PodObject> pods) {
   /**
    * Reads them; empty if the StatefulSet does not exist.
    *
@@ -20,20 +19,16 @@ public record SetObjects(JsonNode statefulSet, List<ObjectNode> pods) {
       throws IOException {
     NamespacedApi api = new NamespacedApi(client, namespace);
     try {
-      Optional<ObjectNode> set = api.get(Kind.STATEFUL_SET, name);
+      Optional<StatefulSetObject> set =
+          api.get(Kind.STATEFUL_SET, name).map(StatefulSetObject::new);
       if (set.isEmpty()) {
         return Optional.empty();
       }
-      Selection pods =
-          Selection.pods(name, Fields.strings(set.get(), "spec", "selector", "matchLabels"));
-      return Optional.of(new SetObjects(set.get(), api.list(pods)));
+      Selection pods = Selection.pods(name, set.get().selector());
+      return Optional.of(
+          new SetObjects(set.get(), api.list(pods).stream().map(PodObject::new).toList()));
     } catch (ApiFailure e) {
       throw new IOException(e.words(), e);
     }
-  }
-
-  /** The number of pods that the StatefulSet asks for. */
-  public int replicas() {
-    return Fields.number(statefulSet, 1, "spec", "replicas");
   }
 }

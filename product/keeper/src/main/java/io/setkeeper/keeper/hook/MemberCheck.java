@@ -1,15 +1,11 @@
 package io.setkeeper.keeper.hook;
 
 import io.setkeeper.kubernetes.SetObjects;
-import io.setkeeper.manifests.json.Fields;
-import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tools.jackson.databind.JsonNode;
 
 /**
  * What {@code helm test} asks of a set: each pod is ready, has the newest template and can be
@@ -23,26 +19,24 @@ record MemberCheck(SetObjects set, String domain, Predicate<String> answers) {
   /** A sentence for each fault; empty if the set works. */
   List<String> faults() {
     List<String> faults = new ArrayList<>();
-    for (int ordinal = 0; ordinal < set.replicas(); ordinal++) {
-      fault(Json.name(set.statefulSet()) + "-" + ordinal).ifPresent(faults::add);
+    for (int ordinal = 0; ordinal < set.statefulSet().replicas(); ordinal++) {
+      fault(set.statefulSet().name() + "-" + ordinal).ifPresent(faults::add);
     }
-    if (set.pods().stream()
-        .noneMatch(pod -> "primary".equals(Meta.labels(pod).get(SidecarContract.ROLE)))) {
+    if (set.pods().stream().noneMatch(pod -> "primary".equals(pod.label(SidecarContract.ROLE)))) {
       faults.add("No pod is the primary.");
     }
     return faults;
   }
 
   private Optional<String> fault(String name) {
-    var pod = set.pods().stream().filter(it -> Json.name(it).equals(name)).findFirst();
+    var pod = set.pods().stream().filter(it -> it.name().equals(name)).findFirst();
     if (pod.isEmpty()) {
       return Optional.of("The pod %s does not exist.".formatted(name));
     }
-    if (!isReady(pod.get())) {
+    if (pod.get().isTerminating() || !pod.get().isReady()) {
       return Optional.of("The pod %s is not ready.".formatted(name));
     }
-    if (!Json.text(pod.get(), "metadata", "labels", "controller-revision-hash")
-        .equals(Json.text(set.statefulSet(), "status", "updateRevision"))) {
+    if (!pod.get().revision().equals(set.statefulSet().updateRevision())) {
       return Optional.of("The rollout has not replaced the pod %s.".formatted(name));
     }
     String host = name + "." + domain;
@@ -51,14 +45,5 @@ record MemberCheck(SetObjects set, String domain, Predicate<String> answers) {
         : Optional.of(
             "%s accepts no connection: check clusterDomain and the NetworkPolicies."
                 .formatted(host));
-  }
-
-  private static boolean isReady(JsonNode pod) {
-    return !Json.terminating(pod)
-        && Fields.objects(pod, "status", "conditions").stream()
-            .anyMatch(
-                it ->
-                    Json.text(it, "type").equals("Ready")
-                        && Json.text(it, "status").equals("True"));
   }
 }

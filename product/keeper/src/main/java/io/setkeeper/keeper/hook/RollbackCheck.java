@@ -1,13 +1,11 @@
 package io.setkeeper.keeper.hook;
 
 import io.setkeeper.kubernetes.SetObjects;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.Mongod;
-import io.setkeeper.manifests.template.PodTemplate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,12 +26,12 @@ record RollbackCheck(SetObjects set, Revision revision) {
   /** A sentence for each reason; empty if the rollback may go on. */
   List<String> objections() {
     List<String> objections = new ArrayList<>();
-    if (revision.replicas() < set.replicas()) {
+    if (revision.replicas() < set.statefulSet().replicas()) {
       objections.add(
           "It would remove members: the set has %d, and the revision %d."
-              .formatted(set.replicas(), revision.replicas()));
+              .formatted(set.statefulSet().replicas(), revision.replicas()));
     }
-    Optional<Mongod> present = mongod(Json.at(set.statefulSet(), "spec", "template"));
+    Optional<Mongod> present = ofTemplate();
     present
         .filter(_ -> !isAnywhere(this::hasRelease))
         .map(it -> it.container().image())
@@ -52,7 +50,7 @@ record RollbackCheck(SetObjects set, Revision revision) {
     if (present.isPresent() && !isAnywhere(it -> it.demandsLogin() == revision.login())) {
       objections.add("It would switch the login %s.".formatted(revision.login() ? "on" : "off"));
     }
-    Fields.objects(set.statefulSet(), "spec", "volumeClaimTemplates").stream()
+    set.statefulSet().claimTemplates().stream()
         .limit(1)
         .flatMap(claim -> volumes(claim).stream())
         .forEach(objections::add);
@@ -87,24 +85,26 @@ record RollbackCheck(SetObjects set, Revision revision) {
 
   /** Whether the pod template or one of the pods has such a mongod. */
   private boolean isAnywhere(Predicate<Mongod> wanted) {
-    return mongod(Json.at(set.statefulSet(), "spec", "template")).filter(wanted).isPresent()
-        || set.pods().stream().anyMatch(pod -> mongod(pod).filter(wanted).isPresent());
+    return ofTemplate().filter(wanted).isPresent()
+        || set.pods().stream()
+            .anyMatch(pod -> pod.template(ConfigMaps.NONE).member().filter(wanted).isPresent());
   }
 
-  private static Optional<Mongod> mongod(JsonNode pod) {
-    return new PodTemplate(Json.at(pod, "spec"), ConfigMaps.NONE).member();
+  private Optional<Mongod> ofTemplate() {
+    return set.statefulSet().template(ConfigMaps.NONE).member();
   }
 
   /** The message that refuses the rollback. It is one line, because Helm 4 escapes line breaks. */
   String refusal(List<String> objections) {
     return """
-        The rollback was refused, and the StatefulSet %1$s/%2$s is unchanged. %4$s \
-        Upgrade with the values that you want instead, or add --no-hooks to roll back all the same. \
-        Helm takes no upgrade until you delete its record of this rollback: \
-        kubectl delete secret -n %1$s -l owner=helm,name=%3$s,status=pending-rollback"""
+    The rollback was refused, and the StatefulSet %1$s/%2$s is unchanged. %4$s \
+    Upgrade with the values that you want instead, or add --no-hooks to roll back all the same. \
+    Helm takes no upgrade until you delete its record of this rollback: \
+    kubectl delete secret -n %1$s -l owner=helm,name=%3$s,status=pending-rollback\
+    """
         .formatted(
-            Json.namespace(set.statefulSet()),
-            Json.name(set.statefulSet()),
+            Json.namespace(set.statefulSet().tree()),
+            set.statefulSet().name(),
             revision.release(),
             String.join(" ", objections));
   }

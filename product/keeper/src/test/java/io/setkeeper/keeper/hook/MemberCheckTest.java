@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.kubernetes.SetObjects;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +24,9 @@ class MemberCheckTest {
       """;
 
   private static List<String> faults(String pod, String domain) {
-    SetObjects set = new SetObjects(Json.parse(SET), List.of(Json.parse(pod)));
+    SetObjects set =
+        new SetObjects(
+            new StatefulSetObject(Json.parse(SET)), List.of(new PodObject(Json.parse(pod))));
     return new MemberCheck(set, domain, "db-0.db.shop"::equals).faults();
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.kubernetes.SetObjects;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,9 @@ class RollbackCheckTest {
 
   private static RollbackCheck check(String revision, String... pods) {
     return new RollbackCheck(
-        new SetObjects(Json.parse(SET), Stream.of(pods).map(Json::parse).toList()),
+        new SetObjects(
+            new StatefulSetObject(Json.parse(SET)),
+            Stream.of(pods).map(Json::parse).map(PodObject::new).toList()),
         Revision.parse(revision));
   }
 
