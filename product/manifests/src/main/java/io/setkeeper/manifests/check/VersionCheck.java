@@ -2,6 +2,7 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.KnownImages;
 import java.util.stream.Stream;
@@ -39,7 +40,7 @@ final class VersionCheck implements Check {
   }
 
   private static boolean hasNumber(String image) {
-    return ImageVersion.tag(image).matches("v?\\d.*");
+    return ImageName.tag(image).matches("v?\\d.*");
   }
 
   private static Stream<Finding> version(DeclaredSet set, String image, MongoVersion version) {

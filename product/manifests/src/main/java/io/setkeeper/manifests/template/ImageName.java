@@ -14,16 +14,28 @@ public final class ImageName {
    * removed.
    */
   public static String repository(String image) {
-    String name = image.replaceFirst("@.*$", "");
-    // A colon after the last slash starts a tag. A colon before it belongs to a registry's port.
-    int colon = name.lastIndexOf(':');
-    name = colon > name.lastIndexOf('/') ? name.substring(0, colon) : name;
+    String name = untagged(image);
     for (String prefix : DOCKER_HUB) {
       if (name.startsWith(prefix)) {
         return name.substring(prefix.length());
       }
     }
     return name.startsWith("library/") ? name.substring("library/".length()) : name;
+  }
+
+  /** The name as it is written, without tag and digest. */
+  public static String untagged(String image) {
+    // A colon after the last slash starts a tag. A colon before it belongs to a registry's port.
+    return withoutDigest(image).replaceFirst(":[^/:]*$", "");
+  }
+
+  /** The tag; an empty text if there is none. */
+  public static String tag(String image) {
+    return withoutDigest(image).substring(untagged(image).length()).replaceFirst("^:", "");
+  }
+
+  private static String withoutDigest(String image) {
+    return image.replaceFirst("@.*$", "");
   }
 
   /** The last segment of the repository. */

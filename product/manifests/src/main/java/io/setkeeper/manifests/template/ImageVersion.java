@@ -34,7 +34,7 @@ public final class ImageVersion {
 
   /** The release that an image's tag names, provided that its numbers are MongoDB's. */
   public static Optional<MongoVersion> inTag(String image) {
-    Matcher tag = TAG.matcher(tag(image));
+    Matcher tag = TAG.matcher(ImageName.tag(image));
     if (!tag.matches() || Integer.parseInt(tag.group(1)) < FIRST_MAJOR) {
       return Optional.empty();
     }
@@ -53,19 +53,12 @@ public final class ImageVersion {
     if (image.contains("@")) {
       return false;
     }
-    Matcher tag = TAG.matcher(tag(image));
+    Matcher tag = TAG.matcher(ImageName.tag(image));
     return tag.matches()
         ? hasMongoVersions(image)
             && tag.group(2) == null
             && Integer.parseInt(tag.group(1)) >= FIRST_WITH_MINORS
-        : WORD.matcher(tag(image)).matches();
-  }
-
-  /** An image's tag; an empty text if it has none. */
-  public static String tag(String image) {
-    String name = image.replaceFirst("@.*$", "");
-    int colon = name.lastIndexOf(':');
-    return colon > name.lastIndexOf('/') ? name.substring(colon + 1) : "";
+        : WORD.matcher(ImageName.tag(image)).matches();
   }
 
   /** The stand-in's tag is the version of Setkeeper. */

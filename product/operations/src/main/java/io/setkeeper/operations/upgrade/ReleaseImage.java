@@ -43,13 +43,12 @@ final class ReleaseImage {
    * @param version a series such as {@code 8.0}, or one version of it
    */
   static String like(String present, String version) {
-    Matcher tag = TAG.matcher(ImageVersion.tag(present));
+    Matcher tag = TAG.matcher(ImageName.tag(present));
     boolean hasVersion =
         tag.matches() && (ImageVersion.inTag(present).isPresent() || ImageVersion.floats(present));
     String prefix = hasVersion ? tag.group(1) : "";
     String suffix = hasVersion ? Optional.ofNullable(tag.group(2)).orElse("") : "";
-    String repository = present.replaceFirst("@.*$", "").replaceFirst(":[^/:]*$", "");
-    return repository + ":" + prefix + version + variant(present, suffix, version);
+    return ImageName.untagged(present) + ":" + prefix + version + variant(present, suffix, version);
   }
 
   /** Whether the repository is known to have MongoDB's versions as tags, or its tag shows that. */
