@@ -107,8 +107,11 @@ record CopyAttempt(
 
   private OpTime locked(HostPort primary, LockWatch watch, LockedWork work)
       throws InterruptedException {
-    Supplier<Optional<String>> objection =
-        () -> role.mayBeLocked() ? watch.objection() : Optional.of(MemberLock.MEMBER_NEEDED);
+    Supplier<Optional<MemberLock.Cause>> objection =
+        () ->
+            role.mayBeLocked()
+                ? watch.objection().map(why -> new MemberLock.Cause(why, false))
+                : Optional.of(MemberLock.MEMBER_NEEDED);
     try (MemberLock lock =
         new MemberLock(settings.mongod(), settings.access(), primary, objection)) {
       OpTime at = OplogTail.newestHere(mongod);
@@ -122,11 +125,11 @@ record CopyAttempt(
         }
       }
       if (!lock.release() || !all) {
-        if (lock.wasNeeded()) {
+        if (lock.cause().isNeeded()) {
           retries.interrupted();
         }
         throw new BackupFailure(
-            "the mongod was unlocked before the copy was complete: " + lock.cause());
+            "the mongod was unlocked before the copy was complete: " + lock.cause().words());
       }
       return at;
     }

@@ -25,11 +25,18 @@ final class MemberLock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLock.class);
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  /** The cause of an early end while another member is out of service. */
-  static final String MEMBER_NEEDED = "the set can't do without this member now";
+  /**
+   * The cause of an early end.
+   *
+   * @param isNeeded whether the set needs this member, which says nothing against the copy
+   */
+  record Cause(String words, boolean isNeeded) {}
 
-  private static final String VOTE_NEEDED =
-      "the primary is gone, and the election needs this member's vote";
+  /** The cause while another member is out of service. */
+  static final Cause MEMBER_NEEDED = new Cause("the set can't do without this member now", true);
+
+  private static final Cause VOTE_NEEDED =
+      new Cause("the primary is gone, and the election needs this member's vote", true);
 
   private final MongoClient client;
   private final BackupLock lock;
@@ -37,7 +44,7 @@ final class MemberLock implements AutoCloseable {
   private final Thread watch;
   private boolean held = true;
   private volatile boolean lost;
-  private volatile String cause = "somebody else has unlocked it";
+  private volatile Cause cause = new Cause("somebody else has unlocked it", false);
 
   /**
    * Locks the mongod.
@@ -48,10 +55,7 @@ final class MemberLock implements AutoCloseable {
    * @throws MongoException if the mongod can't be locked
    */
   MemberLock(
-      HostPort mongod,
-      MongodAccess access,
-      HostPort primary,
-      Supplier<Optional<String>> objection) {
+      HostPort mongod, MongodAccess access, HostPort primary, Supplier<Optional<Cause>> objection) {
     this.client =
         DirectClient.open(mongod, access.onLoopback(), BackupLock.HOLDER, Agent.CLIENT_TIMEOUT);
     this.lock =
@@ -77,7 +81,7 @@ final class MemberLock implements AutoCloseable {
     }
   }
 
-  private void watch(Supplier<Optional<String>> objection) {
+  private void watch(Supplier<Optional<Cause>> objection) {
     try {
       while (isHeld()) {
         (lost ? Optional.of(cause) : objection.get()).ifPresent(this::giveUp);
@@ -88,13 +92,13 @@ final class MemberLock implements AutoCloseable {
     }
   }
 
-  private synchronized void giveUp(String why) {
+  private synchronized void giveUp(Cause why) {
     if (held) {
       cause = why;
       lost = true;
       try {
         var _ = release();
-        LOG.warn("Unlocked before the copy was complete: {}", why);
+        LOG.warn("Unlocked before the copy was complete: {}", why.words());
       } catch (MongoException e) {
         LOG.warn("The mongod can't be unlocked yet: {}", e.getMessage());
       }
@@ -110,13 +114,8 @@ final class MemberLock implements AutoCloseable {
     return !lost;
   }
 
-  /** Whether the lock has ended early because the set needed this member. */
-  boolean wasNeeded() {
-    return cause.equals(MEMBER_NEEDED) || cause.equals(VOTE_NEEDED);
-  }
-
   /** Why the lock has ended early, if it has. */
-  String cause() {
+  Cause cause() {
     return cause;
   }
 
