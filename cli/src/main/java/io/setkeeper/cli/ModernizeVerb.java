@@ -250,24 +250,20 @@ final class ModernizeVerb implements Callable<Integer> {
             : Optional.empty();
     String sidecar = image.orElseGet(() -> "setkeeper/keeper:" + Dist.ofProcess().version());
     return new ModernizeOptions(
-            sidecar,
-            image.isPresent(),
-            kubernetes.map(KubernetesVersion::parse).or(() -> cluster.map(ClusterFacts::version)),
-            storageClass,
-            namespace
-                .or(() -> cluster.map(ClusterFacts::namespace))
-                .orElse(Manifests.DEFAULT_NAMESPACE),
-            backup.map(
-                repository ->
-                    new BackupWish(
-                        repository,
-                        newPassword(),
-                        Dist.ofProcess().version(),
-                        keep.value(),
-                        backupCa)),
-            snapshotClass,
-            backupImage)
-        .with(network.wish(cluster));
+        sidecar,
+        image.isPresent(),
+        kubernetes.map(KubernetesVersion::parse).or(() -> cluster.map(ClusterFacts::version)),
+        storageClass,
+        namespace
+            .or(() -> cluster.map(ClusterFacts::namespace))
+            .orElse(Manifests.DEFAULT_NAMESPACE),
+        backup.map(
+            repository ->
+                new BackupWish(
+                    repository, newPassword(), Dist.ofProcess().version(), keep.value(), backupCa)),
+        snapshotClass,
+        backupImage,
+        network.wish(cluster));
   }
 
   private static String newPassword() {

@@ -27,81 +27,23 @@ public record ModernizeOptions(
     Optional<String> snapshotClass,
     Optional<String> backupImage,
     NetworkWish network) {
-  /** The options without a wish for the network. */
-  public ModernizeOptions(
-      String image,
-      boolean imageGiven,
-      Optional<KubernetesVersion> kubernetes,
-      Optional<String> storageClass,
-      String namespace,
-      Optional<BackupWish> backup,
-      Optional<String> snapshotClass,
-      Optional<String> backupImage) {
-    this(
-        image,
-        imageGiven,
-        kubernetes,
-        storageClass,
-        namespace,
-        backup,
-        snapshotClass,
-        backupImage,
-        NetworkWish.NONE);
-  }
-
-  /** The options without an image for the backup process. */
-  public ModernizeOptions(
-      String image,
-      boolean imageGiven,
-      Optional<KubernetesVersion> kubernetes,
-      Optional<String> storageClass,
-      String namespace,
-      Optional<BackupWish> backup,
-      Optional<String> snapshotClass) {
-    this(
-        image,
-        imageGiven,
-        kubernetes,
-        storageClass,
-        namespace,
-        backup,
-        snapshotClass,
-        Optional.empty());
-  }
-
-  /** The options without snapshots. */
-  public ModernizeOptions(
-      String image,
-      boolean imageGiven,
-      Optional<KubernetesVersion> kubernetes,
-      Optional<String> storageClass,
-      String namespace,
-      Optional<BackupWish> backup) {
-    this(image, imageGiven, kubernetes, storageClass, namespace, backup, Optional.empty());
-  }
-
-  /** The options without backups. */
+  /** The options without backups, and without a wish for the network. */
   public ModernizeOptions(
       String image,
       boolean imageGiven,
       Optional<KubernetesVersion> kubernetes,
       Optional<String> storageClass,
       String namespace) {
-    this(image, imageGiven, kubernetes, storageClass, namespace, Optional.empty());
-  }
-
-  /** The same options with a wish for the network. */
-  public ModernizeOptions with(NetworkWish wish) {
-    return new ModernizeOptions(
+    this(
         image,
         imageGiven,
         kubernetes,
         storageClass,
         namespace,
-        backup,
-        snapshotClass,
-        backupImage,
-        wish);
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        NetworkWish.NONE);
   }
 
   /** Whether the target version is known, and is that one or a later one. */

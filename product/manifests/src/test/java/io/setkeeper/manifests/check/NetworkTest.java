@@ -83,8 +83,16 @@ class NetworkTest {
   private static Result modernize(String text, NetworkWish wish) {
     ModernizeOptions options =
         new ModernizeOptions(
-            "setkeeper/keeper:1.0", false, Optional.empty(), Optional.empty(), "default");
-    return Modernizer.modernize(List.of(new Source("db.yaml", text)), options.with(wish));
+            "setkeeper/keeper:1.0",
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            "default",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            wish);
+    return Modernizer.modernize(List.of(new Source("db.yaml", text)), options);
   }
 
   private static String modernized(String text, NetworkWish wish) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.NetworkWish;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,9 @@ class BackupSnapshotsTest {
         Optional.empty(),
         other.namespace(),
         other.backup(),
-        Optional.of(snapshotClass));
+        Optional.of(snapshotClass),
+        Optional.empty(),
+        NetworkWish.NONE);
   }
 
   private static String text(Result result) {
