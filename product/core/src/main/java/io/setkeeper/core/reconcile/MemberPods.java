@@ -1,6 +1,5 @@
 package io.setkeeper.core.reconcile;
 
-import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -31,7 +30,7 @@ final class MemberPods {
             () ->
                 snapshot.pods().stream()
                     .filter(pod -> snapshot.mongod(pod.name()) instanceof Mongod.Unknown)
-                    .filter(pod -> isAt(pod, member.host()))
+                    .filter(pod -> pod.isAt(member.host()))
                     .findFirst());
   }
 
@@ -50,10 +49,6 @@ final class MemberPods {
     return snapshot.statefulSet() instanceof StatefulSetView.Known set
         && MemberNames.ordinal(snapshot, set, member.host()).stream()
             .anyMatch(ordinal -> snapshot.pod(ordinal).isEmpty());
-  }
-
-  private static boolean isAt(Pod pod, HostPort host) {
-    return pod.host().port() == host.port() && pod.address().filter(host::hasAddress).isPresent();
   }
 
   private static Predicate<Mongod.InSet> is(Member member) {

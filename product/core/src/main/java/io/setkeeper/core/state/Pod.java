@@ -130,4 +130,9 @@ public record Pod(
   public boolean terminating() {
     return grace.isPresent();
   }
+
+  /** Whether a host names this pod's mongod by its IP address. */
+  public boolean isAt(HostPort other) {
+    return host.port() == other.port() && address.filter(other::hasAddress).isPresent();
+  }
 }

@@ -100,12 +100,7 @@ public record SetExplanation(
     HostPort host = member.host();
     return snapshot()
         .pod(host)
-        .or(
-            () ->
-                snapshot().pods().stream()
-                    .filter(pod -> pod.host().port() == host.port())
-                    .filter(pod -> pod.address().filter(host::hasAddress).isPresent())
-                    .findFirst());
+        .or(() -> snapshot().pods().stream().filter(pod -> pod.isAt(host)).findFirst());
   }
 
   /** Whether a member is named by its pod's address, which ends with the pod. */
