@@ -27,19 +27,16 @@ final class UpLogin {
   private UpLogin() {}
 
   /**
-   * Checks a set whose mongods require a login, before it is created.
+   * Checks a set whose mongods require a login, before it is created. An existing set is not
+   * refused, because only a running sandbox lets its owner correct it.
    *
    * @throws Refusal if its sidecar or this command would have none
    */
   static void check(SetManifest set, Kube kube) {
-    PodTemplate template =
-        set.existing(kube).map(it -> MongoSet.template(kube, it)).orElseGet(set::template);
-    if (template
-        .member()
-        .filter(it -> it.demandsLogin() && !it.has("--transitionToAuth"))
-        .isEmpty()) {
+    if (set.mongod().has("--transitionToAuth") || set.existing(kube).isPresent()) {
       return;
     }
+    PodTemplate template = set.template();
     ContainerVariables.Sources sources =
         (kind, name) -> kube.find(set.ref(kind, name)).or(() -> set.find(kind, name));
     template.sidecars().stream()
