@@ -60,6 +60,7 @@ public final class JavaRuntime {
   /** Creates a runtime with the modules that these jars need. */
   public static void linkFor(List<Path> jars, Path folder) throws IOException {
     linkFor(new OwnMachine(), jars, folder);
+    SecurityProviders.dropMissing(folder);
   }
 
   /** Creates a machine's runtime with the modules that these jars need. */
