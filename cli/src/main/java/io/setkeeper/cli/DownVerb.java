@@ -28,12 +28,18 @@ final class DownVerb implements Runnable {
   public void run() {
     StateFolder folder = state.folder();
     Optional<ServerProcess> running = ServerProcess.find(folder);
-    running.ifPresent(ServerProcess::stop);
     boolean kept = SandboxFolder.isSandbox(folder);
+    if (volumes && kept) {
+      running.ifPresentOrElse(ServerProcess::discard, () -> SandboxFolder.discard(folder));
+      streams.println(
+          "The sandbox in %s is stopped and its volumes are deleted.".formatted(folder.path()));
+      return;
+    }
+    running.ifPresent(ServerProcess::stop);
     if (kept) {
       SandboxFolder.stopLeftovers(folder);
     }
-    if (running.isEmpty() && !(volumes && kept)) {
+    if (running.isEmpty()) {
       throw new Refusal(
           "No sandbox is running in " + folder.path(),
           kept
@@ -42,11 +48,8 @@ final class DownVerb implements Runnable {
               : "Name another sandbox: --state DIR");
     }
     if (volumes) {
-      SandboxFolder.delete(folder);
-      streams.println(
-          "The sandbox in %s is stopped and its volumes are deleted.".formatted(folder.path()));
-    } else {
-      streams.println("The sandbox is stopped; its data stays in %s.".formatted(folder.path()));
+      throw SandboxFolder.notOne(folder);
     }
+    streams.println("The sandbox is stopped; its data stays in %s.".formatted(folder.path()));
   }
 }

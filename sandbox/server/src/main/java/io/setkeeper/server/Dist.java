@@ -40,6 +40,15 @@ public record Dist(Path root, Optional<Path> training) {
       this.jar = jar;
     }
 
+    /** Whether a process runs this program's jar, of whichever build. */
+    boolean runsIn(ProcessHandle process) {
+      return process
+          .info()
+          .commandLine()
+          .filter(it -> it.contains("/lib/" + jar + "-"))
+          .isPresent();
+    }
+
     /** The program's name in the folders {@code jvm} and {@code aot}. */
     public String label() {
       return name().toLowerCase(java.util.Locale.ROOT);

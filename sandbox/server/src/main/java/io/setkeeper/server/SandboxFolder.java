@@ -7,6 +7,7 @@ import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** What can be done with the folder of a sandbox whose server does not run. */
 public final class SandboxFolder {
@@ -25,8 +26,12 @@ public final class SandboxFolder {
    * open.
    */
   public static void stopLeftovers(StateFolder folder) {
+    endLeftovers(folder, Sandbox::endLeftovers);
+  }
+
+  private static void endLeftovers(StateFolder folder, Consumer<Path> end) {
     try {
-      Sandbox.endLeftovers(folder.path());
+      end.accept(folder.path());
     } catch (SandboxException e) {
       throw new Refusal(
           "The sandbox can't be stopped: " + e.getMessage(), "See its log: " + folder.serverLog());
@@ -41,17 +46,21 @@ public final class SandboxFolder {
    */
   public static void delete(StateFolder state) {
     if (!isSandbox(state)) {
-      throw new Refusal(
-          state.path() + " does not look like a sandbox's folder, so it is not deleted",
-          "Delete it by hand");
+      throw notOne(state);
     }
     deleteOwn(state);
   }
 
+  /** The refusal to delete a folder that is not a sandbox's. */
+  public static Refusal notOne(StateFolder state) {
+    return new Refusal(
+        state.path() + " does not look like a sandbox's folder, so it is not deleted",
+        "Delete it by hand");
+  }
+
   /** Kills what a killed server has left running, and deletes the folder. */
-  static void discard(StateFolder folder) {
-    Sandbox.killLeftovers(folder.path());
-    endGluster(folder);
+  public static void discard(StateFolder folder) {
+    endLeftovers(folder, Sandbox::killLeftovers);
     deleteOwn(folder);
   }
 

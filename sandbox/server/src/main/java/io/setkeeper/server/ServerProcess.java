@@ -3,6 +3,7 @@ package io.setkeeper.server;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.mongod.MongodProgram;
 import io.setkeeper.system.Poll;
+import io.setkeeper.system.ProcessEnd;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -18,9 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -220,13 +218,20 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
     return "The sandbox's server exited at once";
   }
 
-  /** Kills the server and every pod, and deletes the data. */
+  /**
+   * Ends the server and every pod, and deletes the data. Nobody reads that data again, so they are
+   * killed. Only backups get a graceful end, because their repository outlives the sandbox.
+   */
   public void discard() {
     // The user's command may have deleted the folder, and with it the list of these processes.
     List<ProcessHandle> containers = process.descendants().toList();
+    if (containers.stream().anyMatch(Dist.Program.BACKUP::runsIn)) {
+      process.destroy();
+      var _ = ProcessEnd.await(List.of(process), STOP_TIMEOUT);
+    }
     process.destroyForcibly();
-    process.onExit().join();
     try {
+      awaitEnd();
       if (Files.exists(state.path())) {
         SandboxFolder.discard(state);
       }
@@ -238,17 +243,21 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
   /** Stops the server and, with it, every pod. The data on disk stays. */
   public void stop() {
     process.destroy();
-    try {
-      process.onExit().get(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
+    awaitEnd();
+  }
+
+  /** Whether the server still runs. */
+  public boolean isRunning() {
+    return !ProcessEnd.hasEnded(process);
+  }
+
+  private void awaitEnd() {
+    if (!ProcessEnd.await(List.of(process), STOP_TIMEOUT)
+        && !Thread.currentThread().isInterrupted()) {
       throw new Refusal(
           "The sandbox's server (process %d) does not stop".formatted(process.pid()),
           "Check %s, then kill the process: kill -9 %d"
               .formatted(state.serverLog(), process.pid()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
     }
   }
 }
