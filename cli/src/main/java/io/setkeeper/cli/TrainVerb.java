@@ -2,6 +2,7 @@ package io.setkeeper.cli;
 
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.train.OldClasses;
+import io.setkeeper.server.train.JarSignatures;
 import io.setkeeper.server.train.Training;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,6 +40,7 @@ final class TrainVerb implements Runnable {
     try {
       dist.deleteOldJars();
       OldClasses.convert(dist.root().resolve("lib/picocli-%s.jar".formatted(CommandLine.VERSION)));
+      JarSignatures.remove(dist.root().resolve("lib"));
       if (aot.equals("yes")) {
         Training.runWhereDue(dist)
             .ifPresent(why -> streams.println("setkeeper: warning: no AOT caches: " + why));
