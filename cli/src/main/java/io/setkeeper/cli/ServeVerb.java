@@ -37,6 +37,7 @@ final class ServeVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    SandboxServer.openLog();
     Dist dist = training.map(Dist.ofProcess()::trainingTo).orElseGet(Dist::ofProcess);
     StateFolder folder = new StateFolder(state);
     Optional<ProcessHandle> starter = owner.flatMap(ProcessHandle::of);

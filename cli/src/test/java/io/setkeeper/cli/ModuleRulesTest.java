@@ -176,6 +176,7 @@ class ModuleRulesTest {
                   "server",
                   List.of(
                       "io.setkeeper.system.",
+                      "io.setkeeper.keeper.",
                       "io.setkeeper.core.",
                       "io.setkeeper.manifests.",
                       "io.setkeeper.mongodb.",

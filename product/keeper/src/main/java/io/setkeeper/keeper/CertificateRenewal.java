@@ -57,9 +57,9 @@ final class CertificateRenewal implements ControlLoop.Listener {
     mayChange = step.snapshot().statefulSet() instanceof StatefulSetView.Known set && !set.paused();
   }
 
-  /** Starts the thread, which ends with the process. */
-  void start() {
-    Thread.ofVirtual().name("certificate").start(this::run);
+  /** Starts the thread, which runs until it is interrupted. */
+  Thread start() {
+    return Thread.ofVirtual().name("certificate").start(this::run);
   }
 
   private void run() {

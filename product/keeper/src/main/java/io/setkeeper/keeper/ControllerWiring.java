@@ -5,6 +5,7 @@ import io.setkeeper.core.reconcile.Policy;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.SidecarMemory;
+import io.setkeeper.keeper.access.GuardedAccess;
 import io.setkeeper.keeper.access.MemberHostnames;
 import io.setkeeper.keeper.access.SidecarClusterAccess;
 import io.setkeeper.keeper.http.Health;
@@ -90,6 +91,7 @@ record ControllerWiring(
           new TerminationHandler(podTermination, shutdown::stay);
       List<ControlLoop.Listener> listeners = new ArrayList<>();
       Events events = new Events(client, scope.namespace(), settings.pod(), clock);
+      listeners.add((_, _) -> shutdown.checkpoint()); // some listeners send commands
       listeners.add(health);
       listeners.add(readinessReporter(health));
       listeners.add((step, begun) -> reportEnd(step, cluster));
@@ -97,10 +99,11 @@ record ControllerWiring(
       if (settings.access().tls().isPresent()) {
         CertificateRenewal renewal = certificateRenewal(mongods, meters);
         listeners.add(renewal);
-        renewal.start();
+        shutdown.onHalt(renewal.start()::interrupt);
       }
       EventRecorder setEvents = setEvents(events);
-      listeners.add(decisionReporter(setEvents, ownPod, meters));
+      shutdown.onHalt(setEvents.start()::interrupt);
+      listeners.add(decisionReporter(setEvents, ownPod, meters, shutdown));
       listeners.add(meters);
       listeners.add(
           new NodeReporter(scope.namespace(), setEvents::record, meters::nodesFailed, clock));
@@ -116,8 +119,15 @@ record ControllerWiring(
       listeners.add(new BackupEvents(backups::latest, setEvents::record, clock));
       ControlLoop loop =
           new ControlLoop(
-              clusterAccess, policy(), clock, steady, wakeup, settings.longestWait(), listeners);
+              new GuardedAccess(clusterAccess, shutdown::checkpoint),
+              policy(),
+              clock,
+              steady,
+              wakeup,
+              settings.longestWait(),
+              listeners);
       shutdown.onRequest(() -> terminationHandler.asked(loop::stop));
+      shutdown.onHalt(loop::stop);
       loop.run(memory);
     }
   }
@@ -191,23 +201,20 @@ record ControllerWiring(
   }
 
   private EventRecorder setEvents(Events events) {
-    EventRecorder recorder =
-        new EventRecorder(
-            note ->
-                events.onStatefulSet(
-                    set.scope().statefulSet(),
-                    note.warning() ? Events.Type.WARNING : Events.Type.NORMAL,
-                    note.rule(),
-                    note.text()));
-    recorder.start();
-    return recorder;
+    return new EventRecorder(
+        note ->
+            events.onStatefulSet(
+                set.scope().statefulSet(),
+                note.warning() ? Events.Type.WARNING : Events.Type.NORMAL,
+                note.rule(),
+                note.text()));
   }
 
   private static DecisionReporter decisionReporter(
-      EventRecorder recorder, OwnPod ownPod, SidecarMetrics meters) {
+      EventRecorder recorder, OwnPod ownPod, SidecarMetrics meters, Shutdown shutdown) {
     PodStatusPublisher publisher =
         new PodStatusPublisher(ownPod, () -> meters.refused("pod-metadata"));
-    publisher.start();
+    shutdown.onHalt(publisher.start()::interrupt);
     return new DecisionReporter(publisher, recorder);
   }
 

@@ -37,9 +37,9 @@ final class EventRecorder {
     boolean ignored = notes.offer(note);
   }
 
-  /** Starts the thread, which ends with the process. */
-  void start() {
-    Thread.ofVirtual().name("event-recorder").start(this::run);
+  /** Starts the thread, which runs until it is interrupted. */
+  Thread start() {
+    return Thread.ofVirtual().name("event-recorder").start(this::run);
   }
 
   private void write(Note note) {

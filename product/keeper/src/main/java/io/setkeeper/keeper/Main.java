@@ -9,6 +9,8 @@ import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.InCluster;
 import io.setkeeper.mongodb.settings.UnusableSettings;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -27,21 +29,25 @@ public final class Main {
       LineLogging.configure("warn", false);
       System.exit(HelmHook.run(List.of(arguments), System.getenv()));
     }
+    Shutdown shutdown = Shutdown.install();
+    shutdown.exit(run(System.getenv(), System.err::println, shutdown));
+  }
+
+  /**
+   * Runs a sidecar until its shutdown, and returns its exit code.
+   *
+   * @param errors receives what is wrong with the settings
+   */
+  static int run(Map<String, String> environment, Consumer<String> errors, Shutdown shutdown) {
     SidecarSettings settings;
     try {
-      settings = SettingsReader.read(System.getenv());
+      settings = SettingsReader.read(environment);
     } catch (UnusableSettings e) {
-      System.err.println(e.getMessage());
-      System.exit(UNUSABLE);
-      return;
+      errors.accept(String.valueOf(e.getMessage()));
+      return UNUSABLE;
     }
     LineLogging.configure(settings.log().level(), settings.log().json());
     LogContext.of(settings.pod());
-    Shutdown shutdown = Shutdown.install();
-    shutdown.exit(run(settings, shutdown));
-  }
-
-  private static int run(SidecarSettings settings, Shutdown shutdown) {
     try (KubernetesClient client =
         InCluster.client(settings.serviceAccount(), settings.api().host(), settings.api().port())) {
       return new Sidecar(settings, client, shutdown).run();

@@ -47,9 +47,9 @@ final class PodStatusPublisher {
     }
   }
 
-  /** Starts the thread, which ends with the process. */
-  void start() {
-    Thread.ofVirtual().name("pod-status").start(this::run);
+  /** Starts the thread, which runs until it is interrupted. */
+  Thread start() {
+    return Thread.ofVirtual().name("pod-status").start(this::run);
   }
 
   private void run() {

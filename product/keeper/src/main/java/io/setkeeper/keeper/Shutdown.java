@@ -1,13 +1,20 @@
 package io.setkeeper.keeper;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The shutdown of the process after SIGTERM or Ctrl-C. The sidecar only has to finish its current
  * pass, so it exits within a second, with exit code 0, unless {@link #stay} gives it more time.
+ *
+ * <p>The end of a process also ends its threads and closes its ports. For a {@link SidecarThread},
+ * {@link #halt} does that.
  */
 final class Shutdown {
   /** The time for the last pass. No pass takes longer. */
@@ -20,10 +27,19 @@ final class Shutdown {
   private volatile int exitCode;
   private volatile long deadline;
 
-  private Shutdown() {}
+  private final Runnable whilePaused;
+  private final List<Runnable> onHalt = new ArrayList<>();
+  private volatile boolean halted;
+
+  /**
+   * @param whilePaused does not return while the sidecar is paused
+   */
+  Shutdown(Runnable whilePaused) {
+    this.whilePaused = whilePaused;
+  }
 
   static Shutdown install() {
-    Shutdown shutdown = new Shutdown();
+    Shutdown shutdown = new Shutdown(() -> {});
     Runtime.getRuntime().addShutdownHook(new Thread(shutdown::end, "shutdown"));
     return shutdown;
   }
@@ -57,23 +73,64 @@ final class Shutdown {
 
   /** Exits with this code. The main thread calls this when it is done. */
   void exit(int code) {
-    exitCode = code;
-    ended = true;
-    changes.release();
+    finish(code);
     System.exit(code);
   }
 
-  private void end() {
-    stay(LAST_STEP);
+  /** Records that the main thread is done. */
+  void finish(int code) {
+    exitCode = code;
+    ended = true;
+    changes.release();
+  }
+
+  /** Adds something that {@link #halt} ends. Runs it at once if the sidecar is halted. */
+  synchronized void onHalt(Runnable end) {
+    if (halted) {
+      end.run();
+    } else {
+      onHalt.add(end);
+    }
+  }
+
+  /** Ends the sidecar at once, in a process that goes on. */
+  synchronized void halt() {
+    halted = true;
     asked.countDown();
-    Thread.ofVirtual().name("end").start(onRequest);
-    int code = awaitTheEnd();
+    onHalt.forEach(Runnable::run);
+    onHalt.clear();
+  }
+
+  boolean isHalted() {
+    return halted;
+  }
+
+  /**
+   * Waits while the sidecar is paused.
+   *
+   * @throws CancellationException if it is halted
+   */
+  void checkpoint() {
+    whilePaused.run();
+    if (halted) {
+      throw new CancellationException("the sidecar is halted");
+    }
+  }
+
+  private void end() {
+    int code = request(System.out::println);
     System.out.flush();
     // Without halt(), a process that is ended by a signal exits with the code of that signal.
     Runtime.getRuntime().halt(code);
   }
 
-  private int awaitTheEnd() {
+  /**
+   * Requests the shutdown. Returns the exit code when the main thread is done, or its time is up.
+   */
+  int request(Consumer<String> out) {
+    stay(LAST_STEP);
+    asked.countDown();
+    Thread.ofVirtual().name("end").start(onRequest);
     try {
       for (long left = left(); !ended && left > 0; left = left()) {
         var _ = changes.tryAcquire(left, TimeUnit.NANOSECONDS);
@@ -82,7 +139,7 @@ final class Shutdown {
       Thread.currentThread().interrupt();
     }
     if (!ended) {
-      System.out.println("Stopped before the last pass was complete. The next sidecar continues.");
+      out.accept("Stopped before the last pass was complete. The next sidecar continues.");
     }
     return exitCode;
   }

@@ -99,7 +99,7 @@ final class Sidecar {
   /** Runs until the process is asked to stop. Returns the exit code. */
   int run() {
     settings.notes().forEach(log::info);
-    podEvents.start();
+    shutdown.onHalt(podEvents.start()::interrupt);
     log.info("Managing the replica set of pod {}/{}", settings.namespace(), settings.pod());
     if (settings.http().isEmpty()) {
       log.info("HTTP is off (SETKEEPER_HTTP_PORT is 0): mongod's preStop hook gets no answer");
@@ -107,6 +107,7 @@ final class Sidecar {
     }
     HostPort http = settings.http().get();
     try (Endpoints endpoints = listen(http)) {
+      shutdown.onHalt(endpoints::close);
       log.info("Listening on {}", endpoints.address());
       return begin();
     } catch (IOException e) {
@@ -131,15 +132,16 @@ final class Sidecar {
         new InetSocketAddress(http.host(), http.port()),
         Map.of(
             "/healthz",
-            health::live,
+            unlessPaused(health::live),
             "/readyz",
-            health::ready,
+            unlessPaused(health::ready),
             "/metrics",
-            () ->
-                new EndpointResponse(
-                    200, "text/plain; version=0.0.4; charset=utf-8", registry.scrape()),
+            unlessPaused(
+                () ->
+                    new EndpointResponse(
+                        200, "text/plain; version=0.0.4; charset=utf-8", registry.scrape())),
             "/prestop",
-            () -> EndpointResponse.ok(preStopHook.await())),
+            unlessPaused(() -> EndpointResponse.ok(preStopHook.await()))),
         Map.of(
             SnapshotRequest.PATH,
             new SnapshotRequests(new VolumeSnapshots(client, settings.namespace(), settings.pod())),
@@ -149,6 +151,13 @@ final class Sidecar {
             copyOrder,
             BackupReport.PATH,
             backups));
+  }
+
+  private Endpoints.Answer unlessPaused(Endpoints.Answer answer) {
+    return () -> {
+      shutdown.checkpoint();
+      return answer.answer();
+    };
   }
 
   private int begin() {
@@ -178,6 +187,7 @@ final class Sidecar {
           }
         }
       }
+      shutdown.checkpoint();
       fence.step(lastProblem);
       shutdown.await(RETRY_INTERVAL);
     }

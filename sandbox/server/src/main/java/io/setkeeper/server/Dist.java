@@ -31,8 +31,11 @@ public record Dist(Path root, Optional<Path> training) {
     STANDIN("setkeeper-standin"),
     BACKUP("setkeeper-backup");
 
-    /** Those with a cache. A backup process does not start often. */
-    public static final List<Program> CACHED = List.of(CLI, SERVER, KEEPER, STANDIN);
+    /**
+     * Those with a cache. A backup process does not start often, and sidecars share the server's
+     * JVM.
+     */
+    public static final List<Program> CACHED = List.of(CLI, SERVER, STANDIN);
 
     private final String jar;
 

@@ -1,6 +1,7 @@
 package io.setkeeper.server;
 
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.sandbox.node.ContainerRequest;
 import io.setkeeper.sandbox.node.FileCopyImage;
 import io.setkeeper.sandbox.node.ImageLauncher;
@@ -85,7 +86,9 @@ public final class Images {
                   MongodVersion.STANDIN_ID + ServerReplies.VERSION);
           case MongodProgram.Native program -> new SeveralReleases(of(program), others);
         };
-    ImageLauncher sidecar = new SidecarImage(dist.command(Dist.Program.KEEPER));
+    ImageLauncher sidecar =
+        new SidecarImage(
+            dist.command(Dist.Program.KEEPER), SharedSidecars.ifWanted(Environment.ofProcess()));
     ImageLauncher copy = new FileCopyImage();
     return switch (mongod) {
       case MongodProgram.StandIn() -> List.of(copy, mongo, sidecar, new BackupImage.Idle());

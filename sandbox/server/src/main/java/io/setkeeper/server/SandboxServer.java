@@ -1,5 +1,6 @@
 package io.setkeeper.server;
 
+import io.setkeeper.keeper.log.LineLogging;
 import io.setkeeper.proxy.ReplicaSetProxy;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.sandbox.Sandbox;
@@ -21,6 +22,13 @@ public final class SandboxServer {
   private static final int FIRST_PORT = 27_117;
 
   private SandboxServer() {}
+
+  /**
+   * Selects the sidecars' logging, which keeps their logs apart. Call it before any logger exists.
+   */
+  public static void openLog() {
+    LineLogging.configure("info", false);
+  }
 
   /**
    * Runs until the process is asked to end. The process then waits until everything is closed.

@@ -2,28 +2,25 @@ package io.setkeeper.keeper.log;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/** A logger that writes each entry to standard output. */
+/** A logger that writes each entry to the {@link LogOutput} of the calling thread. */
 final class LineLogger extends LegacyAbstractLogger {
   private static final long serialVersionUID = 1;
 
-  private final Level least;
-  private final boolean json;
+  private final boolean isOurs;
 
-  LineLogger(String name, Level least, boolean json) {
+  LineLogger(String name) {
     this.name = name;
-    this.least = least;
-    this.json = json;
+    this.isOurs = name.startsWith("io.setkeeper");
   }
 
   private boolean enabled(Level level) {
-    return level.toInt() >= least.toInt();
+    return level.toInt() >= (isOurs ? LogOutput.current().least() : Level.ERROR).toInt();
   }
 
   @Override
@@ -64,10 +61,7 @@ final class LineLogger extends LegacyAbstractLogger {
       Object @Nullable [] arguments,
       @Nullable Throwable thrown) {
     String message = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
-    LogEntry entry =
-        new LogEntry(
-            Instant.now(), level, LogContext.current(), shortName(), message, stackTrace(thrown));
-    System.out.println(json ? entry.json() : entry.text());
+    LogOutput.current().write(level, shortName(), message, stackTrace(thrown));
   }
 
   private String shortName() {

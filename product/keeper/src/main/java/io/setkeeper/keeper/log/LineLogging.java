@@ -1,12 +1,10 @@
 package io.setkeeper.keeper.log;
 
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
 import org.slf4j.Logger;
-import org.slf4j.event.Level;
 import org.slf4j.helpers.BasicMarkerFactory;
 import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
@@ -18,10 +16,6 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * own logging.
  */
 public final class LineLogging implements SLF4JServiceProvider, ILoggerFactory {
-  private static final String OURS = "io.setkeeper";
-  private static volatile Level level = Level.INFO;
-  private static volatile boolean json;
-
   private final Map<String, Logger> loggers = new ConcurrentHashMap<>();
   private final IMarkerFactory markers = new BasicMarkerFactory();
   private final MDCAdapter mdc = new NOPMDCAdapter();
@@ -33,16 +27,14 @@ public final class LineLogging implements SLF4JServiceProvider, ILoggerFactory {
    * @param asJson whether to write JSON objects, one per line
    */
   public static void configure(String least, boolean asJson) {
-    level = Level.valueOf(least.toUpperCase(Locale.ROOT));
-    json = asJson;
+    LogOutput.current().configure(least, asJson);
     System.setProperty("slf4j.provider", LineLogging.class.getName());
     System.setProperty("slf4j.internal.verbosity", "WARN");
   }
 
   @Override
   public Logger getLogger(String name) {
-    return loggers.computeIfAbsent(
-        name, n -> new LineLogger(n, n.startsWith(OURS) ? level : Level.ERROR, json));
+    return loggers.computeIfAbsent(name, LineLogger::new);
   }
 
   @Override

@@ -4,8 +4,7 @@ import io.setkeeper.core.state.ConfigVersion;
 import java.util.Optional;
 
 /**
- * The context that every log line carries. There is only one, because each sidecar is a process of
- * its own.
+ * The context that every log line of a sidecar carries.
  *
  * @param set the replica set's name; empty until it is known
  * @param pod the sidecar's pod
@@ -13,27 +12,18 @@ import java.util.Optional;
  */
 public record LogContext(
     Optional<String> set, Optional<String> pod, Optional<ConfigVersion> config) {
-  private static volatile LogContext current =
-      new LogContext(Optional.empty(), Optional.empty(), Optional.empty());
-
-  static LogContext current() {
-    return current;
-  }
-
   /** Sets the sidecar's pod. */
   public static void of(String pod) {
-    current = new LogContext(current.set, Optional.of(pod), current.config);
+    LogOutput.current().change(it -> new LogContext(it.set, Optional.of(pod), it.config));
   }
 
   /** Sets the replica set's name. */
   public static void keeping(String set) {
-    current = new LogContext(Optional.of(set), current.pod, current.config);
+    LogOutput.current().change(it -> new LogContext(Optional.of(set), it.pod, it.config));
   }
 
   /** Sets the version of the latest config. */
   public static void seen(ConfigVersion config) {
-    if (!current.config.equals(Optional.of(config))) {
-      current = new LogContext(current.set, current.pod, Optional.of(config));
-    }
+    LogOutput.current().change(it -> new LogContext(it.set, it.pod, Optional.of(config)));
   }
 }

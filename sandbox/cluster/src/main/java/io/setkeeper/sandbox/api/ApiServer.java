@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.eclipse.jetty.server.AbstractConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -101,7 +102,9 @@ public final class ApiServer implements AutoCloseable {
    * A pool with a few platform threads for the sockets. Handlers that block run on virtual threads.
    */
   private static QueuedThreadPool threads(ExecutorService requests) {
-    QueuedThreadPool threads = new QueuedThreadPool(PLATFORM_THREADS, 2);
+    // Jetty's own queue would start JMX, only to learn the size of a pointer.
+    QueuedThreadPool threads =
+        new QueuedThreadPool(PLATFORM_THREADS, 2, new LinkedBlockingQueue<>());
     threads.setName("api-server");
     threads.setDaemon(true);
     threads.setReservedThreads(0);

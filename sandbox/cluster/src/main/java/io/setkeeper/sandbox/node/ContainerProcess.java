@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The process of a container, with all its child processes. */
-final class ContainerProcess {
+final class ContainerProcess implements RunningContainer {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerProcess.class);
   private static final int CHUNK = 16 * 1024;
 
@@ -59,20 +59,19 @@ final class ContainerProcess {
     }
   }
 
-  long pid() {
+  @Override
+  public long pid() {
     return process.pid();
   }
 
-  boolean alive() {
+  @Override
+  public boolean alive() {
     return process.isAlive();
   }
 
-  /**
-   * Waits for the process to exit, and then kills the child processes that it left.
-   *
-   * @return the exit code; 128 plus the signal's number if a signal ended the process
-   */
-  int waitFor() throws InterruptedException {
+  /** Also kills the child processes that are left. */
+  @Override
+  public int waitFor() throws InterruptedException {
     int exit = process.waitFor();
     ProcessGroups.kill(process.pid());
     pump.join(Duration.ofSeconds(5));
@@ -80,16 +79,13 @@ final class ContainerProcess {
     return exit;
   }
 
-  /**
-   * Shortens the quiesce period of a mongod. For use when all members of the replica set end
-   * together.
-   */
-  void hurry() {
+  @Override
+  public void hurry() {
     QuiesceTime.shorten(process.toHandle());
   }
 
-  /** Sends SIGTERM, and SIGKILL when the grace period is over. */
-  void end(Duration grace) throws InterruptedException {
+  @Override
+  public void end(Duration grace) throws InterruptedException {
     // Process.destroy would also close the pipe and lose the last lines of output.
     process.toHandle().destroy();
     if (!process.waitFor(grace.toMillis(), TimeUnit.MILLISECONDS)) {

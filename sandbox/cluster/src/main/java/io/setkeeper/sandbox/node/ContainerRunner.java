@@ -8,6 +8,7 @@ import io.setkeeper.sandbox.controller.Signal;
 import io.setkeeper.sandbox.controller.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -46,7 +47,7 @@ final class ContainerRunner {
   private final Runnable changed;
   private final LogFile log;
   private final Signal wake = new Signal();
-  private Optional<ContainerProcess> process = Optional.empty();
+  private Optional<RunningContainer> process = Optional.empty();
   private ContainerSnapshot snapshot;
   private boolean stopping;
   private Map<String, String> environment = Map.of();
@@ -149,7 +150,7 @@ final class ContainerRunner {
 
   /** Runs the container once. Returns nothing if it could not be started. */
   private Optional<ContainerState.Terminated> once() throws InterruptedException {
-    Optional<ContainerProcess> begun = begin();
+    Optional<RunningContainer> begun = begin();
     if (begun.isEmpty()) {
       return Optional.empty();
     }
@@ -193,7 +194,7 @@ final class ContainerRunner {
   }
 
   /** Starts the process. If that fails, the container's state has the reason. */
-  private Optional<ContainerProcess> begin() {
+  private Optional<RunningContainer> begin() {
     String image = Json.text(container, "image");
     Container read = new Container("containers", 0, container);
     Optional<ImageLauncher> known =
@@ -213,7 +214,7 @@ final class ContainerRunner {
       Launch launch = pod.context().lookup().apply(plain, pod.context().names().files());
       launch.warnings().forEach(w -> say(Note.Type.Warning, "NotAsGiven", w));
       environment = launch.environment();
-      return start(launch);
+      return start(launch, known.get().shared(request));
     } catch (ConfigMissingException e) {
       failed("CreateContainerConfigError", e);
     } catch (CannotRunException e) {
@@ -228,12 +229,15 @@ final class ContainerRunner {
     snapshot = snapshot.identified(image.id());
   }
 
-  private synchronized Optional<ContainerProcess> start(Launch launch) throws IOException {
+  private synchronized Optional<RunningContainer> start(
+      Launch launch, Optional<SharedProgram> shared) throws IOException {
     if (!stopping) {
+      Path folder = pod.folder().resolve(name());
       process =
           Optional.of(
-              ContainerProcess.start(
-                  launch, pod.folder().resolve(name()), log, pod.context().processes()));
+              shared.isPresent()
+                  ? SharedContainer.start(shared.get(), launch.environment(), folder, log)
+                  : ContainerProcess.start(launch, folder, log, pod.context().processes()));
     }
     return stopping ? Optional.empty() : process;
   }
@@ -285,8 +289,8 @@ final class ContainerRunner {
     Threads.run(() -> end(pod.grace(), true));
   }
 
-  private synchronized Optional<ContainerProcess> current() {
-    return process.filter(ContainerProcess::alive);
+  private synchronized Optional<RunningContainer> current() {
+    return process.filter(RunningContainer::alive);
   }
 
   /** Prevents any further restart. */
@@ -312,7 +316,7 @@ final class ContainerRunner {
    * take over.
    */
   private void end(Duration grace, boolean hooks) throws InterruptedException {
-    Optional<ContainerProcess> current = current();
+    Optional<RunningContainer> current = current();
     if (current.isEmpty()) {
       return;
     }

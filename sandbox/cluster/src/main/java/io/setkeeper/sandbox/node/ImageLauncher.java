@@ -1,6 +1,7 @@
 package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.template.Container;
+import java.util.Optional;
 
 /**
  * A container image that the node can run as a program of this machine. Implementations only
@@ -32,4 +33,9 @@ public interface ImageLauncher {
    * @throws CannotRunException the container needs a feature that this image does not have
    */
   Launch launch(ContainerRequest request);
+
+  /** What runs in the sandbox's process instead of the launch's command, if anything does. */
+  default Optional<SharedProgram> shared(ContainerRequest request) {
+    return Optional.empty();
+  }
 }

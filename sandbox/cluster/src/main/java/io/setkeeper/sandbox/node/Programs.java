@@ -9,6 +9,11 @@ import java.nio.file.Path;
 final class Programs {
   private Programs() {}
 
+  /** The folders that have them. */
+  static String path() {
+    return System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
+  }
+
   /**
    * Checks that a program can be started.
    *
@@ -20,8 +25,7 @@ final class Programs {
         String why = Files.exists(Path.of(program)) ? "is not executable" : "does not exist";
         throw new IOException("the program " + program + " " + why);
       }
-    } else if (SearchPath.find(System.getenv().getOrDefault("PATH", "/usr/bin:/bin"), program)
-        .isEmpty()) {
+    } else if (SearchPath.find(path(), program).isEmpty()) {
       throw new IOException("the program " + program + " is not on the PATH");
     }
   }

@@ -2,6 +2,7 @@ package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.template.Container;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -9,11 +10,18 @@ import java.util.stream.Stream;
  * runs Setkeeper's sidecar. Its variables name files, such as the key file.
  *
  * @param command the sidecar's command: {@code java}, options, and main class or jar
+ * @param program runs the sidecar instead of that command, if it is given
  */
-public record SidecarImage(List<String> command) implements ImageLauncher {
+public record SidecarImage(List<String> command, Optional<SharedProgram> program)
+    implements ImageLauncher {
   /** Copies the command. */
   public SidecarImage {
     command = List.copyOf(command);
+  }
+
+  /** An image whose containers are processes. */
+  public SidecarImage(List<String> command) {
+    this(command, Optional.empty());
   }
 
   @Override
@@ -27,9 +35,18 @@ public record SidecarImage(List<String> command) implements ImageLauncher {
   }
 
   @Override
+  public Optional<SharedProgram> shared(ContainerRequest request) {
+    return isHook(request) ? Optional.empty() : program;
+  }
+
+  /** Only the chart's hooks have arguments that Setkeeper's program knows. */
+  private static boolean isHook(ContainerRequest request) {
+    return request.args().stream().limit(1).anyMatch(it -> it.startsWith("helm-"));
+  }
+
+  @Override
   public Launch launch(ContainerRequest request) {
-    // Only the chart's hooks have arguments that Setkeeper's program knows.
-    boolean isHook = request.args().stream().limit(1).anyMatch(it -> it.startsWith("helm-"));
+    boolean isHook = isHook(request);
     boolean own = request.command().isEmpty() && (request.args().isEmpty() || isHook);
     List<String> words =
         isHook ? Stream.concat(command.stream(), request.args().stream()).toList() : command;

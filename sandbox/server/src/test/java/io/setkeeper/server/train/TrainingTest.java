@@ -30,7 +30,7 @@ class TrainingTest {
 
     Training.dropStale(dist);
 
-    assertThat(dist.cache(Dist.Program.KEEPER)).exists();
+    assertThat(dist.cache(Dist.Program.SERVER)).exists();
   }
 
   private Dist trained() throws IOException {
