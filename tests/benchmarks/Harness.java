@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -106,6 +107,11 @@ final class Harness {
           System.out.printf(
               Locale.ROOT, "| %s | %.2f | %.2f | %s |%n", figure, ours, theirs, ratio);
         });
+  }
+
+  /** The median of a figure; empty if it has no value. */
+  Optional<Double> median(String figure) {
+    return Optional.ofNullable(figures.get(figure)).map(Harness::median);
   }
 
   private static double median(List<Double> values) {
