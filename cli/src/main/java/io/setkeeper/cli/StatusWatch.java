@@ -24,10 +24,18 @@ import java.util.stream.Stream;
  * The continuous display of one replica set.
  *
  * @param commands the commands that the messages name
+ * @param verbose whether to show every state that the set goes through
  */
-record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Commands commands)
+record StatusWatch(
+    MongoSet set,
+    StatusReader observer,
+    StatusOutput display,
+    Commands commands,
+    RecordWatch record,
+    boolean verbose)
     implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(150);
+  private static final Duration PAUSE_WITHOUT_PRIMARY = Duration.ofMillis(800);
 
   /**
    * Opens the display of a set.
@@ -43,7 +51,9 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
         verbose
             ? new Display(set.setName(), environment, out)
             : new StartDisplay(set.setName(), environment, out),
-        new Commands(place, set.namespace()));
+        new Commands(place, set.namespace()),
+        new RecordWatch(kube, set),
+        verbose);
   }
 
   /**
@@ -67,9 +77,11 @@ record StatusWatch(MongoSet set, StatusReader observer, StatusOutput display, Co
       }
       check.run();
       StartupFailure.checkNotInVain(snapshot.status().problems());
-      if (!poll.pause()) {
+      if (poll.isOver()) {
         throw tooLate(snapshot, timeout);
       }
+      record.awaitChange(
+          verbose || snapshot.status().primary().isPresent() ? PAUSE : PAUSE_WITHOUT_PRIMARY);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.setkeeper.kubernetes;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.manifests.model.DeclaredSet;
 import java.util.Map;
 
 /**
@@ -36,6 +37,6 @@ public record SetScope(
 
   /** The name of the set's record and of its Lease. */
   String recordName() {
-    return statefulSet + "-setkeeper";
+    return DeclaredSet.recordName(statefulSet);
   }
 }

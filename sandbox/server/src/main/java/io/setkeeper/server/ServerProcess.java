@@ -1,6 +1,7 @@
 package io.setkeeper.server;
 
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.kubeconfig.ClientWarmUp;
 import io.setkeeper.server.mongod.MongodProgram;
 import io.setkeeper.system.Poll;
 import io.setkeeper.system.ProcessEnd;
@@ -108,6 +109,7 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
       StateFolder state, Dist dist, MongodProgram mongod, Lifetime lifetime, boolean gluster) {
     prepare(state);
     Process shell = spawn(state, dist, mongod, lifetime, gluster);
+    ClientWarmUp.start();
     // The server ignores Ctrl-C, and would go on without anybody who knows of it.
     try (ShutdownSignal.Action _ = ShutdownSignal.then("stop", shell::destroy)) {
       return awaitStart(state, shell);

@@ -99,7 +99,12 @@ public record DeclaredSet(
 
   /** The name for objects that are added for the set and have no name of their own. */
   public String addedName() {
-    return name() + "-setkeeper";
+    return recordName(name());
+  }
+
+  /** The name of the record and the Lease of a StatefulSet. */
+  public static String recordName(String statefulSet) {
+    return statefulSet + "-setkeeper";
   }
 
   /** The governing Service's name; empty if none is named. */

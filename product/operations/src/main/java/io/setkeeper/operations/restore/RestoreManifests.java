@@ -6,6 +6,7 @@ import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -189,7 +190,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
 
   /** The name of the ConfigMap in which a set's sidecars keep their record. */
   static String record(MongoSet set) {
-    return set.name() + "-setkeeper";
+    return DeclaredSet.recordName(set.name());
   }
 
   /**
