@@ -1,8 +1,8 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.server.Dist;
-import io.setkeeper.server.train.OldClasses;
 import io.setkeeper.server.train.JarSignatures;
+import io.setkeeper.server.train.OldClasses;
 import io.setkeeper.server.train.Training;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,9 +17,9 @@ import picocli.CommandLine.Option;
 
 /**
  * {@code setkeeper train}: the last step of the build. It deletes the jars of earlier builds, makes
- * picocli's fit for a cache, creates each program's cache of loaded classes, and records when the
- * build began. A cache that can't be created does not fail the build: without one, a program only
- * starts more slowly.
+ * the libraries fit for a cache, creates each program's cache of loaded classes, and records when
+ * the build began. A cache that can't be created does not fail the build: without one, a program
+ * only starts more slowly.
  */
 @Command(
     name = "train",

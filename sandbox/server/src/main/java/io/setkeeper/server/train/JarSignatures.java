@@ -1,17 +1,17 @@
 package io.setkeeper.server.train;
 
-import io.setkeeper.system.AtomicFile;
-import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.jar.JarEntry;
+import java.util.Optional;
 import java.util.jar.JarFile;
-import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * The removal of signatures from the build's copies of libraries. A JVM caches no class of a signed
@@ -27,35 +27,24 @@ public final class JarSignatures {
   public static void remove(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.toList()) {
-        try (JarFile jar = new JarFile(file.toFile(), false)) {
-          if (jar.stream().anyMatch(JarSignatures::isSignature)) {
-            AtomicFile.replace(file, unsigned -> copy(jar, unsigned));
+        try (ZipFile jar = new ZipFile(file.toFile())) {
+          if (jar.stream().map(ZipEntry::getName).anyMatch(SIGNATURE.asMatchPredicate())) {
+            JarEdit.apply(
+                jar, "Setkeeper's build has removed the signature.", JarSignatures::unsigned);
           }
         }
       }
     }
   }
 
-  private static boolean isSignature(JarEntry entry) {
-    return SIGNATURE.matcher(entry.getName()).matches();
-  }
-
-  private static void copy(JarFile jar, Path to) throws IOException {
-    Manifest withoutDigests = new Manifest(jar.getManifest());
-    withoutDigests.getEntries().clear();
-    try (var out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(to)))) {
-      for (JarEntry entry : jar.stream().filter(it -> !isSignature(it)).toList()) {
-        JarEntry copy = new JarEntry(entry.getName());
-        copy.setTimeLocal(entry.getTimeLocal());
-        out.putNextEntry(copy);
-        if (entry.getName().equals(JarFile.MANIFEST_NAME)) {
-          withoutDigests.write(out);
-        } else {
-          try (InputStream in = jar.getInputStream(entry)) {
-            in.transferTo(out);
-          }
-        }
-      }
+  private static Optional<byte[]> unsigned(String name, byte[] old) throws IOException {
+    if (!name.equals(JarFile.MANIFEST_NAME)) {
+      return SIGNATURE.matcher(name).matches() ? Optional.empty() : Optional.of(old);
     }
+    Manifest manifest = new Manifest(new ByteArrayInputStream(old));
+    manifest.getEntries().clear(); // the digests
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    manifest.write(bytes);
+    return Optional.of(bytes.toByteArray());
   }
 }

@@ -1,6 +1,5 @@
 package io.setkeeper.server.train;
 
-import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassFileVersion;
@@ -8,12 +7,9 @@ import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeTransform;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.zip.ZipEntry;
+import java.util.Optional;
 import java.util.zip.ZipFile;
-import java.util.zip.ZipOutputStream;
 
 /**
  * The conversion of classes that were compiled for Java 5, as picocli's are. They have no stack
@@ -30,28 +26,23 @@ public final class OldClasses {
   public static void convert(Path jar) throws IOException {
     try (ZipFile old = new ZipFile(jar.toFile())) {
       if (!NOTICE.equals(old.getComment())) {
-        AtomicFile.replace(jar, fresh -> copy(old, fresh));
+        convert(old);
       }
     }
   }
 
-  private static void copy(ZipFile old, Path to) throws IOException {
+  private static void convert(ZipFile old) throws IOException {
     ClassFile classes =
         ClassFile.of(
             ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
             ClassFile.ClassHierarchyResolverOption.of(
                 ClassHierarchyResolver.ofResourceParsing(OldClasses.class.getClassLoader())
                     .cached()));
-    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(to))) {
-      out.setComment(NOTICE);
-      for (ZipEntry entry : Collections.list(old.entries())) {
-        byte[] bytes = old.getInputStream(entry).readAllBytes();
-        ZipEntry copy = new ZipEntry(entry.getName());
-        copy.setTimeLocal(entry.getTimeLocal());
-        out.putNextEntry(copy);
-        out.write(entry.getName().endsWith(".class") ? withStackMaps(classes, bytes) : bytes);
-      }
-    }
+    JarEdit.apply(
+        old,
+        NOTICE,
+        (name, bytes) ->
+            Optional.of(name.endsWith(".class") ? withStackMaps(classes, bytes) : bytes));
   }
 
   private static byte[] withStackMaps(ClassFile classes, byte[] bytes) {
