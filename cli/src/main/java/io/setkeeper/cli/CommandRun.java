@@ -58,7 +58,7 @@ final class CommandRun {
       started = true;
       return child;
     } finally {
-      if (!started && workflow.ours() && server.process().isAlive() && !ShutdownSignal.received()) {
+      if (!started && workflow.ours() && server.isRunning() && !ShutdownSignal.received()) {
         server.stop(); // the logs stay
       }
     }

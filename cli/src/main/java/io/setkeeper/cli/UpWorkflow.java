@@ -98,7 +98,7 @@ record UpWorkflow(
       server.process().onExit().join();
       return ExitCode.OK;
     } catch (ApiRefusal e) {
-      if (server.process().isAlive()) {
+      if (server.isRunning()) {
         throw e;
       }
       return ExitCode.OK; // another terminal ran down
@@ -124,7 +124,7 @@ record UpWorkflow(
   }
 
   private void end() {
-    if (server.process().isAlive()) {
+    if (server.isRunning()) {
       out.println("Stopping the sandbox.");
       out.flush();
       server.stop();

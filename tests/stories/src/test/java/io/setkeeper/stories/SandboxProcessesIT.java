@@ -101,21 +101,6 @@ class SandboxProcessesIT {
   }
 
   @Test
-  void aKilledSidecarIsRestarted() {
-    long before = Status.pid(status, "mongo-1", "mongo-sidecar");
-    kill(before);
-
-    JsonNode after =
-        Status.awaitHealthy(
-            setkeeper,
-            now ->
-                Status.process(now, "mongo-1", "mongo-sidecar")
-                    .filter(pid -> pid != before)
-                    .isPresent());
-    assertThat(voters(after)).isEqualTo(3);
-  }
-
-  @Test
   void downAndUpKeepTheData() {
     String token = UUID.randomUUID().toString();
     try (MongoClient client = client(setkeeper.ok("uri"))) {

@@ -2,6 +2,7 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.system.ProcessEnd;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class SmokeIT {
       setkeeper.run("down", "--volumes");
     }
 
-    assertThat(processes).noneMatch(ProcessHandle::isAlive);
+    assertThat(processes).allMatch(ProcessEnd::hasEnded);
     assertThat(setkeeper.state()).doesNotExist();
   }
 }
