@@ -1,8 +1,15 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.kubernetes.exit.ExitReason;
+import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.server.manifest.MongodFlag;
 import io.setkeeper.server.manifest.SetManifest;
 import java.util.LinkedHashMap;
@@ -11,9 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** The options of {@code up} that become options of mongod. */
 final class MongodFlagOptions {
+  private static final int LOG_LINES = 20;
+
   @Option(
       names = "--mongod-option",
       paramLabel = "NAME[=VALUE]",
@@ -61,6 +71,24 @@ final class MongodFlagOptions {
       if (mongod.isPresent()
           && mongod.get().options().stream().map(MongodFlag::of).noneMatch(flag::equals)) {
         throw set.existsWithout("this " + flag.setting());
+      }
+    }
+  }
+
+  /** Ends the wait for a set as soon as a mongod refuses its options, because no restart helps. */
+  void checkAccepted(Kube kube, MongoSet set) {
+    for (JsonNode pod : set.pods(kube)) {
+      Ref ref = Ref.to(Kind.POD, set.namespace(), Json.name(pod));
+      Optional<ExitReason> why =
+          MongodEnd.of(pod)
+              .filter(_ -> !new PodObject(pod).isReady())
+              .map(end -> end.withLog(kube.lastLines(ref, set.container(), LOG_LINES)).why())
+              .filter(it -> it.kind() == ExitReason.Kind.OPTIONS);
+      if (why.isPresent()) {
+        throw new Refusal(
+            "The mongod of %s ended %s".formatted(ref, why.get().how()),
+            "Correct %s. Unless the sandbox is temporary, delete it first: setkeeper down --volumes"
+                .formatted(name()));
       }
     }
   }

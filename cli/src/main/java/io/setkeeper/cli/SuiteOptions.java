@@ -121,6 +121,13 @@ final class SuiteOptions {
     return database.name();
   }
 
+  /** Refuses if the wait for a healthy set is in vain. */
+  void whileWaiting(Kube kube, MongoSet set) {
+    if (mongod.isGiven()) {
+      mongod.checkAccepted(kube, set);
+    }
+  }
+
   /** Makes a healthy set ready for clients, and returns their connection string, with the login. */
   String whenHealthy(
       Kube kube, SandboxPlace place, MongoSet set, String uri, Duration timeout, PrintWriter out)

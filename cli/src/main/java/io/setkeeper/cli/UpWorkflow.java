@@ -178,7 +178,7 @@ record UpWorkflow(
   private Optional<String> untilHealthy(Kube kube, StatusWatch show) throws InterruptedException {
     BackupRollOut rollOut = new BackupRollOut(kube, show.set().ref(), timeout, out);
     try {
-      StatusSnapshot last = show.untilHealthy(timeout);
+      StatusSnapshot last = show.untilHealthy(timeout, () -> suite.whileWaiting(kube, show.set()));
       while (backup.isGiven() && rollOut.replaceNext()) {
         last = show.untilHealthy(timeout);
       }

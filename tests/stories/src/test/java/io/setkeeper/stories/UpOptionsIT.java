@@ -197,4 +197,11 @@ class UpOptionsIT {
     assertThatThrownBy(() -> writeInATransaction(setkeeper().ok("uri")))
         .hasMessageContaining("Unauthorized");
   }
+
+  @Test
+  @Tag("long")
+  void aParameterThatMongodRefusesEndsUp() {
+    assertThat(refusal(setkeeper(), "--replicas=1", "--set-parameter=nosuch=1"))
+        .contains("'nosuch'", "Correct --set-parameter");
+  }
 }
