@@ -80,7 +80,7 @@ record Prover(
       LOG.warn("No proof: the archived oplog does not lead from an earlier copy to this one");
       return;
     }
-    if (Versions.release(program).flatMap(plan.get().copy()::needsInsteadOf).isPresent()) {
+    if (!opens(plan.get().copy())) {
       LOG.warn("No proof: this release of mongod can't open the copy before this one");
       return;
     }
@@ -105,6 +105,10 @@ record Prover(
       LOG.warn("The result of the proof is not saved: {}", e.getMessage());
       catalogue.add(new Proof("", set, result));
     }
+  }
+
+  private boolean opens(Copy copy) {
+    return Versions.release(program).flatMap(copy::needsInsteadOf).isEmpty();
   }
 
   private boolean hasEarlier(Copy copy) {
@@ -135,13 +139,14 @@ record Prover(
       }
       // The catalogue of a snapshot's pod is as old as the proof.
       Backups own = repository.list().only(plan.copy().set());
-      Optional<String> earlier = new UnprovedBackups(repository, own, folder).fault(plan.copy());
+      Optional<String> earlier =
+          new UnprovedBackups(repository, own, folder, this::opens).fault(plan.copy());
       if (earlier.isPresent()) {
         return earlier.get();
       }
       return RestoreRoom.obstacle(repository, own, volume.getAsLong(), folder)
           .or(() -> RestoreRoom.obstacle(plan.limit().second(), peak.get(), volume.getAsLong()))
-          .map(why -> "the data is identical, but " + why)
+          .map(why -> Proof.ONLY_SPACE + why)
           .orElse("");
     } catch (BackupFailure | MongoException | GivenUp e) {
       Interruption.check();

@@ -10,6 +10,7 @@ import io.setkeeper.backup.repository.Repository;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The check of the backups whose proofs have failed or were left out. A proof replays only the
@@ -18,14 +19,18 @@ import java.util.Optional;
  *
  * @param own the backups of one replica set
  * @param folder a folder for the fetched files, which is emptied
+ * @param opens whether the mongod of a restore can open a copy
  */
-record UnprovedBackups(Repository repository, Backups own, Path folder) {
+record UnprovedBackups(Repository repository, Backups own, Path folder, Predicate<Copy> opens) {
   /** Why a second before this copy can't be restored; empty if all their files can be read. */
   Optional<String> fault(Copy upTo) throws InterruptedException {
     for (Plan plan : own.unproved(upTo)) {
       try {
         SpaceWatch.of("the proof", DataFiles.empty(folder)).during(() -> read(plan));
-      } catch (BackupFailure | GivenUp e) {
+      } catch (GivenUp e) {
+        return Optional.of(
+            "the newest data is identical, but earlier backups are not checked: " + Reason.of(e));
+      } catch (BackupFailure e) {
         Interruption.check();
         return Optional.of(
             "%s. That affects restores from %s to %s; the newest data is identical"
@@ -42,7 +47,7 @@ record UnprovedBackups(Repository repository, Backups own, Path folder) {
     Fetched parts = new Fetched(repository, plan, folder.resolve("oplog"));
     var _ = parts.read(plan.copy().at(), _ -> {});
     // A restore takes an older copy instead of a damaged one, if one leads here.
-    if (own.proofOf(plan.copy()).isEmpty()) {
+    if (own.proofOf(plan.copy()).map(Plan::copy).filter(opens).isEmpty()) {
       parts.fetchCopy(folder.resolve("files"));
     }
   }

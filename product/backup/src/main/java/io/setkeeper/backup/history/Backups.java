@@ -220,7 +220,7 @@ public record Backups(List<Copy> copies, List<Stretch> stretches, List<Proof> pr
   }
 
   private Optional<Proof> lastSuccess() {
-    return proofs.reversed().stream().filter(it -> it.result().fault().isEmpty()).findFirst();
+    return proofs.reversed().stream().filter(Proof::foundSound).findFirst();
   }
 
   /**

@@ -8,4 +8,12 @@ import io.setkeeper.mongodb.backup.ProofResult;
  * @param id its name in the repository
  * @param set the {@code replicaSetId}
  */
-public record Proof(String id, String set, ProofResult result) {}
+public record Proof(String id, String set, ProofResult result) {
+  /** The beginning of a fault that is about the space for a restore, and not about the backups. */
+  public static final String ONLY_SPACE = "the data is identical, but ";
+
+  /** Whether it found the backups themselves sound. */
+  boolean foundSound() {
+    return result.fault().isEmpty() || result.fault().startsWith(ONLY_SPACE);
+  }
+}

@@ -178,6 +178,23 @@ class BackupsTest {
         .isEmpty();
   }
 
+  @Test
+  void aVolumeThatIsTooSmallLeavesNoBackupUnproved() {
+    Copy last = new Copy("last", SET, position(200));
+    Backups backups =
+        new Backups(
+            List.of(new Copy("first", SET, position(100)), last),
+            List.of(new Stretch("all", SET, position(0), position(300))));
+    ProofResult small =
+        new ProofResult(
+            Instant.ofEpochSecond(position(250).seconds()),
+            Duration.ZERO,
+            Proof.ONLY_SPACE + "no room");
+
+    assertThat(backups.unproved(last)).hasSize(1);
+    assertThat(backups.plus(new Proof("small", SET, small)).unproved(last)).isEmpty();
+  }
+
   private static Proof proof(String id, Instant ended) {
     return new Proof(id, SET, new ProofResult(ended, Duration.ofSeconds(7), ""));
   }

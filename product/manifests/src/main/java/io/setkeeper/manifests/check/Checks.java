@@ -115,10 +115,6 @@ public final class Checks {
         .flatMap(it -> check.findings(it, written));
   }
 
-  private static Stream<Finding> ofSets(Stream<DeclaredSet> sets, Scope scope) {
-    return sets.flatMap(set -> ALL.stream().flatMap(check -> check.findings(set, scope)));
-  }
-
   private static List<Finding> sorted(Scope scope, Stream<Finding> ofSets) {
     return Stream.of(
             ApiVersionCheck.ofObjects(scope),
