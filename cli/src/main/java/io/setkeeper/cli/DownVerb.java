@@ -30,7 +30,12 @@ final class DownVerb implements Runnable {
     Optional<ServerProcess> running = ServerProcess.find(folder);
     boolean kept = SandboxFolder.isSandbox(folder);
     if (volumes && kept) {
-      running.ifPresentOrElse(ServerProcess::discard, () -> SandboxFolder.discard(folder));
+      if (running.isPresent()) {
+        running.get().discard();
+      } else {
+        SandboxFolder.stopLeftovers(folder); // a backup may be among them
+        SandboxFolder.delete(folder);
+      }
       streams.println(
           "The sandbox in %s is stopped and its volumes are deleted.".formatted(folder.path()));
       return;

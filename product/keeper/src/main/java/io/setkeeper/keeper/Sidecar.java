@@ -106,6 +106,7 @@ final class Sidecar {
       return begin();
     }
     HostPort http = settings.http().get();
+    shutdown.checkpoint(); // the port may belong to the next run of the container
     try (Endpoints endpoints = listen(http)) {
       shutdown.onHalt(endpoints::close);
       log.info("Listening on {}", endpoints.address());

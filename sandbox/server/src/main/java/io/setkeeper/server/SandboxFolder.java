@@ -59,7 +59,7 @@ public final class SandboxFolder {
   }
 
   /** Kills what a killed server has left running, and deletes the folder. */
-  public static void discard(StateFolder folder) {
+  static void discard(StateFolder folder) {
     endLeftovers(folder, Sandbox::killLeftovers);
     deleteOwn(folder);
   }

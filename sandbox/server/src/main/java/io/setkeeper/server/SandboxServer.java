@@ -3,6 +3,7 @@ package io.setkeeper.server;
 import io.setkeeper.keeper.log.LineLogging;
 import io.setkeeper.proxy.ReplicaSetProxy;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.kubeconfig.ClientWarmUp;
 import io.setkeeper.sandbox.Sandbox;
 import io.setkeeper.sandbox.SandboxException;
 import io.setkeeper.sandbox.SandboxSettings;
@@ -43,6 +44,7 @@ public final class SandboxServer {
       boolean gluster,
       Optional<ProcessHandle> owner)
       throws InterruptedException {
+    ClientWarmUp.start(); // for the sidecars
     CountDownLatch stopRequested = new CountDownLatch(1);
     owner.ifPresent(
         process -> {

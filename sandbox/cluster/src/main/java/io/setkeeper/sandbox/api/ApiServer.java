@@ -115,6 +115,7 @@ public final class ApiServer implements AutoCloseable {
   private static ServerConnector connector(Server server, Certificates certificates) {
     SslContextFactory.Server tls = new SslContextFactory.Server();
     tls.setKeyStore(certificates.keys());
+    tls.setTrustStore(certificates.keys()); // unused, but Jetty would read all of Java's CAs
     tls.setKeyStorePassword(certificates.password());
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
