@@ -71,7 +71,7 @@ record StatusWatch(
   StatusSnapshot untilHealthy(Duration timeout, Runnable check) throws InterruptedException {
     Poll poll = Poll.of(PAUSE, timeout);
     while (true) {
-      StatusSnapshot snapshot = refresh();
+      StatusSnapshot snapshot = refresh(observer);
       if (snapshot.status().healthy() || snapshot.wanted() == 0) {
         return snapshot;
       }
@@ -86,8 +86,8 @@ record StatusWatch(
   }
 
   /** Shows the present state, unless the process is ending and the state is only that. */
-  private StatusSnapshot refresh() {
-    StatusSnapshot snapshot = observer.read();
+  private StatusSnapshot refresh(StatusReader reader) {
+    StatusSnapshot snapshot = reader.read();
     if (!ShutdownSignal.received()) {
       display.show(snapshot);
     }
@@ -122,10 +122,10 @@ record StatusWatch(
   }
 
   /** Shows the set until the process ends. */
-  void stay() throws InterruptedException {
+  void stay(StatusReader reader) throws InterruptedException {
     while (true) {
       Thread.sleep(PAUSE.multipliedBy(2));
-      var _ = refresh();
+      var _ = refresh(reader);
     }
   }
 

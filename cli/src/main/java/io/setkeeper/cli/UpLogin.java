@@ -17,12 +17,15 @@ import io.setkeeper.server.SetLogin;
 import io.setkeeper.server.manifest.SetManifest;
 import io.setkeeper.system.Poll;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The login with which {@code up} waits for a set, and the one that it hands to clients. */
 final class UpLogin {
   private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration USER_CREATION = Duration.ofSeconds(30);
 
   private UpLogin() {}
 
@@ -112,17 +115,19 @@ final class UpLogin {
                         && it.password().equals(login.password())
                         && it.authSource().equals(login.authSource()))
             .isPresent();
-    if (Poll.of(PAUSE, isOwn ? timeout : Duration.ZERO)
+    if (Poll.of(PAUSE, isOwn ? Collections.min(List.of(timeout, USER_CREATION)) : Duration.ZERO)
         .until(() -> Databases.acceptLogin(withLogin))) {
       return withLogin;
     }
-    throw new Refusal(
-        "%s refuses the login of %s from %s"
-            .formatted(
-                set.setName(), login, isOwn ? "its manifests" : "this command's environment"),
-        isOwn
-            ? "Set MONGODB_USERNAME and MONGODB_PASSWORD to a login that it has"
-            : "Correct MONGODB_USERNAME, MONGODB_PASSWORD and MONGODB_DATABASE, or unset them to"
+    String what = "%s refuses the login of %s from ".formatted(set.setName(), login);
+    // After a timeout the sandbox keeps running, so that its owner can correct the set.
+    throw isOwn
+        ? Refusal.notHealthy(
+            what + "its manifests",
+            "Set MONGODB_USERNAME and MONGODB_PASSWORD to a login that it has")
+        : new Refusal(
+            what + "this command's environment",
+            "Correct MONGODB_USERNAME, MONGODB_PASSWORD and MONGODB_DATABASE, or unset them to"
                 + " use the login of the manifests");
   }
 }

@@ -17,6 +17,7 @@ import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.ShutdownSignal;
 import io.setkeeper.server.manifest.ProvidedClasses;
+import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -90,7 +91,7 @@ record UpWorkflow(
           untilHealthy(kube, show);
           if (set.equals(sets.getLast())) {
             out.println(HOW_TO_END);
-            show.stay();
+            stay(kube, show);
           }
         }
       }
@@ -117,6 +118,15 @@ record UpWorkflow(
       access = UpLogin.atStart(kube, set, access);
     }
     return StatusWatch.of(kube, place(), set, access, verbose, out);
+  }
+
+  /** The start has used the key as its login. The user outlives a rotation of that key. */
+  private void stay(Kube kube, StatusWatch show) throws InterruptedException {
+    MongodAccess access = Access.at(place(), show.set(), Environment.ofProcess());
+    try (StatusReader reader =
+        new SetOption.Opened(kube, place(), show.set()).statusReader(access)) {
+      show.stay(reader);
+    }
   }
 
   private SandboxPlace place() {

@@ -48,13 +48,14 @@ public record Credentials(
   }
 
   /**
-   * Whether the sidecar can create the user with its password. Users of other mechanisms are
-   * managed elsewhere.
+   * Whether the sidecar can create the user with its password. Users of other databases or
+   * mechanisms are managed elsewhere.
    */
-  boolean areOurs() {
-    return mechanism.isEmpty()
-        || mechanism.get().equals(SCRAM_1)
-        || mechanism.get().equals(SCRAM_256);
+  public boolean canBeCreated() {
+    return authSource.equals(DEFAULT_SOURCE)
+        && (mechanism.isEmpty()
+            || mechanism.get().equals(SCRAM_1)
+            || mechanism.get().equals(SCRAM_256));
   }
 
   /** Whether the user logs in with the client's certificate. */

@@ -42,7 +42,7 @@ final class Users {
     } catch (MongoException e) {
       return new Outcome.Stale(Failures.words(e));
     }
-    if (!credentials.areOurs() || !credentials.authSource().equals(Credentials.DEFAULT_SOURCE)) {
+    if (!credentials.canBeCreated()) {
       return new Outcome.Refused(
           "the set has no user, and the sidecar can't create %s: create it by hand under the"
                   .formatted(credentials)

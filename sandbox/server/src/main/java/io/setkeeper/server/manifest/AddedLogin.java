@@ -7,6 +7,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.Credentials;
+import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.server.SetLogin;
@@ -55,6 +56,13 @@ public final class AddedLogin {
       variable(sidecar, "SETKEEPER_KEY_FILE").put("value", FOLDER + "/" + KEY);
       if (SetLogin.of(template, set::find).user().isEmpty()) {
         Credentials user = wanted.orElseGet(() -> Credentials.of("root", random()));
+        if (!user.canBeCreated()) {
+          throw new Refusal(
+              "--auth can't create the user %s of this command's environment: it creates only users in admin, with SCRAM"
+                  .formatted(user),
+              "Unset MONGODB_DATABASE and any variable for the mechanism; --database names the"
+                  + " application's database");
+        }
         Json.with(secret, "stringData")
             .put("username", user.user())
             .put("password", user.password());
