@@ -1,5 +1,6 @@
 package io.setkeeper.junit;
 
+import java.lang.reflect.Constructor;
 import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -7,13 +8,19 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** The extension behind {@link MongoReplicaSet}. */
 final class MongoReplicaSetExtension
-    implements ParameterResolver, BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+    implements ParameterResolver,
+        InvocationInterceptor,
+        BeforeAllCallback,
+        AfterEachCallback,
+        AfterAllCallback {
   private static final Namespace NAMESPACE = Namespace.create(MongoReplicaSetExtension.class);
 
   MongoReplicaSetExtension() {}
@@ -26,11 +33,31 @@ final class MongoReplicaSetExtension
     }
   }
 
+  /**
+   * With one instance for a class, JUnit creates it first, and Spring then starts its application.
+   */
+  @Override
+  public <T> T interceptTestClassConstructor(
+      Invocation<T> invocation,
+      ReflectiveInvocationContext<Constructor<T>> constructor,
+      ExtensionContext context)
+      throws Throwable {
+    setProperties(context);
+    return invocation.proceed();
+  }
+
   @Override
   public void beforeAll(ExtensionContext context) {
+    setProperties(context);
+  }
+
+  private static void setProperties(ExtensionContext context) {
+    if (context.getStore(NAMESPACE).get(context.getRequiredTestClass()) != null) {
+      return;
+    }
     MongoReplicaSet wanted = wanted(context.getRequiredTestClass());
     Properties before = new Properties();
-    context.getStore(NAMESPACE).put(Properties.class, before);
+    context.getStore(NAMESPACE).put(context.getRequiredTestClass(), before);
     before.putAll(System.getProperties());
     for (String name : wanted.uriProperties()) {
       System.setProperty(name, SharedSet.of(wanted).keep().uri());
@@ -68,7 +95,8 @@ final class MongoReplicaSetExtension
   @Override
   public void afterAll(ExtensionContext context) {
     MongoReplicaSet wanted = wanted(context.getRequiredTestClass());
-    Properties before = context.getStore(NAMESPACE).remove(Properties.class, Properties.class);
+    Properties before =
+        context.getStore(NAMESPACE).remove(context.getRequiredTestClass(), Properties.class);
     if (before != null) {
       for (String name : wanted.uriProperties()) {
         Optional.ofNullable(before.getProperty(name))

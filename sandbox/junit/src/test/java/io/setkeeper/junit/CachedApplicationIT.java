@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.bson.Document;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 
 /** Two classes that share an application, as with Spring's cache, whichever of them comes first. */
@@ -70,7 +71,15 @@ class CachedApplicationIT {
 
   @Nested
   @Shop
+  @TestInstance(TestInstance.Lifecycle.PER_CLASS)
   class Two {
+    private final String atCreation = System.getProperty("shop.uri");
+
+    @Test
+    void hasThePropertyBeforeItsOnlyInstance(ReplicaSet set) {
+      assertThat(atCreation).isEqualTo(set.uri());
+    }
+
     @Test
     void beginsWithTheSeed(ReplicaSet set) {
       findsTheSeedAndTheApplicationsIndex(set);

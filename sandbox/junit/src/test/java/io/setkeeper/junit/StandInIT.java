@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Tag("long")
 @Isolated("replaces the standard error")
 class StandInIT {
   @MongoReplicaSet(members = 1, mongod = "standin", database = "warned")

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code setkeeper up --seed}, with the real mongosh and with files of the real mongodump. */
-@Tag("long")
 @Needs({Need.MONGOD, Need.MONGOSH, Need.MONGODUMP})
 class SeedIT {
   private static final String SCRIPT =
@@ -112,6 +111,7 @@ class SeedIT {
   }
 
   @Test
+  @Tag("long")
   void aSeedThatFailsHalfwayIsNeverTakenForAWholeOne() throws IOException {
     Path seed = Files.createDirectory(folder.resolve("seed"));
     Files.write(seed.resolve("items.bson"), new byte[] {5, 0, 0, 0, 0});

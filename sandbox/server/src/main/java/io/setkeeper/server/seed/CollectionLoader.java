@@ -103,7 +103,7 @@ final class CollectionLoader {
           .insertMany(
               batch,
               new InsertManyOptions()
-                  .bypassDocumentValidation(options(metadata).containsKey("validator")));
+                  .bypassDocumentValidation(!options(metadata).containsKey("timeseries")));
     }
     count += batch.size();
     batch.clear();

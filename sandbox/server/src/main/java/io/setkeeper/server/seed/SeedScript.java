@@ -86,7 +86,12 @@ record SeedScript(Path path, Path program) implements SeedFile {
     ProcessBuilder builder =
         new ProcessBuilder(
             isShell(path)
-                ? List.of(start, "-ec", ". \"$1\"", path.toAbsolutePath().toString(), script)
+                ? List.of(
+                    start,
+                    "-ec",
+                    "_seed=$1; shift; . \"$_seed\"",
+                    path.toAbsolutePath().toString(),
+                    script)
                 : List.of(
                     start,
                     "--nodb",
