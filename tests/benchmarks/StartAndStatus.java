@@ -17,8 +17,9 @@ import java.util.Map;
  *   <li>{@code --before CHECKOUT}: adds a column for another built checkout.
  *   <li>{@code --memory-server FOLDER}: adds one for npm's {@code mongodb-memory-server-core},
  *       which is installed in that folder. It runs the same mongod.
- *   <li>{@code --kubeconfig FILE --namespace NAME [--kubectl PATH]}: adds {@code status} for the
- *       set in that namespace.
+ *   <li>{@code --kubeconfig FILE --namespace NAME [--kubectl PATH]}: measures only {@code status}
+ *       for the set in that namespace. A cluster on the same machine would slow down the other
+ *       rows.
  * </ul>
  */
 public final class StartAndStatus {
@@ -56,7 +57,7 @@ public final class StartAndStatus {
 
   public static void main(String[] args) throws Exception {
     System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
-    if (!Harness.mongod(args).contains("/")) {
+    if (!Harness.mongod(args).contains("/") && !List.of(args).contains("--kubeconfig")) {
       throw new IllegalArgumentException("name the program that all columns run: --mongod PATH");
     }
     new StartAndStatus(args).round();
@@ -68,13 +69,14 @@ public final class StartAndStatus {
   }
 
   private void round() throws Exception {
+    if (!option("--kubeconfig").isEmpty()) {
+      cluster("--kubeconfig=" + option("--kubeconfig"), "--namespace=" + option("--namespace"));
+      return;
+    }
     start(ONE, 1);
     start(THREE, 3);
     for (var launcher : launchers.entrySet()) {
       runningSandbox(launcher.getKey(), launcher.getValue());
-    }
-    if (!option("--kubeconfig").isEmpty()) {
-      cluster("--kubeconfig=" + option("--kubeconfig"), "--namespace=" + option("--namespace"));
     }
   }
 
@@ -142,6 +144,9 @@ public final class StartAndStatus {
         String.join(" | ", columns.keySet()), "|---".repeat(columns.size()));
     Harness limits = columns.get(LIMIT);
     for (String row : List.of(ONE, THREE, DOWN, STATUS, CLUSTER)) {
+      if (columns.get(OURS).median(row).isEmpty()) {
+        continue;
+      }
       double limit = limits.median(row).or(() -> limits.median(ONE)).orElseThrow();
       List<String> cells =
           columns.values().stream()
