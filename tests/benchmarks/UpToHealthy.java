@@ -220,7 +220,9 @@ public final class UpToHealthy {
                 "\\{[^{}]*\"container\"\\s*:\\s*\"([^\"]+)\"[^{}]*\"rssMiB\"\\s*:\\s*([0-9.]+)[^{}]*}")
             .matcher(Files.readString(output));
     while (process.find()) {
-      add(weights, "container " + process.group(1), Double.parseDouble(process.group(2)));
+      if (process.group(1).equals("mongo")) { // the sidecars are in the server
+        add(weights, "each mongod", Double.parseDouble(process.group(2)));
+      }
     }
     Optional<String> server =
         first(Files.readString(state.resolve("server.json")), "\"pid\"\\s*:\\s*(\\d+)");

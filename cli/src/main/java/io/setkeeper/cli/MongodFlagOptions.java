@@ -4,7 +4,6 @@ import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.kubernetes.exit.MongodEnd;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
@@ -81,7 +80,7 @@ final class MongodFlagOptions {
       Ref ref = Ref.to(Kind.POD, set.namespace(), Json.name(pod));
       Optional<ExitReason> why =
           MongodEnd.of(pod)
-              .filter(_ -> !new PodObject(pod).isReady())
+              .filter(_ -> awaitsRestart(pod, set.container()))
               .map(end -> end.withLog(kube.lastLines(ref, set.container(), LOG_LINES)).why())
               .filter(it -> it.kind() == ExitReason.Kind.OPTIONS);
       if (why.isPresent()) {
@@ -91,5 +90,12 @@ final class MongodFlagOptions {
                 .formatted(name()));
       }
     }
+  }
+
+  /** Only meanwhile is the container's log that of the run that failed. */
+  private static boolean awaitsRestart(JsonNode pod, String container) {
+    return pod.at("/status/containerStatuses")
+        .valueStream()
+        .anyMatch(it -> Json.text(it, "name").equals(container) && it.path("state").has("waiting"));
   }
 }

@@ -120,7 +120,7 @@ final class UpLogin {
       return withLogin;
     }
     String what = "%s refuses the login of %s from ".formatted(set.setName(), login);
-    // After a timeout the sandbox keeps running, so that its owner can correct the set.
+    // With --detach the sandbox then keeps running, so that its owner can correct the set.
     throw isOwn
         ? Refusal.notHealthy(
             what + "its manifests",

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,20 @@ class TwoSandboxesIT {
     } finally {
       one.run("down", "--volumes");
       two.run("down", "--volumes");
+    }
+  }
+
+  @Test
+  void aSidecarGetsAJvmOfItsOwnOnRequest() {
+    Cli setkeeper = Cli.sandbox(folder, folder.resolve("apart"));
+    try {
+      setkeeper.with(Map.of("SETKEEPER_SIDECARS", "processes")).up("--replicas=1");
+
+      long pid = Status.pid(Status.of(setkeeper), "mongo-0", "mongo-sidecar");
+      assertThat(ProcessHandle.of(pid).flatMap(it -> it.info().commandLine()).orElseThrow())
+          .contains("setkeeper-keeper");
+    } finally {
+      setkeeper.run("down", "--volumes");
     }
   }
 

@@ -32,6 +32,7 @@ final class CollectionLoader {
   private final BsonDocument metadata;
   private final Consumer<String> out;
   private final List<RawBsonDocument> batch = new ArrayList<>();
+  private boolean existed;
   private int bytes;
   private long count;
   private long reported = System.nanoTime();
@@ -81,6 +82,7 @@ final class CollectionLoader {
       if (e.getErrorCode() != NAMESPACE_EXISTS) {
         throw e;
       }
+      existed = true;
     }
   }
 
@@ -100,14 +102,17 @@ final class CollectionLoader {
     if (!batch.isEmpty()) {
       database
           .getCollection(stored(name, metadata), RawBsonDocument.class)
-          .insertMany(
-              batch,
-              new InsertManyOptions()
-                  .bypassDocumentValidation(!options(metadata).containsKey("timeseries")));
+          .insertMany(batch, new InsertManyOptions().bypassDocumentValidation(mayHaveValidator()));
     }
     count += batch.size();
     batch.clear();
     bytes = 0;
+  }
+
+  /** To bypass a validator takes a right that the role readWrite lacks. */
+  private boolean mayHaveValidator() {
+    return options(metadata).containsKey("validator")
+        || (existed && !options(metadata).containsKey("timeseries"));
   }
 
   /** Inserts the last documents, and builds the indexes. */
