@@ -9,6 +9,8 @@ import io.setkeeper.backup.history.Plan;
 import io.setkeeper.backup.repository.Repository;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -24,23 +26,36 @@ import java.util.function.Predicate;
 record UnprovedBackups(Repository repository, Backups own, Path folder, Predicate<Copy> opens) {
   /** Why a second before this copy can't be restored; empty if all their files can be read. */
   Optional<String> fault(Copy upTo) throws InterruptedException {
+    List<String> damage = new ArrayList<>();
     for (Plan plan : own.unproved(upTo)) {
       try {
-        SpaceWatch.of("the proof", DataFiles.empty(folder)).during(() -> read(plan));
-      } catch (GivenUp e) {
+        SpaceWatch.of("the proof", DataFiles.empty(folder))
+            .during(() -> damage(plan).ifPresent(damage::add));
+      } catch (GivenUp noSpace) {
         return Optional.of(
-            "the newest data is identical, but earlier backups are not checked: " + Reason.of(e));
-      } catch (BackupFailure e) {
-        Interruption.check();
-        return Optional.of(
-            "%s. That affects restores from %s to %s; the newest data is identical"
-                .formatted(
-                    Reason.of(e),
-                    Instant.ofEpochSecond(plan.copy().at().seconds()),
-                    Instant.ofEpochSecond(plan.limit().second())));
+            "the newest data is identical, but earlier backups are not checked: "
+                + Reason.of(noSpace));
+      }
+      if (!damage.isEmpty()) {
+        return Optional.of(damage.getFirst());
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<String> damage(Plan plan) throws InterruptedException {
+    try {
+      read(plan);
+      return Optional.empty();
+    } catch (BackupFailure | GivenUp e) {
+      Interruption.check();
+      return Optional.of(
+          "%s. That affects restores from %s to %s; the newest data is identical"
+              .formatted(
+                  Reason.of(e),
+                  Instant.ofEpochSecond(plan.copy().at().seconds()),
+                  Instant.ofEpochSecond(plan.limit().second())));
+    }
   }
 
   private void read(Plan plan) throws InterruptedException {
