@@ -29,8 +29,8 @@ import picocli.CommandLine.Option;
       "Works on the current context's cluster by default. A sandbox has its own proxies: setkeeper"
           + " uri.",
       "Clients log in as usual. If the mongods require TLS, this command makes the TLS connections."
-          + " It reads the sidecar's variables from its environment: MONGO_SSL_ENABLED,"
-          + " MONGO_TLS_CA and so on."
+          + " It takes the CA from the members' Secret, unless its environment has"
+          + " MONGO_SSL_ENABLED, MONGO_TLS_CA and so on."
     },
     preprocessor = CommandAfterDashes.class,
     mixinStandardHelpOptions = true,
@@ -88,7 +88,8 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
           "The mongods of statefulset/%s require TLS, which a proxy can't read"
               .formatted(opened.set().name()),
           "Let the proxies make the TLS connections: set MONGO_SSL_ENABLED=true and"
-              + " MONGO_TLS_CA=FILE (clients connect to the proxies without TLS)");
+              + " MONGO_TLS_CA=FILE (clients connect to the proxies without TLS), or get the right"
+              + " to read the members' Secret");
     }
     ConnectReporter reporter = reporter();
     try (Connect connect = Connect.open(opened.kube(), opened.set(), access, ports)) {

@@ -10,6 +10,7 @@ import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.SidecarSecrets;
 import io.setkeeper.server.SandboxPlace;
 import java.util.List;
 import java.util.Optional;
@@ -175,7 +176,10 @@ final class PlaceOption {
   }
 
   private Opened open(KubeContext cluster) {
+    Kube kube = cluster.open();
     return new Opened(
-        cluster.open(), new ClusterPlace(cluster), namespace.orElse(cluster.namespace()));
+        kube,
+        new ClusterPlace(cluster, Optional.of(new SidecarSecrets(kube))),
+        namespace.orElse(cluster.namespace()));
   }
 }

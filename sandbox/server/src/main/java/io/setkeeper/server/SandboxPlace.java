@@ -11,6 +11,7 @@ import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.SetLogin;
 import io.setkeeper.server.manifest.Manifests;
 import java.util.HashMap;
 import java.util.List;

@@ -10,9 +10,8 @@ import io.setkeeper.remote.Refusal;
  * The login and TLS settings for a set's mongods. They come from the sidecar's variables in the
  * command's environment.
  *
- * <p>They are not read from the pods. A pod gets them from Secrets, which the user need not be
- * allowed to read, and from files, which do not exist on this machine. The user may also log in
- * with another account.
+ * <p>The {@link Place} adds what they lack, from the Secrets of the set. The variables come first,
+ * because the user need not be allowed to read those, and may log in with another account.
  */
 public final class Access {
   private Access() {}

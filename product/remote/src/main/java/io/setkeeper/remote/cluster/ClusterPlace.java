@@ -7,8 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The cluster of a kubeconfig context. */
-public record ClusterPlace(KubeContext context) implements Place {
+/**
+ * The cluster of a kubeconfig context.
+ *
+ * @param secrets completes the user's login and TLS settings; empty to take them as they are
+ */
+public record ClusterPlace(KubeContext context, Optional<SidecarSecrets> secrets) implements Place {
+  /** The cluster for a caller that reads no Secrets. */
+  public ClusterPlace(KubeContext context) {
+    this(context, Optional.empty());
+  }
+
   @Override
   public Refusal refusal(ApiRefusal e, String rights) {
     return switch (e.code()) {
@@ -43,7 +52,8 @@ public record ClusterPlace(KubeContext context) implements Place {
 
   @Override
   public MongodAccess access(MongoSet set, Supplier<MongodAccess> given) {
-    return given.get();
+    MongodAccess own = given.get();
+    return secrets.map(it -> it.complete(set, own)).orElse(own);
   }
 
   @Override

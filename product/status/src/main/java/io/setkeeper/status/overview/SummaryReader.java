@@ -60,7 +60,8 @@ final class SummaryReader implements Runnable {
     boolean isShown = mongod.gaps().isEmpty();
     return new MongodAccess(
         given.credentials().filter(_ -> !isShown || mongod.demandsLogin()),
-        given.tls().filter(_ -> !isShown || mongod.tlsMode() != TlsMode.DISABLED));
+        given.tls().filter(_ -> !isShown || mongod.tlsMode() != TlsMode.DISABLED),
+        given.keyFile().filter(_ -> mongod.demandsLogin()));
   }
 
   private SetSummary askMembers(SetSummary summary, MongodAccess access) {

@@ -12,6 +12,7 @@ public final class LoginProblem {
         "statefulset/" + set.name(),
         "its mongods require a login, and this command has none, so the state of the replica set"
             + " is not known",
-        "Set MONGODB_USERNAME and MONGODB_PASSWORD in this command's environment");
+        "Set MONGODB_USERNAME and MONGODB_PASSWORD in this command's environment, or get the right"
+            + " to read the sidecar's Secret");
   }
 }

@@ -10,7 +10,7 @@ import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.server.SetLogin;
+import io.setkeeper.remote.cluster.SetLogin;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.setkeeper.server;
+package io.setkeeper.remote.cluster;
 
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.manifests.model.ContainerVariables;
@@ -9,15 +9,11 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.settings.AccessSettings;
-import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Ref;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The logins that a set in a sandbox has in its Secrets. The sandbox belongs to the caller, who may
- * read them.
+ * The logins that a set has in its Secrets.
  *
  * @param user the sidecar's user
  * @param key the members' own login, with the key of their key file
@@ -57,16 +53,22 @@ public record SetLogin(Optional<Credentials> user, Optional<Credentials> key) {
 
   private static Optional<Credentials> keyOf(
       PodTemplate template, Mongod mongod, ContainerVariables.Sources sources) {
-    return mongod
-        .value("--keyFile")
+    return fileOf(template, mongod, sources, "--keyFile")
         .filter(_ -> !mongod.value("--clusterAuthMode").equals(Optional.of("x509")))
+        .flatMap(text -> MemberKeys.parse(text).keys().stream().findFirst())
+        .map(Credentials::ofMembers);
+  }
+
+  /** The text of the file that an option of mongod names, if it is from a Secret. */
+  static Optional<String> fileOf(
+      PodTemplate template, Mongod mongod, ContainerVariables.Sources sources, String... flags) {
+    return mongod
+        .value(flags)
         .flatMap(path -> SecretEntry.ofFile(template.spec(), mongod.container(), path))
         .flatMap(
             entry ->
                 ContainerVariables.data(
                         new ContainerVariables.Source(Kind.SECRET, entry.secret(), false), sources)
-                    .map(data -> data.getOrDefault(entry.key(), "")))
-        .flatMap(text -> MemberKeys.parse(text).keys().stream().findFirst())
-        .map(Credentials::ofMembers);
+                    .map(data -> data.getOrDefault(entry.key(), "")));
   }
 }

@@ -1,0 +1,113 @@
+package io.setkeeper.remote.cluster;
+
+import io.setkeeper.manifests.model.ContainerVariables;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.mongodb.TlsSettings;
+import java.net.HttpURLConnection;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The login and the files for TLS that the pods of a set have from Secrets, as far as the caller
+ * may read those. Thread-safe.
+ *
+ * <p>The caller gains no right by this: kubectl would show the same Secrets. They go only to the
+ * pods that have them already.
+ */
+public final class SidecarSecrets {
+  private final Kube kube;
+  private final SecretFiles files = new SecretFiles();
+
+  /** Sends no request yet. */
+  public SidecarSecrets(Kube kube) {
+    this.kube = kube;
+  }
+
+  /** The Secrets and ConfigMaps that the caller may read. Each is read once. Used by one thread. */
+  public static ContainerVariables.Sources readable(Kube kube, String namespace) {
+    Map<Ref, Optional<ObjectNode>> read = new HashMap<>();
+    return (kind, name) ->
+        read.computeIfAbsent(Ref.to(kind, namespace, name), ref -> findIfAllowed(kube, ref));
+  }
+
+  private static Optional<ObjectNode> findIfAllowed(Kube kube, Ref ref) {
+    try {
+      return kube.find(ref);
+    } catch (ApiRefusal e) {
+      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** Adds what the mongods require and the user's settings lack. Nothing else is read. */
+  MongodAccess complete(MongoSet set, MongodAccess given) {
+    boolean lacksLogin =
+        set.demandsLogin() && given.credentials().isEmpty() && given.keyFile().isEmpty();
+    boolean lacksTls = set.demandsTls() && given.tls().isEmpty();
+    Optional<ObjectNode> found =
+        lacksLogin || lacksTls ? findIfAllowed(kube, set.ref()) : Optional.empty();
+    if (found.isEmpty()) {
+      return given;
+    }
+    PodTemplate template = MongoSet.template(kube, found.get());
+    ContainerVariables.Sources sources = readable(kube, set.namespace());
+    Optional<TlsSettings> tls =
+        lacksTls
+            ? template.member().flatMap(mongod -> tls(template, mongod, sources))
+            : given.tls();
+    if (!lacksLogin) {
+      return new MongodAccess(given.credentials(), tls, given.keyFile());
+    }
+    // As for the sidecar, the key is the login at a mongod that does not know the user yet.
+    SetLogin login = SetLogin.of(template, sources);
+    return new MongodAccess(
+        login.user(), tls, login.key().flatMap(_ -> file(template, sources, "--keyFile")));
+  }
+
+  /**
+   * The members' certificate is taken only if clients need one. It is never taken if it is the
+   * members' login, because each client of {@code connect} could then log in with it.
+   */
+  private Optional<TlsSettings> tls(
+      PodTemplate template, Mongod mongod, ContainerVariables.Sources sources) {
+    Optional<Path> certificate = Optional.empty();
+    if (!mongod.has(
+        "--tlsAllowConnectionsWithoutCertificates", "--sslAllowConnectionsWithoutCertificates")) {
+      if (mongod.value("--clusterAuthMode").orElse("keyFile").equals("keyFile")) {
+        certificate = file(template, sources, "--tlsCertificateKeyFile", "--sslPEMKeyFile");
+      }
+      if (certificate.isEmpty()) {
+        return Optional.empty();
+      }
+    }
+    Optional<Path> ca = file(template, sources, "--tlsCAFile", "--sslCAFile");
+    return ca.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new TlsSettings(
+                ca,
+                certificate,
+                Optional.empty(),
+                mongod.value("--tlsCertificateKeyFilePassword", "--sslPEMKeyPassword"),
+                Optional.empty(),
+                false,
+                mongod.has("--tlsAllowInvalidHostnames", "--sslAllowInvalidHostnames")));
+  }
+
+  /** A copy of the file that an option of mongod names; empty if no readable Secret has it. */
+  private Optional<Path> file(
+      PodTemplate template, ContainerVariables.Sources sources, String... flags) {
+    return template
+        .member()
+        .flatMap(mongod -> SetLogin.fileOf(template, mongod, sources, flags))
+        .filter(text -> !text.isBlank())
+        .flatMap(files::with);
+  }
+}
