@@ -53,8 +53,9 @@ record RestoreFrom(
     PrintWriter words) {
   private static final String RIGHTS =
       "get, create and delete on namespaces; and in the new one get, list and create on"
-          + " statefulsets.apps, services, configmaps, secrets, serviceaccounts, roles, rolebindings"
-          + " and networkpolicies, delete on secrets, get on pods/log, all that the sidecar may do (docs/access.md), "
+          + " statefulsets.apps, services, configmaps, secrets, serviceaccounts, roles,"
+          + " rolebindings and networkpolicies, delete on secrets, get on pods/log, all that the"
+          + " sidecar may do (docs/access.md), "
           + ClusterRights.TO_READ;
 
   /**
@@ -229,7 +230,7 @@ record RestoreFrom(
             set ->
                 List.of(
                     RestoredHosts.wildcard(set, request, at, ZoneId.systemDefault()), "localhost"),
-            NewIssuer::new);
+            Instant.now());
     return new Rebuild(lost.beside(existing), wish).with(stored.backups().windows());
   }
 

@@ -13,10 +13,8 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +27,13 @@ import java.util.stream.Stream;
  */
 public record CertificateText(String name, String text) {
   private static final byte[] SAMPLE = "sample".getBytes(StandardCharsets.UTF_8);
+
+  /** A certificate, given in DER, and its key. */
+  public static CertificateText of(String name, byte[] certificate, PrivateKey key) {
+    return new CertificateText(
+        name,
+        Pem.of("CERTIFICATE", certificate).text() + Pem.of("PRIVATE KEY", key.getEncoded()).text());
+  }
 
   /**
    * The first certificate.
@@ -52,7 +57,7 @@ public record CertificateText(String name, String text) {
    * @throws IllegalArgumentException if not; the message has the remedy
    */
   public void checkKey() {
-    PrivateKey key = PrivateKeys.read(name, Pem.parse(name, text), Optional.empty());
+    PrivateKey key = key();
     try {
       if (!isOf(certificates().getFirst(), key)) {
         throw new IllegalArgumentException(name + ": the key belongs to another certificate");
@@ -62,6 +67,29 @@ public record CertificateText(String name, String text) {
     }
   }
 
+  /**
+   * The private key.
+   *
+   * @throws IllegalArgumentException if there is none that can be read
+   */
+  public PrivateKey key() {
+    return PrivateKeys.read(name, Pem.parse(name, text), Optional.empty());
+  }
+
+  /** The private key alone, in PEM. */
+  public String keyText() {
+    return Pem.of("PRIVATE KEY", key().getEncoded()).text();
+  }
+
+  /** The JDK's name of the algorithm by which a key signs. */
+  public static String signatureAlgorithm(PrivateKey key) {
+    return switch (key.getAlgorithm()) {
+      case "RSA" -> "SHA256withRSA";
+      case "EC" -> "SHA256withECDSA";
+      default -> key.getAlgorithm();
+    };
+  }
+
   /** What one key signs, only the other one confirms. */
   private static boolean isOf(Certificate certificate, PrivateKey key)
       throws GeneralSecurityException {
@@ -69,13 +97,7 @@ public record CertificateText(String name, String text) {
     if (!type.equals(certificate.getPublicKey().getAlgorithm())) {
       return false;
     }
-    Signature signature =
-        Signature.getInstance(
-            switch (type) {
-              case "RSA" -> "SHA256withRSA";
-              case "EC" -> "SHA256withECDSA";
-              default -> type;
-            });
+    Signature signature = Signature.getInstance(signatureAlgorithm(key));
     signature.initSign(key);
     signature.update(SAMPLE);
     byte[] signed = signature.sign();
@@ -109,17 +131,30 @@ public record CertificateText(String name, String text) {
 
   /** The certificates of both texts, and nothing else. */
   public CertificateText with(CertificateText other) {
-    Set<String> blocks =
-        Stream.of(this, other)
-            .flatMap(it -> Pem.parse(it.name(), it.text()).stream())
-            .filter(pem -> pem.label().equals("CERTIFICATE"))
-            .map(Pem::text)
-            .collect(Collectors.toCollection(LinkedHashSet::new));
-    return new CertificateText(name, String.join("", blocks));
+    return joined(Stream.concat(blocks(), other.blocks()));
+  }
+
+  /** The certificates that another text does not have. */
+  public CertificateText without(CertificateText other) {
+    return joined(blocks().filter(block -> other.blocks().noneMatch(block::equals)));
+  }
+
+  /** The certificates alone. */
+  public CertificateText withoutKey() {
+    return joined(blocks());
+  }
+
+  private Stream<Pem> blocks() {
+    return Pem.parse(name, text).stream().filter(pem -> pem.label().equals("CERTIFICATE"));
+  }
+
+  private CertificateText joined(Stream<Pem> blocks) {
+    return new CertificateText(
+        name, blocks.distinct().map(Pem::text).collect(Collectors.joining()));
   }
 
   /** The certificates, of which there is at least one. */
-  List<X509Certificate> certificates() {
+  public List<X509Certificate> certificates() {
     List<X509Certificate> found = new ArrayList<>();
     try {
       CertificateFactory factory = CertificateFactory.getInstance("X.509");

@@ -48,6 +48,10 @@ record Pem(String label, boolean headers, String base64) {
     return blocks;
   }
 
+  static Pem of(String label, byte[] der) {
+    return new Pem(label, false, Base64.getEncoder().encodeToString(der));
+  }
+
   private static Pem block(String name, String label, String body) {
     boolean headers = body.contains(":");
     Pem pem = new Pem(label, headers, headers ? "" : body.replaceAll("\\s", ""));

@@ -2,14 +2,16 @@ package io.setkeeper.operations.rebuild;
 
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.mongodb.CertificateText;
+import io.setkeeper.operations.certificate.CertificateAuthority;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -64,27 +66,28 @@ record NewFiles(PodEntries pod, Contents contents, List<AccessFile> files) {
    * @param user the subject of the sidecar's certificate, if it logs in with that
    * @return the entry with the new authority
    */
-  Optional<Entry> fillTls(Supplier<Issuer> issuers, List<String> hosts, Optional<String> user) {
+  Optional<Entry> fillTls(Instant now, List<String> hosts, Optional<String> user) {
     if (!areLost(AccessFile::isForTls)) {
       return Optional.empty();
     }
-    Issuer issuer = issuers.get();
-    Issuer.Issued member = issuer.issue("CN=member,O=restored replica set", hosts);
-    Issuer.Issued client = user.map(subject -> issuer.issue(subject, hosts)).orElse(member);
+    // Its key is not stored, so it signs nothing later.
+    CertificateAuthority issuer = CertificateAuthority.create(now);
+    CertificateText member = issuer.issue("CN=member,O=restored replica set", hosts, now);
+    CertificateText client = user.map(subject -> issuer.issue(subject, hosts, now)).orElse(member);
     // A file that serves two purposes gets the first content.
-    offer(AccessFile.Use.MEMBER, member.certificate() + member.key());
+    offer(AccessFile.Use.MEMBER, member.text());
     boolean hasKeyApart =
         of(AccessFile.Use.CLIENT_KEY)
             .anyMatch(key -> of(AccessFile.Use.CLIENT).noneMatch(key::equals));
-    offer(AccessFile.Use.CLIENT, client.certificate() + (hasKeyApart ? "" : client.key()));
-    offer(AccessFile.Use.CLIENT_KEY, client.key());
-    offer(AccessFile.Use.AUTHORITY, issuer.authority());
+    offer(AccessFile.Use.CLIENT, (hasKeyApart ? client.withoutKey() : client).text());
+    offer(AccessFile.Use.CLIENT_KEY, client.keyText());
+    offer(AccessFile.Use.AUTHORITY, issuer.certificate().text());
     if (of(AccessFile.Use.MEMBER).findAny().isEmpty()) {
       // An init container makes mongod's file, usually of the entries of a Secret for TLS.
       for (Entry ca :
           of(AccessFile.Use.AUTHORITY).filter(it -> it.kind() == Kind.SECRET).toList()) {
-        contents.offer(ca.with("tls.crt"), member.certificate());
-        contents.offer(ca.with("tls.key"), member.key());
+        contents.offer(ca.with("tls.crt"), member.withoutKey().text());
+        contents.offer(ca.with("tls.key"), member.keyText());
       }
     }
     return of(AccessFile.Use.AUTHORITY).findFirst();

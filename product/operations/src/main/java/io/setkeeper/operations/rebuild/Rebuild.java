@@ -19,13 +19,13 @@ import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -58,7 +58,7 @@ public final class Rebuild {
       RepositorySecret repository,
       Environment caller,
       Function<MongoSet, List<String>> hosts,
-      Supplier<Issuer> issuers) {}
+      Instant now) {}
 
   public Rebuild(LostSet lost, Wish wish) {
     this.lost = lost;
@@ -93,7 +93,7 @@ public final class Rebuild {
     made.fillKey();
     Optional<String> subject =
         NewLogin.first(variables, NewLogin.USER).filter(_ -> NewLogin.isByCertificate(variables));
-    Optional<Entry> authority = made.fillTls(wish.issuers(), wish.hosts().apply(set()), subject);
+    Optional<Entry> authority = made.fillTls(wish.now(), wish.hosts().apply(set()), subject);
     List<Entry> needed = new ArrayList<>(made.entries());
     config.ifPresent(needed::add);
     if (wish.isLocal()) {
@@ -143,7 +143,8 @@ public final class Rebuild {
   private Refusal unfit(String what) {
     return new Refusal(
         "statefulset/%s %s".formatted(name, what),
-        "Name manifests that have one: -f FILE|DIR; setkeeper modernize --backup REPOSITORY writes them");
+        "Name manifests that have one: -f FILE|DIR; setkeeper modernize --backup REPOSITORY writes"
+            + " them");
   }
 
   private Optional<String> configPath() {

@@ -10,12 +10,15 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.mongodb.CertificateText;
+import io.setkeeper.mongodb.MemberCertificate;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,16 +108,12 @@ class RebuildTest {
 
   private boolean ipv6;
 
-  private record Fake() implements Issuer {
-    @Override
-    public String authority() {
-      return "new CA";
-    }
-
-    @Override
-    public Issued issue(String subject, List<String> hosts) {
-      return new Issued("certificate for " + hosts, " and key");
-    }
+  private static List<String> faults(Map<String, String> files, String certificate, String ca) {
+    return MemberCertificate.faults(
+        new CertificateText(certificate, files.get(certificate)),
+        new CertificateText(ca, files.get(ca)),
+        List.of("mongo-0.new"),
+        Instant.now());
   }
 
   private static List<JsonNode> parse(String yaml) {
@@ -141,7 +140,7 @@ class RebuildTest {
             repository,
             new Environment(caller),
             _ -> List.of("*.new"),
-            Fake::new);
+            Instant.now());
     return new Rebuild(lost, wish).with(List.of());
   }
 
@@ -237,9 +236,10 @@ class RebuildTest {
   void theCertificatesThatTheConfigFileNamesAreNew() {
     Rebuilt rebuilt = rebuild(false);
 
-    assertThat(values(rebuilt, Kind.SECRET, "tls"))
-        .isEqualTo(Map.of("ca.crt", "new CA", "tls.pem", "certificate for [*.new] and key"));
-    assertThat(rebuilt.files()).isEqualTo(Map.of("MONGO_TLS_CA", "new CA"));
+    Map<String, String> files = values(rebuilt, Kind.SECRET, "tls");
+    assertThat(files).containsOnlyKeys("ca.crt", "tls.pem");
+    assertThat(faults(files, "tls.pem", "ca.crt")).isEmpty();
+    assertThat(rebuilt.files()).isEqualTo(Map.of("MONGO_TLS_CA", files.get("ca.crt")));
   }
 
   @Test
@@ -252,7 +252,8 @@ class RebuildTest {
   @Test
   void aSecretFromTheFilesIsTakenAsItIs() {
     files =
-        "{apiVersion: v1, kind: Secret, metadata: {name: tls}, stringData: {ca.crt: ours, tls.pem: ours}}";
+        "{apiVersion: v1, kind: Secret, metadata: {name: tls}, stringData: {ca.crt: ours, tls.pem:"
+            + " ours}}";
     Rebuilt rebuilt = rebuild(false);
 
     assertThat(values(rebuilt, Kind.SECRET, "tls"))
@@ -391,12 +392,12 @@ class RebuildTest {
             .replace(
                 "      - {name: backup-program,",
                 """
-                  - name: join
-                    image: mongo:8.0
-                    command: [sh, -c, "cat /etc/tls/tls.crt /etc/tls/tls.key > /etc/pem/tls.pem"]
-                    volumeMounts: [{name: tls, mountPath: /etc/tls}, {name: pem, mountPath: /etc/pem}]
-                  - {name: backup-program,\
-            """)
+                      - name: join
+                        image: mongo:8.0
+                        command: [sh, -c, "cat /etc/tls/tls.crt /etc/tls/tls.key > /etc/pem/tls.pem"]
+                        volumeMounts: [{name: tls, mountPath: /etc/tls}, {name: pem, mountPath: /etc/pem}]
+                      - {name: backup-program,\
+                """)
             .replace(
                 "        - {name: config, mountPath",
                 "        - {name: pem, mountPath: /etc/pem}\n        - {name: config, mountPath")
@@ -405,13 +406,15 @@ class RebuildTest {
                 "      - {name: pem, emptyDir: {}}\n      - {name: key, emptyDir");
     options = options.replace("/etc/tls/tls.pem", "/etc/pem/tls.pem");
     files =
-        "{apiVersion: v1, kind: Secret, metadata: {name: tls}, stringData: {ca.crt: a, tls.crt: b, tls.key: c}}";
+        "{apiVersion: v1, kind: Secret, metadata: {name: tls}, stringData: {ca.crt: a, tls.crt: b,"
+            + " tls.key: c}}";
 
     Rebuilt rebuilt = rebuild(true);
 
-    assertThat(values(rebuilt, Kind.SECRET, "mongo-files"))
-        .isEqualTo(Map.of("authority", "new CA", "member", "certificate for [*.new] and key"));
-    assertThat(rebuilt.files()).isEqualTo(Map.of("MONGO_TLS_CA", "new CA"));
+    Map<String, String> files = values(rebuilt, Kind.SECRET, "mongo-files");
+    assertThat(files).containsOnlyKeys("authority", "member");
+    assertThat(faults(files, "member", "authority")).isEmpty();
+    assertThat(rebuilt.files()).isEqualTo(Map.of("MONGO_TLS_CA", files.get("authority")));
   }
 
   @Test
@@ -425,8 +428,8 @@ class RebuildTest {
             """
                 .indent(8));
 
-    assertThat(values(rebuild(false), Kind.SECRET, "tls"))
-        .containsEntry("client.pem", "certificate for [*.new] and key");
+    assertThat(faults(values(rebuild(false), Kind.SECRET, "tls"), "client.pem", "ca.crt"))
+        .isEmpty();
   }
 
   @Test
@@ -434,7 +437,8 @@ class RebuildTest {
     String description =
         """
         {"statefulSet": {"spec": {"volumeClaimTemplates": [{"metadata": {"name": "data"},
-          "spec": {"resources": {"requests": {"storage": "%s"}}}}]}}}""";
+          "spec": {"resources": {"requests": {"storage": "%s"}}}}]}}}\
+        """;
     String small = description.formatted("200Gi");
     String large = description.formatted("1Ti");
 

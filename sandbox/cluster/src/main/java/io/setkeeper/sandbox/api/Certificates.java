@@ -143,7 +143,7 @@ final class Certificates {
         key.getPublic());
   }
 
-  static X509Certificate sign(JcaX509v3CertificateBuilder builder, KeyPair authority)
+  private static X509Certificate sign(JcaX509v3CertificateBuilder builder, KeyPair authority)
       throws GeneralSecurityException, OperatorCreationException {
     return new JcaX509CertificateConverter()
         .getCertificate(
@@ -151,7 +151,7 @@ final class Certificates {
                 new JcaContentSignerBuilder("SHA256withECDSA").build(authority.getPrivate())));
   }
 
-  static KeyPair newKey() throws GeneralSecurityException {
+  private static KeyPair newKey() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(256);
     return generator.generateKeyPair();

@@ -1,0 +1,78 @@
+package io.setkeeper.operations.certificate;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.CertificateText;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The two Secrets of a set with its own CA. They have the same entries as cert-manager's. */
+public final class CertificateSecrets {
+  /** The annotation of the members' Secret that names the Secret of its CA. */
+  public static final String CA_SECRET = "setkeeper.io/ca-secret";
+
+  public static final String CERTIFICATE = "tls.crt";
+  public static final String KEY = "tls.key";
+  public static final String COMBINED = "tls-combined.pem";
+  public static final String TRUSTED = "ca.crt";
+
+  private CertificateSecrets() {}
+
+  /** The Secret of a CA. */
+  public static ObjectNode ofCa(SetNames names, CertificateAuthority ca) {
+    return secret(names, names.caSecret(), apart(ca.text()));
+  }
+
+  /** The members' Secret, with a new certificate. */
+  public static ObjectNode ofMembers(SetNames names, CertificateAuthority ca, Instant now) {
+    CertificateText certificate = ca.issue("CN=" + names.statefulSet(), names.hosts(), now);
+    Map<String, String> entries = new HashMap<>(apart(certificate));
+    entries.put(COMBINED, certificate.text());
+    entries.put(TRUSTED, ca.certificate().text());
+    ObjectNode secret = secret(names, names.secret(), entries);
+    Json.with(secret, "metadata", "annotations").put(CA_SECRET, names.caSecret());
+    return secret;
+  }
+
+  /** A certificate and its key as two entries. */
+  public static Map<String, String> apart(CertificateText both) {
+    return Map.of(CERTIFICATE, both.withoutKey().text(), KEY, both.keyText());
+  }
+
+  /**
+   * Reads the CA in a Secret.
+   *
+   * @throws IllegalArgumentException if it has no CA with its key
+   */
+  public static CertificateAuthority authorityIn(JsonNode secret) {
+    CertificateText text =
+        new CertificateText(
+            "Secret " + Json.name(secret), text(secret, CERTIFICATE) + "\n" + text(secret, KEY));
+    if (text.certificates().getFirst().getBasicConstraints() < 0) {
+      throw new IllegalArgumentException(text.name() + " has a certificate that is no CA's");
+    }
+    return new CertificateAuthority(text);
+  }
+
+  private static String text(JsonNode secret, String key) {
+    return new String(
+        Base64.getDecoder().decode(Json.text(secret, "data", key)), StandardCharsets.UTF_8);
+  }
+
+  private static ObjectNode secret(SetNames names, String name, Map<String, String> entries) {
+    ObjectNode secret = names.object("v1", "Secret", name).put("type", "kubernetes.io/tls");
+    ObjectNode data = secret.putObject("data");
+    new TreeMap<>(entries)
+        .forEach(
+            (key, text) ->
+                data.put(
+                    key,
+                    Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+    return secret;
+  }
+}

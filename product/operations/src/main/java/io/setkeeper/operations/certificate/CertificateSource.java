@@ -1,0 +1,37 @@
+package io.setkeeper.operations.certificate;
+
+import java.time.Instant;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Who makes the certificate of a set. */
+public sealed interface CertificateSource {
+  /** Setkeeper, with a new CA. */
+  record OwnCa() implements CertificateSource {}
+
+  /** cert-manager, with a new CA. */
+  record ManagedCa() implements CertificateSource {}
+
+  /**
+   * cert-manager, with an issuer that exists.
+   *
+   * @param kind {@code Issuer} or {@code ClusterIssuer}
+   */
+  record Issuer(String kind, String name) implements CertificateSource {}
+
+  /**
+   * The objects that give a set the Secret {@link SetNames#secret}, in the order in which to create
+   * them. They are either Secrets with new keys, or objects of cert-manager, which have none.
+   */
+  default List<ObjectNode> objects(SetNames names, Instant now) {
+    return switch (this) {
+      case OwnCa _ -> {
+        CertificateAuthority ca = CertificateAuthority.create(now);
+        yield List.of(
+            CertificateSecrets.ofCa(names, ca), CertificateSecrets.ofMembers(names, ca, now));
+      }
+      case ManagedCa _ -> CertManagerObjects.withNewCa(names);
+      case Issuer issuer -> List.of(CertManagerObjects.ofMembers(names, issuer));
+    };
+  }
+}
