@@ -80,8 +80,10 @@
     <version.prometheus>1.7.0</version.prometheus>
     <version.protobuf>4.36.2</version.protobuf>
     <version.ratis>3.3.0</version.ratis>
+    <version.selenium>4.53.0</version.selenium>
     <version.slf4j>2.0.18</version.slf4j>
     <version.snakeyaml-engine>3.1.1</version.snakeyaml-engine>
+    <version.uplot>1.6.30</version.uplot>
     <version.zt-exec>1.13.0</version.zt-exec>
 
     <version.errorprone>2.52.0</version.errorprone>
@@ -353,6 +355,16 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${version.nimbus-jose-jwt}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${version.uplot}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${version.selenium}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.jetty</groupId>

@@ -198,6 +198,7 @@ class ModuleRulesTest {
                   List.of(
                       "io.setkeeper.",
                       "picocli.",
+                      "org.eclipse.jetty.",
                       "io.fabric8.",
                       "tools.jackson.",
                       "org.slf4j."))));

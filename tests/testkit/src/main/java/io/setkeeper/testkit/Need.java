@@ -32,6 +32,10 @@ public enum Need {
   HELM_3("helm3 on the PATH, which .ci/tools installs"),
   /** Helm 4, which applies them on the server. */
   HELM_4("helm4 on the PATH, which .ci/tools installs"),
+  /** The browser for the tests of the page. */
+  CHROMIUM("chromium on the PATH, which Debian's package of that name has"),
+  /** The program that drives that browser. */
+  CHROMEDRIVER("chromedriver on the PATH, which Debian's package chromium-driver has"),
   /** A program that installs packages of conda-forge. */
   CONDA("micromamba on the PATH"),
   /** The program that installs Debian packages. */
@@ -71,6 +75,8 @@ public enum Need {
       case REGISTRY -> onPath("docker-registry");
       case HELM_3 -> onPath("helm3");
       case HELM_4 -> onPath("helm4");
+      case CHROMIUM -> onPath("chromium");
+      case CHROMEDRIVER -> onPath("chromedriver");
       case CONDA -> onPath("micromamba");
       case DPKG -> onPath("dpkg");
       case GLUSTERFS ->
