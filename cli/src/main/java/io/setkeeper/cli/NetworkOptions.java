@@ -5,6 +5,7 @@ import io.setkeeper.remote.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code modernize} for the pods' network. */
@@ -26,6 +27,8 @@ final class NetworkOptions {
           "A further port of the pods that the NetworkPolicy allows for mongod's clients.")
   private List<Integer> ports = new ArrayList<>();
 
+  @Mixin private ExternalOptions external = new ExternalOptions();
+
   /**
    * What the options and the cluster ask for.
    *
@@ -39,6 +42,7 @@ final class NetworkOptions {
             "Name a number from 1 to " + HIGHEST_PORT);
       }
     }
-    return new NetworkWish(ipv6, cluster.filter(ClusterFacts::ipv6).isPresent(), ports);
+    return external.addTo(
+        new NetworkWish(ipv6, cluster.filter(ClusterFacts::ipv6).isPresent(), ports));
   }
 }

@@ -3,6 +3,7 @@ package io.setkeeper.kubernetes;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.CompatibilityOrder;
+import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MongoVersion;
@@ -31,6 +32,7 @@ final class AnnotationReader {
           Annotations.START_AFRESH,
           Annotations.REMOVE_MEMBERS,
           Annotations.COMPATIBILITY,
+          Annotations.EXTERNAL,
           Annotations.ELECTION_TIMEOUT);
   private static final String PREFIX = "setkeeper.io/";
 
@@ -59,6 +61,7 @@ final class AnnotationReader {
     Set<HostPort> removals = removals();
     CompatibilityOrder compatibility = compatibility();
     Optional<Duration> electionTimeout = electionTimeout();
+    Optional<ExternalAccess> external = external();
     unknownNames();
     return new AnnotationSpec(
         paused,
@@ -69,6 +72,7 @@ final class AnnotationReader {
         removals,
         compatibility,
         electionTimeout,
+        external,
         faults);
   }
 
@@ -125,6 +129,15 @@ final class AnnotationReader {
       return text(Annotations.RECOVER_FROM).map(RecoveryOrder::parse);
     } catch (IllegalArgumentException e) {
       fault(Annotations.RECOVER_FROM, String.valueOf(e.getMessage()));
+      return Optional.empty();
+    }
+  }
+
+  private Optional<ExternalAccess> external() {
+    try {
+      return text(Annotations.EXTERNAL).map(ExternalAccess::parse);
+    } catch (IllegalArgumentException e) {
+      fault(Annotations.EXTERNAL, String.valueOf(e.getMessage()));
       return Optional.empty();
     }
   }

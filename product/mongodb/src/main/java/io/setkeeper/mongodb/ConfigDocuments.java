@@ -5,6 +5,7 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -87,6 +88,14 @@ final class ConfigDocuments {
       BsonDocument tags = new BsonDocument();
       to.tags().forEach((key, value) -> tags.put(key, new BsonString(value)));
       document.put("tags", tags);
+    }
+    if (to.horizons().isEmpty()) {
+      document.remove("horizons"); // mongod refuses an empty one
+    } else {
+      BsonDocument horizons = new BsonDocument();
+      new TreeMap<>(to.horizons())
+          .forEach((name, at) -> horizons.put(name, new BsonString(at.toString())));
+      document.put("horizons", horizons);
     }
     return document;
   }

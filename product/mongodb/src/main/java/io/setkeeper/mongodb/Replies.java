@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.BsonBoolean;
 import org.bson.BsonDateTime;
@@ -83,7 +84,15 @@ final class Replies {
         integer(member, "secondaryDelaySecs", integer(member, "slaveDelay", 0)),
         arbiter,
         newlyAdded.contains(memberId(member)),
-        tags(member));
+        tags(member),
+        horizons(member));
+  }
+
+  private static Map<String, HostPort> horizons(BsonDocument member) {
+    return member.getDocument("horizons", new BsonDocument()).entrySet().stream()
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey, it -> HostPort.parse(it.getValue().asString().getValue())));
   }
 
   /** The state in which replSetGetStatus shows each member. */

@@ -80,7 +80,8 @@ final class MemberAttributes {
         delay,
         member.arbiterOnly(),
         member.newlyAdded(),
-        tags(view, member));
+        tags(view, member),
+        member.horizons());
   }
 
   /** The priority of a member that votes. */

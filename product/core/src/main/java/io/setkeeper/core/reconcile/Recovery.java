@@ -190,7 +190,8 @@ final class Recovery {
         Reason.of(
             RULE,
             "Forcing the config, as ordered: " + ConfigDiff.between(survivor.config(), next),
-            "the majority is lost for good. Writes that only the members given up had are lost; this survivor has everything up to "
+            "the majority is lost for good. Writes that only the members given up had are lost;"
+                + " this survivor has everything up to "
                 + survivor.applied().words()
                 + claimsOf(snapshot, wanted, order.order())));
   }
@@ -267,7 +268,8 @@ final class Recovery {
           0,
           m.arbiterOnly(),
           false,
-          m.tags());
+          m.tags(),
+          m.horizons());
     }
   }
 }

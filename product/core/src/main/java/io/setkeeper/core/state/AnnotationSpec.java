@@ -19,6 +19,7 @@ import java.util.Set;
  * @param removals members to remove that are not pods, as {@code host:port}
  * @param compatibility the FCV that the set should have
  * @param electionTimeout how long the set waits for a silent primary
+ * @param external the horizons that the members should have
  * @param faults annotations that can't be understood, each with the reason and the remedy. Their
  *     meaning is not guessed: see {@link #sizeIsKnown} and {@link #isKnown}
  */
@@ -31,6 +32,7 @@ public record AnnotationSpec(
     Set<HostPort> removals,
     CompatibilityOrder compatibility,
     Optional<Duration> electionTimeout,
+    Optional<ExternalAccess> external,
     List<Fault> faults) {
 
   /** No annotations. */
@@ -43,6 +45,7 @@ public record AnnotationSpec(
           Optional.empty(),
           Set.of(),
           new CompatibilityOrder.Unasked(),
+          Optional.empty(),
           Optional.empty(),
           List.of());
 
@@ -78,6 +81,7 @@ public record AnnotationSpec(
         removals,
         new CompatibilityOrder.Unasked(),
         Optional.empty(),
+        Optional.empty(),
         faults);
   }
 
@@ -92,19 +96,53 @@ public record AnnotationSpec(
         removals,
         compatibility,
         electionTimeout,
+        external,
         faults);
   }
 
   /** The same annotations with another order for the FCV. */
   public AnnotationSpec with(CompatibilityOrder order) {
     return new AnnotationSpec(
-        paused, size, members, recoverFrom, startAfresh, removals, order, electionTimeout, faults);
+        paused,
+        size,
+        members,
+        recoverFrom,
+        startAfresh,
+        removals,
+        order,
+        electionTimeout,
+        external,
+        faults);
   }
 
   /** The same annotations with another election timeout, or without one. */
   public AnnotationSpec withElectionTimeout(Optional<Duration> timeout) {
     return new AnnotationSpec(
-        paused, size, members, recoverFrom, startAfresh, removals, compatibility, timeout, faults);
+        paused,
+        size,
+        members,
+        recoverFrom,
+        startAfresh,
+        removals,
+        compatibility,
+        timeout,
+        external,
+        faults);
+  }
+
+  /** The same annotations with other horizons, or without that annotation. */
+  public AnnotationSpec withExternal(Optional<ExternalAccess> access) {
+    return new AnnotationSpec(
+        paused,
+        size,
+        members,
+        recoverFrom,
+        startAfresh,
+        removals,
+        compatibility,
+        electionTimeout,
+        access,
+        faults);
   }
 
   /** The settings of the member with this ordinal. */

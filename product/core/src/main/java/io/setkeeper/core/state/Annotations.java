@@ -45,5 +45,8 @@ public final class Annotations {
    */
   public static final String ELECTION_TIMEOUT = "setkeeper.io/election-timeout";
 
+  /** The members' addresses for clients outside the cluster: see {@link ExternalAccess}. */
+  public static final String EXTERNAL = "setkeeper.io/external";
+
   private Annotations() {}
 }

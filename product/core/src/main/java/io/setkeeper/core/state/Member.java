@@ -12,6 +12,7 @@ import java.util.Map;
  * @param delaySecs {@code secondaryDelaySecs}; 0 without a delay
  * @param newlyAdded MongoDB 5.0's mark of a voter whose vote does not count yet. It is read from
  *     local.system.replset, and never written.
+ * @param horizons its addresses for clients outside, by the name of the horizon
  */
 public record Member(
     int id,
@@ -22,10 +23,26 @@ public record Member(
     long delaySecs,
     boolean arbiterOnly,
     boolean newlyAdded,
-    Map<String, String> tags) {
+    Map<String, String> tags,
+    Map<String, HostPort> horizons) {
 
   public Member {
     tags = Map.copyOf(tags);
+    horizons = Map.copyOf(horizons);
+  }
+
+  /** A member without horizons. */
+  public Member(
+      int id,
+      HostPort host,
+      int votes,
+      double priority,
+      boolean hidden,
+      long delaySecs,
+      boolean arbiterOnly,
+      boolean newlyAdded,
+      Map<String, String> tags) {
+    this(id, host, votes, priority, hidden, delaySecs, arbiterOnly, newlyAdded, tags, Map.of());
   }
 
   /** A data-bearing member with a vote and priority 1. */
@@ -51,12 +68,27 @@ public record Member(
   /** This member with another host. */
   public Member at(HostPort newHost) {
     return new Member(
-        id, newHost, votes, priority, hidden, delaySecs, arbiterOnly, newlyAdded, tags);
+        id, newHost, votes, priority, hidden, delaySecs, arbiterOnly, newlyAdded, tags, horizons);
   }
 
   /** This member with other votes and priority. */
   public Member with(int newVotes, double newPriority) {
     return new Member(
-        id, host, newVotes, newPriority, hidden, delaySecs, arbiterOnly, newlyAdded, tags);
+        id,
+        host,
+        newVotes,
+        newPriority,
+        hidden,
+        delaySecs,
+        arbiterOnly,
+        newlyAdded,
+        tags,
+        horizons);
+  }
+
+  /** This member with other horizons. */
+  public Member withHorizons(Map<String, HostPort> others) {
+    return new Member(
+        id, host, votes, priority, hidden, delaySecs, arbiterOnly, newlyAdded, tags, others);
   }
 }

@@ -3,8 +3,11 @@ package io.setkeeper.core.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A replica-set config, with the parts that Setkeeper decides on.
@@ -77,6 +80,21 @@ public record ReplicaSetConfig(
    */
   public static int majorityOf(int voters) {
     return voters / 2 + 1;
+  }
+
+  /** The names of the horizons, sorted. mongod requires that all members have the same. */
+  public Set<String> horizons() {
+    return members.isEmpty() ? Set.of() : new TreeSet<>(members.getFirst().horizons().keySet());
+  }
+
+  /**
+   * The seeds of a connection string: the addresses in a horizon of the members that serve clients.
+   */
+  public List<HostPort> seeds(String horizon) {
+    return members.stream()
+        .filter(m -> !m.hidden() && !m.arbiterOnly())
+        .flatMap(m -> Stream.ofNullable(m.horizons().get(horizon)))
+        .toList();
   }
 
   /** The highest {@code _id}; -1 without members. */

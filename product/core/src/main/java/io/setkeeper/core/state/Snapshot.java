@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  * @param claims the set's claims, whether their pods exist or not
  * @param mongods what each pod's mongod answered, by pod name
  * @param memory what the sidecar remembers from earlier snapshots
+ * @param protections how the mongods protect themselves, by pod name. They are asked only while
+ *     horizons are to be set; one that is missing is unknown.
  */
 public record Snapshot(
     String self,
@@ -22,13 +24,28 @@ public record Snapshot(
     SetRecord record,
     LeaseView lease,
     Map<String, Mongod> mongods,
-    SidecarMemory memory) {
+    SidecarMemory memory,
+    Map<String, Protection> protections) {
   private static final Mongod NOT_ASKED = new Mongod.Unknown("it was not asked yet", false);
 
   public Snapshot {
     pods = List.copyOf(pods);
     claims = List.copyOf(claims);
     mongods = Map.copyOf(mongods);
+    protections = Map.copyOf(protections);
+  }
+
+  /** A snapshot for which no mongod was asked for its protection. */
+  public Snapshot(
+      String self,
+      StatefulSetView statefulSet,
+      List<Pod> pods,
+      List<Claim> claims,
+      SetRecord record,
+      LeaseView lease,
+      Map<String, Mongod> mongods,
+      SidecarMemory memory) {
+    this(self, statefulSet, pods, claims, record, lease, mongods, memory, Map.of());
   }
 
   /** A snapshot without a history, as it is read. */
@@ -45,32 +62,42 @@ public record Snapshot(
 
   /** This snapshot with what the sidecar remembers. */
   public Snapshot remembering(SidecarMemory known) {
-    return new Snapshot(self, statefulSet, pods, claims, record, lease, mongods, known);
+    return new Snapshot(
+        self, statefulSet, pods, claims, record, lease, mongods, known, protections);
   }
 
   /** The same snapshot as the sidecar of another pod would take it. */
   public Snapshot seenFrom(String pod) {
-    return new Snapshot(pod, statefulSet, pods, claims, record, lease, mongods, memory);
+    return new Snapshot(
+        pod, statefulSet, pods, claims, record, lease, mongods, memory, protections);
   }
 
   /** The same snapshot with another StatefulSet. */
   public Snapshot with(StatefulSetView other) {
-    return new Snapshot(self, other, pods, claims, record, lease, mongods, memory);
+    return new Snapshot(self, other, pods, claims, record, lease, mongods, memory, protections);
   }
 
   /** The same snapshot with other pods. */
   public Snapshot withPods(List<Pod> others) {
-    return new Snapshot(self, statefulSet, others, claims, record, lease, mongods, memory);
+    return new Snapshot(
+        self, statefulSet, others, claims, record, lease, mongods, memory, protections);
   }
 
   /** The same snapshot with other answers of the mongods, by pod name. */
   public Snapshot withMongods(Map<String, Mongod> answers) {
-    return new Snapshot(self, statefulSet, pods, claims, record, lease, answers, memory);
+    return new Snapshot(
+        self, statefulSet, pods, claims, record, lease, answers, memory, protections);
+  }
+
+  /** The same snapshot with the protections of the mongods, by pod name. */
+  public Snapshot withProtections(Map<String, Protection> answers) {
+    return new Snapshot(self, statefulSet, pods, claims, record, lease, mongods, memory, answers);
   }
 
   /** This snapshot with another record. */
   public Snapshot recorded(SetRecord other) {
-    return new Snapshot(self, statefulSet, pods, claims, other, lease, mongods, memory);
+    return new Snapshot(
+        self, statefulSet, pods, claims, other, lease, mongods, memory, protections);
   }
 
   /**

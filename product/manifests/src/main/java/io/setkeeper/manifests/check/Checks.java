@@ -31,6 +31,7 @@ public final class Checks {
           new UpdateCheck(),
           new EvictionCheck(),
           new ClientCheck(),
+          new ExternalCheck(),
           new Ipv6Check(),
           new MeshCheck(),
           new PodSecurityCheck());

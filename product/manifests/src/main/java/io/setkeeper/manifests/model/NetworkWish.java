@@ -1,6 +1,9 @@
 package io.setkeeper.manifests.model;
 
+import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.manifests.network.ExternalServices;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the user says about the pods' network.
@@ -8,13 +11,31 @@ import java.util.List;
  * @param ipv6 whether the user asks that mongod use IPv6, too
  * @param ipv6Cluster whether IPv6 is the first family of the cluster
  * @param ports further ports of the pods that mongod's clients may use
+ * @param external the access from outside
+ * @param externalType the type of the pods' Services; if empty, it follows from the pattern
  */
-public record NetworkWish(boolean ipv6, boolean ipv6Cluster, List<Integer> ports) {
+public record NetworkWish(
+    boolean ipv6,
+    boolean ipv6Cluster,
+    List<Integer> ports,
+    Optional<ExternalAccess> external,
+    Optional<ExternalServices.Type> externalType) {
   /** Only the files decide. */
   public static final NetworkWish NONE = new NetworkWish(false, false, List.of());
 
   /** Copies the list. */
   public NetworkWish {
     ports = List.copyOf(ports);
+  }
+
+  /** A wish that says nothing about access from outside. */
+  public NetworkWish(boolean ipv6, boolean ipv6Cluster, List<Integer> ports) {
+    this(ipv6, ipv6Cluster, ports, Optional.empty(), Optional.empty());
+  }
+
+  /** The same wish with access from outside. */
+  public NetworkWish withExternal(
+      Optional<ExternalAccess> access, Optional<ExternalServices.Type> type) {
+    return new NetworkWish(ipv6, ipv6Cluster, ports, access, type);
   }
 }

@@ -102,6 +102,11 @@ public record PolicyRule(DeclaredSet set, Item policy, Direction direction, Json
             .anyMatch(wanted -> Fields.matches(wanted, set.labels()));
   }
 
+  /** Whether it may be for clients outside the cluster. Their addresses are not known. */
+  public boolean mayBeForOutside() {
+    return isForAll() || peers().anyMatch(peer -> peer.has("ipBlock") && !isProbe(peer));
+  }
+
   /** Whether it is for nobody but the kubelet, in Istio's ambient mode. */
   public boolean isOnlyForProbes() {
     return !isForAll() && peers().allMatch(PolicyRule::isProbe);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The rule that adds to the NetworkPolicies of a set what its mesh needs, and the ports that the
  * user names. A port is added only where mongod's port is allowed, so for the same clients. A
  * policy that selects more than the StatefulSet does stays as it is: a change would open other
- * pods, too.
+ * pods, too. So does the {@link ExternalPolicy}, which is for every source.
  */
 final class PolicyAdditions implements Rule.OfSet {
   @Override
@@ -89,6 +89,7 @@ final class PolicyAdditions implements Rule.OfSet {
   private static Stream<PolicyRule> ofMongod(List<PolicyRule> rules) {
     return rules.stream()
         .filter(rule -> rule.allows(rule.set().port()) && !rule.isOnlyForProbes())
+        .filter(rule -> !rule.policy().name().equals(ExternalPolicy.name(rule.set().name())))
         .filter(
             rule ->
                 Fields.matches(

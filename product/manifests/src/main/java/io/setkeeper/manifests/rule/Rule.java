@@ -50,6 +50,7 @@ public interface Rule {
           each(new ServiceAccountRule()),
           each(new Spread()),
           each(new CompanionObjects()),
+          each(new ExternalRoutes()),
           each(new PolicyAdditions()),
           each(new BackupProcess()),
           each(new BackupOnNode()),

@@ -85,6 +85,7 @@ public final class StatefulSetEdits {
           draft.removals,
           before.compatibility(),
           before.electionTimeout(),
+          before.external(),
           draft.faults);
     };
   }

@@ -1,0 +1,111 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.network.ExternalServices;
+import io.setkeeper.manifests.rule.ExternalPolicy;
+import io.setkeeper.manifests.rule.ExternalRoutes;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The check of a set whose annotation asks for access from outside. */
+final class ExternalCheck implements Check {
+  private static final String NAME = "external";
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    if (!Json.has(set.item().tree(), "metadata", "annotations", Annotations.EXTERNAL)) {
+      return Stream.empty();
+    }
+    ExternalAccess access;
+    try {
+      access = ExternalAccess.parse(Meta.annotation(set.item().tree(), Annotations.EXTERNAL));
+    } catch (IllegalArgumentException e) {
+      return Stream.of(
+          Finding.error(
+              NAME,
+              set.item(),
+              Annotations.EXTERNAL + ": " + e.getMessage(),
+              "Correct the annotation (docs/external.md)"));
+    }
+    return access.pattern().isEmpty()
+        ? Stream.empty()
+        : Stream.of(
+                protection(set),
+                addresses(set, access),
+                services(set, scope, access),
+                policy(set, scope))
+            .flatMap(Optional::stream);
+  }
+
+  private static Optional<Finding> protection(DeclaredSet set) {
+    return ExternalRoutes.lacks(set)
+        .filter(_ -> set.member().gaps().isEmpty())
+        .map(
+            lack ->
+                Finding.error(
+                    NAME,
+                    set.item(),
+                    "it has %s, but mongod %s: the sidecar sets no horizons"
+                        .formatted(Annotations.EXTERNAL, lack.what()),
+                    "Run %s. Until then, let no Service lead to the pods from outside"
+                        .formatted(lack.remedy())));
+  }
+
+  private static Optional<Finding> addresses(DeclaredSet set, ExternalAccess access) {
+    ExternalServices pods = ExternalRoutes.of(set);
+    return pods.ordinals().stream()
+        .filter(
+            ordinal ->
+                access.patterns(Set.of()).values().stream()
+                    .anyMatch(it -> it.address(ordinal).isEmpty()))
+        .findFirst()
+        .map(
+            ordinal ->
+                Finding.error(
+                    NAME,
+                    set.item(),
+                    "%s has no address for %s, and every member needs one"
+                        .formatted(Annotations.EXTERNAL, pods.pod(ordinal)),
+                    "Add its address, or write a pattern with {ordinal}"));
+  }
+
+  private static Optional<Finding> services(DeclaredSet set, Scope scope, ExternalAccess access) {
+    ExternalServices pods = ExternalRoutes.of(set);
+    List<String> missing =
+        pods
+            .missing(
+                ExternalRoutes.services(set, scope.objects()).stream().map(Item::tree).toList())
+            .stream()
+            .map(pods::pod)
+            .toList();
+    return missing.isEmpty() || ExternalRoutes.lacks(set).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            Finding.warning(
+                "external-service",
+                set.item(),
+                "no Service in %s leads to %s from outside: clients there can't write while such a member is primary"
+                    .formatted(scope.place("Service"), String.join(", ", missing)),
+                "setkeeper modernize --external '%s' adds a Service for each pod"
+                    .formatted(access.toString().replace("'", "'\\''"))));
+  }
+
+  private static Optional<Finding> policy(DeclaredSet set, Scope scope) {
+    return ExternalPolicy.obstacle(set, scope.objects())
+        .map(
+            policy ->
+                Finding.warning(
+                    "network-policy",
+                    policy,
+                    "it cuts off the clients that come from outside through the pods' Services",
+                    "Add a rule for port %d, without `from` or with an ipBlock"
+                        .formatted(set.port())));
+  }
+}

@@ -1,0 +1,108 @@
+package io.setkeeper.manifests.network;
+
+import io.setkeeper.core.state.AddressPattern;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/** The Services that lead clients from outside to the pods of a StatefulSet: one for each pod. */
+public record ExternalServices(StatefulSetObject statefulSet) {
+  /** The label with the pod's name, which the StatefulSet controller sets. */
+  public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
+  private static final String POD_INDEX = "apps.kubernetes.io/pod-index";
+  private static final int MOST_MEMBERS = 50;
+
+  /** The type of the Services. */
+  public enum Type {
+    LoadBalancer,
+    NodePort,
+    /** For a gateway that passes TLS through. */
+    ClusterIP;
+
+    /** The type that fits an address. Pods that share a host can't have a load balancer each. */
+    public static Type of(AddressPattern pattern, HostPort address) {
+      if (isNodePort(pattern, address)) {
+        return NodePort;
+      }
+      return pattern.sharesHost() ? ClusterIP : LoadBalancer;
+    }
+  }
+
+  /**
+   * Whether each pod has a port of its own, and this one is in Kubernetes' default range for node
+   * ports.
+   */
+  public static boolean isNodePort(AddressPattern pattern, HostPort address) {
+    return pattern.hasOwnPorts() && address.port() >= 30_000 && address.port() <= 32_767;
+  }
+
+  /** What the annotation asks for; empty without it, or if it can't be read. */
+  public Optional<ExternalAccess> access() {
+    try {
+      return Optional.of(
+          ExternalAccess.parse(Meta.annotation(statefulSet.tree(), Annotations.EXTERNAL)));
+    } catch (IllegalArgumentException reportedByCheck) {
+      return Optional.empty();
+    }
+  }
+
+  /** The annotation's first pattern; empty if it asks for no access from outside. */
+  public Optional<AddressPattern> pattern() {
+    return access().flatMap(ExternalAccess::pattern);
+  }
+
+  /** The outside names that the members' certificate needs. */
+  public List<String> certificateNames() {
+    return access()
+        .map(it -> it.certificateNames(statefulSet.firstOrdinal(), statefulSet.replicas()))
+        .orElse(List.of());
+  }
+
+  /** The ordinals of the wanted pods. */
+  public List<Integer> ordinals() {
+    return IntStream.range(0, Math.min(statefulSet.replicas(), MOST_MEMBERS))
+        .mapToObj(i -> statefulSet.firstOrdinal() + i)
+        .toList();
+  }
+
+  public String pod(int ordinal) {
+    return statefulSet.name() + "-" + ordinal;
+  }
+
+  /** The name of the Service that Setkeeper writes for a pod. */
+  public String name(int ordinal) {
+    return pod(ordinal) + "-external";
+  }
+
+  /** The ordinal of the only pod that a Service of any name selects; empty for other Services. */
+  public OptionalInt ordinalOf(JsonNode service) {
+    Map<String, String> selector = Fields.strings(service, "spec", "selector");
+    String pod =
+        selector.getOrDefault(
+            POD_NAME, statefulSet.name() + "-" + selector.getOrDefault(POD_INDEX, ""));
+    selector.keySet().removeAll(List.of(POD_NAME, POD_INDEX));
+    return Fields.matches(
+            selector, Fields.strings(statefulSet.tree(), "spec", "template", "metadata", "labels"))
+        ? StatefulSetObject.ordinal(pod, statefulSet.name())
+        : OptionalInt.empty();
+  }
+
+  /** The ordinals of the pods that need a Service, and have none among these. */
+  public List<Integer> missing(List<? extends JsonNode> services) {
+    return pattern().isEmpty()
+        ? List.of()
+        : ordinals().stream()
+            .filter(o -> services.stream().noneMatch(it -> ordinalOf(it).equals(OptionalInt.of(o))))
+            .toList();
+  }
+}

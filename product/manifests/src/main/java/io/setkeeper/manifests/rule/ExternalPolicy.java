@@ -1,0 +1,81 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.network.ExternalServices;
+import io.setkeeper.manifests.network.PolicyRule;
+import io.setkeeper.manifests.text.Edit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The NetworkPolicy that lets clients from outside reach mongod's port. Policies add up, so it is
+ * an object of its own, and the others stay as they are. It names no source, because nodes and load
+ * balancers replace a client's address with theirs.
+ */
+public final class ExternalPolicy {
+  private ExternalPolicy() {}
+
+  /** The policy that cuts off the pods' NodePorts or load balancers; empty if none does. */
+  public static Optional<Item> obstacle(DeclaredSet set, Bundle bundle) {
+    List<Item> policies =
+        ClientAccess.policies(set, bundle)
+            .filter(PolicyRule.Direction.INGRESS::isLimitedBy)
+            .toList();
+    boolean isNeeded =
+        ExternalRoutes.services(set, bundle).stream()
+            .anyMatch(it -> PodService.typeOf(it.tree()) != ExternalServices.Type.ClusterIP);
+    boolean isOpen =
+        PolicyRule.all(set, policies, PolicyRule.Direction.INGRESS).stream()
+            .anyMatch(rule -> rule.allows(set.port()) && rule.mayBeForOutside());
+    return policies.stream().findFirst().filter(_ -> isNeeded && !isOpen);
+  }
+
+  /** The name of the policy of a StatefulSet. */
+  public static String name(String statefulSet) {
+    return statefulSet + "-external";
+  }
+
+  static Stream<Step> due(DeclaredSet set, Bundle bundle, ExternalAccess access) {
+    String name = name(set.name());
+    Optional<Item> present = bundle.find("NetworkPolicy", name, set.item());
+    if (access.pattern().isEmpty()) {
+      return present.filter(_ -> access.removesAll()).stream()
+          .map(
+              it ->
+                  Step.of(
+                      it,
+                      new Edit.Drop(),
+                      "removed; also run kubectl delete networkpolicy " + name,
+                      "no client comes from outside any more"));
+    }
+    String policy =
+        Names.head("networking.k8s.io/v1", "NetworkPolicy", name, set)
+            + """
+            spec:
+              podSelector:
+                matchLabels:
+            %s
+              policyTypes:
+              - Ingress
+              ingress:
+              # For every source. To limit them, add `from` with an ipBlock.
+              - ports:
+                - port: %d
+            """
+                .formatted(Yaml.map(set.ownLabels(), 6), set.port());
+    return obstacle(set, bundle).filter(_ -> present.isEmpty()).stream()
+        .map(
+            other ->
+                Step.of(
+                    set.item(),
+                    new Edit.AddObjects(List.of(policy)),
+                    "adds NetworkPolicy %s, which opens port %d for every source"
+                        .formatted(name, set.port()),
+                    "%s would cut off the clients from outside".formatted(other)));
+  }
+}

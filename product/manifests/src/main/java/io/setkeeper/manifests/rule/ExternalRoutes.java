@@ -1,0 +1,216 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.NetworkWish;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.network.ExternalServices;
+import io.setkeeper.manifests.text.Edit;
+import io.setkeeper.manifests.text.Scalars;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * The rule for access from outside: the annotation, a Service for each pod, and a way through the
+ * NetworkPolicy. Only {@code --external} opens a set. Without it, a pod gets a Service only if
+ * another pod has one, because the routes may be in other files.
+ */
+public final class ExternalRoutes implements Rule.OfSet {
+  private static final JsonPointer METADATA = JsonPointer.compile("/metadata");
+  private static final int LONGEST_NAME = 63;
+
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    NetworkWish wish = options.network();
+    if (wish.external().isEmpty()) {
+      return lacks(set).isPresent() ? Stream.empty() : added(set, bundle, wish);
+    }
+    ExternalAccess access = wish.external().get();
+    require(set, bundle, wish, access);
+    if (!of(set).access().equals(wish.external())) {
+      return Stream.of(annotation(set, access));
+    }
+    return Stream.of(
+            changed(set, bundle, access),
+            added(set, bundle, wish),
+            ExternalPolicy.due(set, bundle, access))
+        .flatMap(it -> it);
+  }
+
+  /** The annotation and the pods of a set. */
+  public static ExternalServices of(DeclaredSet set) {
+    return new ExternalServices(new StatefulSetObject(set.item().tree()));
+  }
+
+  /** The Services that lead to a single pod of the set. */
+  public static List<Item> services(DeclaredSet set, Bundle bundle) {
+    return RelatedObjects.of("Service", set, bundle)
+        .filter(it -> of(set).ordinalOf(it.tree()).isPresent())
+        .toList();
+  }
+
+  /** What mongod lacks for access from outside, and the commands that add it. */
+  public record Lack(String what, String remedy) {}
+
+  /** What the files do not show of TLS and an enforced login; empty if they show both. */
+  public static Optional<Lack> lacks(DeclaredSet set) {
+    boolean tls = set.member().tlsMode() != TlsMode.DISABLED;
+    boolean login =
+        set.member().demandsLogin()
+            && set.member()
+                .option("--transitionToAuth", "security.transitionToAuth")
+                .filter(it -> !it.value().equals("false"))
+                .isEmpty();
+    String auth = "setkeeper auth on, then setkeeper auth on --require";
+    if (tls) {
+      return login ? Optional.empty() : Optional.of(new Lack("enforces no login", auth));
+    }
+    return Optional.of(
+        login
+            ? new Lack("has no TLS", "setkeeper tls on")
+            : new Lack("has no TLS and enforces no login", "setkeeper tls on, " + auth));
+  }
+
+  private static void require(
+      DeclaredSet set, Bundle bundle, NetworkWish wish, ExternalAccess access) {
+    if (bundle.sets().count() > 1) {
+      throw new UnusableManifest(
+          "--external is for one replica set, and the files have several",
+          "Name only the files of that set");
+    }
+    if (access.pattern().isEmpty()) {
+      return;
+    }
+    String place = "--external: %s in %s".formatted(set.item(), set.item().file());
+    lacks(set)
+        .ifPresent(
+            lack -> {
+              throw new UnusableManifest(
+                  "%s %s, so it must not be reachable from outside".formatted(place, lack.what()),
+                  set.member().gaps().isEmpty()
+                      ? "First run %s, and update these files".formatted(lack.remedy())
+                      : "Name all files with mongod's options: " + set.member().gaps().getFirst());
+            });
+    for (int ordinal : of(set).ordinals()) {
+      if (access.pattern().get().address(ordinal).isEmpty()) {
+        throw new UnusableManifest(
+            "%s has the pod %s, which gets no address".formatted(place, of(set).pod(ordinal)),
+            "Name an address for each pod");
+      }
+      if (of(set).name(ordinal).length() > LONGEST_NAME) {
+        throw new UnusableManifest(
+            "%s needs the Service %s, whose name is too long"
+                .formatted(place, of(set).name(ordinal)),
+            "Write the annotation and the Services yourself (docs/external.md)");
+      }
+    }
+    for (Item service : services(set, bundle)) {
+      if (wish.externalType().filter(it -> it != PodService.typeOf(service.tree())).isPresent()) {
+        throw new UnusableManifest(
+            "--external-service: %s in %s has the type %s"
+                .formatted(service, service.file(), PodService.typeOf(service.tree())),
+            "Remove the pods' Services from the files, and run this command again");
+      }
+    }
+  }
+
+  private static Step annotation(DeclaredSet set, ExternalAccess access) {
+    JsonPointer all = METADATA.appendProperty("annotations");
+    JsonNode present = set.item().tree().at(all);
+    String entry = Annotations.EXTERNAL + ": " + Scalars.text(access.toString());
+    List<Edit> edits = new ArrayList<>();
+    if (present.has(Annotations.EXTERNAL)) {
+      edits.add(
+          new Edit.Replace(
+              all.appendProperty(Annotations.EXTERNAL), StringNode.valueOf(access.toString())));
+    } else if (present.isObject()) {
+      edits.add(new Edit.Put(all, entry, Optional.empty()));
+    } else {
+      if (present.isNull()) {
+        edits.add(new Edit.Remove(all));
+      }
+      edits.add(new Edit.Put(METADATA, "annotations:\n  " + entry, Optional.empty()));
+    }
+    return new Step(set.item(), edits, entry, "the sidecar sets the members' horizons from it");
+  }
+
+  /** The steps for the Services that have the names that this rule gives. */
+  private static Stream<Step> changed(DeclaredSet set, Bundle bundle, ExternalAccess access) {
+    return services(set, bundle).stream()
+        .flatMap(
+            service -> {
+              int ordinal = of(set).ordinalOf(service.tree()).orElseThrow();
+              if (!service.name().equals(of(set).name(ordinal))) {
+                return Stream.empty();
+              }
+              if (access.removesAll()) {
+                return Stream.of(
+                    Step.of(
+                        service,
+                        new Edit.Drop(),
+                        "removed; also run kubectl delete service " + service.name(),
+                        "it leads to its pod, with or without horizons"));
+              }
+              return wanted(set, ordinal).stream()
+                  .map(
+                      it ->
+                          new Step(
+                              service,
+                              it.corrections(service.tree()),
+                              "now for " + it.address(),
+                              "--external gives its pod this address"))
+                  .filter(step -> !step.edits().isEmpty());
+            });
+  }
+
+  private static Stream<Step> added(DeclaredSet set, Bundle bundle, NetworkWish wish) {
+    if (of(set).pattern().isEmpty()) {
+      return Stream.empty();
+    }
+    List<JsonNode> present = services(set, bundle).stream().map(Item::tree).toList();
+    return of(set).missing(present).stream()
+        .filter(_ -> wish.external().isPresent() || !present.isEmpty())
+        .filter(ordinal -> bundle.find("Service", of(set).name(ordinal), set.item()).isEmpty())
+        .flatMap(ordinal -> wanted(set, ordinal).stream())
+        .map(
+            it -> {
+              ObjectNode service =
+                  present.isEmpty()
+                      ? it.of(
+                          wish.externalType()
+                              .orElseGet(
+                                  () -> ExternalServices.Type.of(it.pattern(), it.address())))
+                      : it.like(present.getLast());
+              return Step.of(
+                  set.item(),
+                  new Edit.AddObjects(List.of(Yaml.block(service) + "\n")),
+                  "adds Service %s of type %s, for %s"
+                      .formatted(Json.name(service), PodService.typeOf(service), it.address()),
+                  "a driver connects to each member; this address must lead to this Service");
+            });
+  }
+
+  private static Optional<PodService> wanted(DeclaredSet set, int ordinal) {
+    return of(set)
+        .pattern()
+        .flatMap(
+            pattern ->
+                pattern
+                    .address(ordinal)
+                    .map(address -> new PodService(set, pattern, ordinal, address)));
+  }
+}

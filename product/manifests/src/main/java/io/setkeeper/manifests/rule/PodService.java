@@ -1,0 +1,122 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.core.state.AddressPattern;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.network.ExternalServices;
+import io.setkeeper.manifests.text.Edit;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The Service that leads to one pod from outside.
+ *
+ * @param address the pod's address by the pattern
+ */
+record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort address) {
+  /** The annotation from which ExternalDNS makes a DNS record. */
+  static final String HOSTNAME = "external-dns.alpha.kubernetes.io/hostname";
+
+  /** The fields that decide who can reach a Service. */
+  private static final List<String> SHARED =
+      List.of(
+          "loadBalancerClass",
+          "loadBalancerSourceRanges",
+          "allocateLoadBalancerNodePorts",
+          "externalTrafficPolicy",
+          "ipFamilyPolicy",
+          "ipFamilies");
+
+  static ExternalServices.Type typeOf(JsonNode service) {
+    return Stream.of(ExternalServices.Type.values())
+        .filter(it -> it.name().equals(Json.text(service, "spec", "type")))
+        .findFirst()
+        .orElse(ExternalServices.Type.ClusterIP);
+  }
+
+  /** A new Service. It leads to its pod before that is ready: an unready member may still serve. */
+  ObjectNode of(ExternalServices.Type type) {
+    ObjectNode service = Meta.create("v1", "Service", set.item().namespace(), all().name(ordinal));
+    if (type == ExternalServices.Type.LoadBalancer && !pattern.sharesHost()) {
+      Json.with(service, "metadata", "annotations").put(HOSTNAME, address.host());
+    }
+    ObjectNode spec =
+        service.putObject("spec").put("type", type.name()).put(HeadlessService.FIELD, true);
+    ObjectNode port =
+        spec.putArray("ports")
+            .addObject()
+            .put("name", "mongodb")
+            .put("port", type == ExternalServices.Type.LoadBalancer ? address.port() : set.port())
+            .put("targetPort", set.port());
+    if (type == ExternalServices.Type.NodePort && ExternalServices.isNodePort(pattern, address)) {
+      port.put("nodePort", address.port());
+    }
+    spec.putObject("selector").put(ExternalServices.POD_NAME, all().pod(ordinal));
+    return service;
+  }
+
+  /**
+   * A new Service like that of another pod. So a load balancer beside internal ones is internal
+   * too.
+   */
+  ObjectNode like(JsonNode sibling) {
+    int other = all().ordinalOf(sibling).orElseThrow();
+    String host = pattern.address(other).orElse(address).host();
+    Pattern names =
+        Pattern.compile("%s|%s\\b".formatted(Pattern.quote(host), Pattern.quote(all().pod(other))));
+    ObjectNode service = of(typeOf(sibling));
+    ObjectNode metadata = Json.with(service, "metadata");
+    metadata.remove("annotations");
+    for (String field : List.of("labels", "annotations")) {
+      Fields.strings(sibling, "metadata", field)
+          .forEach(
+              (key, value) ->
+                  Json.with(metadata, field)
+                      .put(
+                          key,
+                          names
+                              .matcher(value)
+                              .replaceAll(
+                                  it ->
+                                      it.group().equals(host)
+                                          ? address.host()
+                                          : all().pod(ordinal))));
+    }
+    if (Json.has(metadata, "annotations", HOSTNAME)) {
+      Json.with(metadata, "annotations").put(HOSTNAME, address.host());
+    }
+    SHARED.stream()
+        .filter(field -> Json.has(sibling, "spec", field))
+        .forEach(field -> Json.with(service, "spec").set(field, Json.at(sibling, "spec", field)));
+    return service;
+  }
+
+  /** The edits that give an existing Service the host and the port of the address. */
+  List<Edit> corrections(JsonNode service) {
+    ObjectNode wanted = of(typeOf(service));
+    return Stream.of(
+            JsonPointer.compile("/metadata/annotations").appendProperty(HOSTNAME),
+            JsonPointer.compile("/spec/ports/0")
+                .appendProperty(
+                    typeOf(service) == ExternalServices.Type.LoadBalancer ? "port" : "nodePort"))
+        .filter(
+            _ ->
+                Json.same(
+                    service.at("/spec/ports/0/targetPort"), wanted.at("/spec/ports/0/targetPort")))
+        .filter(at -> service.at(at).isValueNode() && wanted.at(at).isValueNode())
+        .filter(at -> !Json.same(service.at(at), wanted.at(at)))
+        .<Edit>map(at -> new Edit.Replace(at, wanted.at(at)))
+        .toList();
+  }
+
+  private ExternalServices all() {
+    return ExternalRoutes.of(set);
+  }
+}
