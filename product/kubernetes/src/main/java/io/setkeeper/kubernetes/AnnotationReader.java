@@ -8,6 +8,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.RecoveryOrder;
+import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,10 @@ final class AnnotationReader {
           Annotations.START_AFRESH,
           Annotations.REMOVE_MEMBERS,
           Annotations.COMPATIBILITY,
+          UserAnnotations.USERS,
+          UserAnnotations.ROLES,
+          UserAnnotations.DROP_USERS,
+          UserAnnotations.DROP_ROLES,
           Annotations.EXTERNAL,
           Annotations.ELECTION_TIMEOUT);
   private static final String PREFIX = "setkeeper.io/";

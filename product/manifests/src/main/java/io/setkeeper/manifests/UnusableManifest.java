@@ -4,6 +4,9 @@ package io.setkeeper.manifests;
 public final class UnusableManifest extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  private final String what;
+  private final String remedy;
+
   /**
    * An error that a person can correct.
    *
@@ -12,5 +15,15 @@ public final class UnusableManifest extends RuntimeException {
    */
   public UnusableManifest(String what, String remedy) {
     super(what + "\n  " + remedy);
+    this.what = what;
+    this.remedy = remedy;
+  }
+
+  public String what() {
+    return what;
+  }
+
+  public String remedy() {
+    return remedy;
   }
 }

@@ -21,7 +21,7 @@ final class KeyText {
   private static final String NOT_BASE64 = "has characters that base64 lacks";
 
   /** What a tool replaces on the way to the cluster: a variable, or a reference to a store. */
-  private static final Pattern PLACEHOLDER =
+  static final Pattern PLACEHOLDER =
       Pattern.compile("\\$[{(]|\\{\\{|<path:|^(\\$\\w+$|<.+>$|(>>)?vault:|ref\\+\\w+://)");
 
   private KeyText() {}

@@ -51,6 +51,7 @@ public interface Rule {
           each(new Spread()),
           each(new CompanionObjects()),
           each(new ExternalRoutes()),
+          each(new UserRights()),
           each(new PolicyAdditions()),
           each(new BackupProcess()),
           each(new BackupOnNode()),

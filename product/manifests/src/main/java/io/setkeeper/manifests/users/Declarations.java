@@ -1,0 +1,163 @@
+package io.setkeeper.manifests.users;
+
+import io.setkeeper.core.users.Declaration;
+import io.setkeeper.core.users.Principal;
+import io.setkeeper.core.users.Privilege;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The reader of the Secrets that declare users and roles. No message has a part of a value. */
+public final class Declarations {
+  /**
+   * Where an application has the CA if it mounts its connection Secret as servicebinding.io says.
+   */
+  public static final String CA_FILE = "/bindings/mongodb/ca.crt";
+
+  private static final String DATABASE = "[A-Za-z0-9_-]{1,63}";
+  private static final String USER = "[\\p{L}\\p{N}_.@+-]{1,256}";
+  private static final String ROLE = "[\\p{L}\\p{N}_.-]{1,64}";
+  private static final Pattern GRANT = Pattern.compile("(%s)(?:@(%s))?".formatted(ROLE, DATABASE));
+  private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
+
+  private final Principal.Kind kind;
+  private final SecretData data;
+
+  private Declarations(Principal.Kind kind, JsonNode secret) {
+    this.kind = kind;
+    this.data = new SecretData(secret);
+  }
+
+  /**
+   * Reads a user or a role.
+   *
+   * @throws UnusableManifest with the first fault and its remedy
+   */
+  public static Declaration read(Principal.Kind kind, JsonNode secret) {
+    return switch (kind) {
+      case USER -> user(secret);
+      case ROLE -> new Declarations(kind, secret).role();
+    };
+  }
+
+  /** The same for a user. */
+  public static Declaration.User user(JsonNode secret) {
+    return new Declarations(Principal.Kind.USER, secret).user();
+  }
+
+  private Declaration.User user() {
+    Principal user = Principal.user(name("username", USER, "_ . @ + -"), database());
+    String caFile = data.text("caFile").orElse(CA_FILE).strip();
+    return new Declaration.User(
+        data.name(),
+        user,
+        roles(required("roles"), user),
+        password(),
+        Optional.of(caFile).filter(it -> !it.isEmpty()));
+  }
+
+  private Declaration.Role role() {
+    Principal role = Principal.role(name("role", ROLE, "_ . -"), database());
+    List<Principal> inherited = roles(data.text("roles").orElse(""), role);
+    String text = inherited.isEmpty() ? required("privileges") : data.text("privileges").orElse("");
+    Set<Privilege> privileges =
+        PrivilegeText.read(text)
+            .orElseThrow(
+                () ->
+                    data.fault(
+                        "privileges",
+                        "is not a list of privileges",
+                        "Write it as [{resource: {db: %s, collection: orders}, actions: [find]}]"
+                            .formatted(role.database())));
+    boolean isLocal =
+        Stream.concat(
+                inherited.stream().map(Principal::database),
+                privileges.stream().map(it -> it.resource().getOrDefault("db", "")))
+            .allMatch(role.database()::equals);
+    if (!isLocal && !role.database().equals("admin")) {
+      throw data.fault(
+          "database",
+          "is not admin, but the role has rights outside its database",
+          "Write admin, and give the role to users as %s@admin".formatted(role.name()));
+    }
+    return new Declaration.Role(data.name(), role, inherited, privileges);
+  }
+
+  private String database() {
+    String database = name("database", DATABASE, "_ -");
+    if (database.equals("local")) {
+      throw data.fault(
+          "database", "is local, which has no users or roles", "Name another database");
+    }
+    return database;
+  }
+
+  private String name(String key, String pattern, String signs) {
+    String name = required(key).strip();
+    if (!name.matches(pattern)) {
+      throw data.fault(key, "is not a valid name", "Use up to 63 letters, digits and " + signs);
+    }
+    return name;
+  }
+
+  /** A line break is not dropped: an application that reads this Secret would send it. */
+  private String password() {
+    String password = required("password");
+    if (password.isEmpty()) {
+      throw data.fault("password", "is empty", "Write a password");
+    }
+    if (password.endsWith("\n") || password.endsWith("\r")) {
+      throw data.fault(
+          "password",
+          "ends in a line break, which MongoDB refuses",
+          "Write it without one: use printf instead of echo, or |- instead of | in YAML");
+    }
+    if (password.chars().anyMatch(Character::isISOControl)) {
+      throw data.fault(
+          "password",
+          "has a control character, which MongoDB refuses",
+          "Write it on one line, without tabs");
+    }
+    return password;
+  }
+
+  private List<Principal> roles(String text, Principal owner) {
+    return SEPARATOR
+        .splitAsStream(text)
+        .filter(it -> !it.isEmpty())
+        .map(it -> grant(it, owner))
+        .distinct()
+        .toList();
+  }
+
+  private Principal grant(String text, Principal owner) {
+    Matcher grant = GRANT.matcher(text);
+    if (!grant.matches()) {
+      throw data.fault(
+          "roles",
+          "is not a list of roles",
+          "Write ROLE or ROLE@DATABASE with commas, as in: readWrite, read@other");
+    }
+    return Principal.role(
+        grant.group(1), Objects.requireNonNullElse(grant.group(2), owner.database()));
+  }
+
+  private String required(String key) {
+    String keys =
+        kind == Principal.Kind.USER
+            ? "username, password, database and roles"
+            : "role, database and privileges";
+    return data.text(key)
+        .orElseThrow(
+            () ->
+                data.fault(
+                    key,
+                    "is missing",
+                    "Give the Secret of a %s the keys %s".formatted(kind.word(), keys)));
+  }
+}
