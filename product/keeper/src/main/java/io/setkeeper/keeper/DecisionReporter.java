@@ -2,6 +2,7 @@ package io.setkeeper.keeper;
 
 import io.setkeeper.core.reconcile.Action;
 import io.setkeeper.core.reconcile.Decision;
+import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.reconcile.Reason;
 import io.setkeeper.core.reconcile.Reconciliation;
@@ -48,7 +49,10 @@ final class DecisionReporter implements ControlLoop.Listener {
   }
 
   private void report(Reconciliation step, String text) {
-    boolean bad = step.decision() instanceof Decision.Refuse || failed(step.outcome());
+    boolean bad =
+        step.decision() instanceof Decision.Refuse
+            || Horizons.isRefusal(step.decision())
+            || failed(step.outcome());
     if (bad) {
       log.warn("{}", text);
     } else {

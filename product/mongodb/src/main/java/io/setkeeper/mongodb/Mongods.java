@@ -5,6 +5,7 @@ import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Protection;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -254,6 +255,18 @@ public final class Mongods implements AutoCloseable {
         context ->
             CertificateProbe.read(
                 new MongodAddress(address, nameOf.apply(address)), context.settings(), timeouts));
+  }
+
+  /**
+   * Asks a mongod for its login, its TLS and the names in its certificate; empty without an answer.
+   */
+  public Optional<Protection> protection(HostPort address) {
+    TlsSettings settings = tls.map(TlsContext::settings).orElse(TlsSettings.DEFAULT);
+    return ProtectionProbe.ask(
+        connection(address),
+        () ->
+            CertificateProbe.read(
+                new MongodAddress(address, nameOf.apply(address)), settings, timeouts));
   }
 
   /** Reads the certificate in the file of the TLS settings; empty if there is none. */

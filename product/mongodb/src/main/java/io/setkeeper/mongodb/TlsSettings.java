@@ -23,6 +23,16 @@ public record TlsSettings(
     Optional<Path> crl,
     boolean allowInvalidCertificates,
     boolean allowInvalidHostnames) {
+  /** The settings of a client that has no files. */
+  public static final TlsSettings DEFAULT =
+      new TlsSettings(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          false);
 
   /**
    * The same settings for a connection that only reads the server's certificate, which may have

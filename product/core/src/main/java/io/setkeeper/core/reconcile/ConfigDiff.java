@@ -6,6 +6,7 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The difference between two configs, one line per change. */
 public final class ConfigDiff {
@@ -26,13 +27,16 @@ public final class ConfigDiff {
     for (Member member : after.members()) {
       if (before.member(member.id()).isEmpty()) {
         lines.add(
-            "+ %s: added (_id %d, votes %d, priority %s%s)"
+            "+ %s: added (_id %d, votes %d, priority %s%s%s)"
                 .formatted(
                     member.host(),
                     member.id(),
                     member.votes(),
                     number(member.priority()),
-                    member.arbiterOnly() ? ", arbiter" : ""));
+                    member.arbiterOnly() ? ", arbiter" : "",
+                    member.horizons().isEmpty()
+                        ? ""
+                        : ", horizons " + new TreeMap<>(member.horizons())));
       }
     }
     List<String> settings = fields(before.failover(), after.failover());
@@ -70,6 +74,7 @@ public final class ConfigDiff {
     change(fields, "hidden", before.hidden(), after.hidden());
     change(fields, "delay", before.delaySecs(), after.delaySecs());
     change(fields, "tags", before.tags(), after.tags());
+    change(fields, "horizons", new TreeMap<>(before.horizons()), new TreeMap<>(after.horizons()));
     return fields;
   }
 

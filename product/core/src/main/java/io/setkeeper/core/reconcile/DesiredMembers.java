@@ -33,7 +33,10 @@ public record DesiredMembers(List<Wanted> members) {
   /** The end state, as seen from a member of the set. */
   static DesiredMembers of(
       Snapshot snapshot, StatefulSetView.Known set, Mongod.InSet own, Policy policy) {
-    ReplicaSetConfig config = withEverybodyWanted(new PrimaryView(snapshot, set, own, policy));
+    ReplicaSetConfig config =
+        new HorizonPlan(
+                snapshot, set, withEverybodyWanted(new PrimaryView(snapshot, set, own, policy)))
+            .desired();
     // The same set, as if it had all these members already. The rules decide the rest.
     PrimaryView end = new PrimaryView(snapshot, set, own.with(config), policy);
     List<Member> holders = VoteAssignment.holders(end, VoteAssignment.managed(end));

@@ -15,9 +15,10 @@ final class KubectlCommands {
    * this field manager. Without Flux the name has no effect.
    */
   static String annotate(StatefulSetView.Known set, String annotation, String value) {
-    String quote = value.contains(" ") ? "'" : "";
+    String quote = value.matches("[\\w.:,@/=+-]*") ? "" : "'";
     return "kubectl annotate --overwrite --field-manager=flux-client-side-apply -n %s statefulset/%s %s=%s%s%s"
-        .formatted(set.namespace(), set.name(), annotation, quote, value, quote);
+        .formatted(
+            set.namespace(), set.name(), annotation, quote, value.replace("'", "'\\''"), quote);
   }
 
   static String scale(StatefulSetView.Known set) {

@@ -33,6 +33,10 @@ import java.util.stream.Collectors;
  * <pre>
  *   {0* 1} + 2 → {0* 1 2}, where 2 is an arbiter
  * </pre>
+ *
+ * <p>If the set has horizons, a new member gets its addresses in the same reconfig: mongod refuses
+ * it otherwise. They come from the annotation, and are never guessed. A pod without them waits, and
+ * the others are added. Its certificate is not checked, because the set needs the member anyway.
  */
 final class MemberAddition {
   private static final String RULE = "newcomers-without-vote";
@@ -59,7 +63,7 @@ final class MemberAddition {
       }
     }
     if (!ready.isEmpty()) {
-      return Optional.of(add(view, ready));
+      return Optional.of(addThoseWithHorizons(view, ready));
     }
     return refused.isEmpty() ? Optional.empty() : Optional.of(refuse(refused));
   }
@@ -89,6 +93,31 @@ final class MemberAddition {
             .noneMatch(m -> in.config().member(m.host()).isPresent());
   }
 
+  private static Decision addThoseWithHorizons(PrimaryView view, List<Pod> ready) {
+    HorizonPlan horizons = HorizonPlan.of(view);
+    ReplicaSetConfig config = view.config();
+    List<Pod> addressed = new ArrayList<>();
+    List<String> faults = new ArrayList<>();
+    for (Pod pod : ready) {
+      ReplicaSetConfig next =
+          config.plus(
+              List.of(horizons.joining(Member.newcomer(config.highestId() + 1, pod.host()))));
+      Optional<String> fault = horizons.fault(next);
+      fault.ifPresent(faults::add);
+      if (fault.isEmpty()) {
+        config = next;
+        addressed.add(pod);
+      }
+    }
+    return addressed.isEmpty()
+        ? new Decision.Refuse(
+            Reason.of(
+                RULE,
+                "Can't add %s without its outside address".formatted(ready.getFirst().name()),
+                faults.getFirst()))
+        : add(view, addressed);
+  }
+
   private static Decision add(PrimaryView view, List<Pod> ready) {
     List<Pod> data = ready.stream().filter(pod -> !isArbiter(view, pod)).toList();
     if (data.isEmpty() && view.config().voters().size() >= Policy.MAX_VOTERS) {
@@ -107,7 +136,8 @@ final class MemberAddition {
       added.add(
           isArbiter(view, pod) ? Member.arbiter(id, pod.host()) : Member.newcomer(id, pod.host()));
     }
-    ReplicaSetConfig config = view.config().plus(added);
+    ReplicaSetConfig config =
+        view.config().plus(added.stream().map(HorizonPlan.of(view)::joining).toList());
     String how = data.isEmpty() ? "as an arbiter" : "without a vote";
     return view.reconfig(
         config,
@@ -137,6 +167,7 @@ final class MemberAddition {
         Reason.of(
             RULE,
             "Can't add every pod: " + String.join(", ", refused),
-            "an initial sync would delete that data; save it, empty the volume, and the pod is added"));
+            "an initial sync would delete that data; save it, empty the volume, and the pod is"
+                + " added"));
   }
 }

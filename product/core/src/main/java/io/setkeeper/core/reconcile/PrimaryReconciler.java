@@ -24,6 +24,7 @@ import java.util.function.Function;
  *       never overlap.
  *   <li>Members get their DNS names before new members are searched for. Otherwise a member with an
  *       old name would be taken for a new one.
+ *   <li>Horizons change before members are added, so a new member finds its address free.
  *   <li>New members are added before votes are given, so they sync while the others get their votes
  *       one by one.
  *   <li>Attributes and settings, which change no vote, come last. Then the resulting config is
@@ -44,6 +45,7 @@ final class PrimaryReconciler {
           WipedVoters::decide,
           MemberRemoval::decide,
           MemberRenaming::decide,
+          Horizons::decide,
           MemberAddition::decide,
           Promotion::decide,
           MemberAttributes::decide,
@@ -96,6 +98,7 @@ final class PrimaryReconciler {
     Optional<Decision> ordered = FeatureCompatibility.ordered(view, now);
     return ordered
         .filter(decision -> !(decision instanceof Decision.Converged))
+        .or(() -> Horizons.refusal(view))
         .or(() -> LastErrorDefaults.decide(view))
         .or(() -> ordered)
         .or(() -> FeatureCompatibility.advice(view))

@@ -14,6 +14,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StartedRecovery;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -247,14 +248,16 @@ final class Recovery {
 
     /**
      * The config to force: all members that are not given up, with a survivor that can be elected.
-     * If the survivor is not in its own config, it is added with its host and a new {@code _id}.
+     * If the survivor is not in its own config, it is added with its host and a new {@code _id}. It
+     * has no horizons then, so no member may have any until {@link Horizons} sets them again.
      */
     ReplicaSetConfig configWithout(List<Member> givenUp, int highestId) {
       ReplicaSetConfig left = config.without(givenUp::contains);
       int unused = Math.max(highestId, config.highestId()) + 1;
       return self.isPresent()
           ? left.change(self.get().id(), Survivor::electable)
-          : left.plus(List.of(Member.voter(unused, pod.host())));
+          : left.withMembers(left.members().stream().map(m -> m.withHorizons(Map.of())).toList())
+              .plus(List.of(Member.voter(unused, pod.host())));
     }
 
     /** The member with a vote and a priority. It must not be hidden or delayed for that. */

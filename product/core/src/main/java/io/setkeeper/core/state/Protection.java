@@ -1,5 +1,7 @@
 package io.setkeeper.core.state;
 
+import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -15,8 +17,39 @@ public record Protection(boolean login, boolean tls, Set<String> names) {
     names = Set.copyOf(names);
   }
 
-  /** Whether its certificate is valid for a host. */
-  public boolean covers(String host) {
+  /** Why clients from outside must not, or can't, use these addresses, with the remedy. */
+  public Optional<String> objection(String pod, Collection<HostPort> addresses) {
+    Optional<String> name =
+        addresses.stream().map(HostPort::host).filter(it -> !covers(it)).sorted().findFirst();
+    return lack()
+        .map(
+            it ->
+                "%s %s, and access from outside needs both TLS and a login; run %s"
+                    .formatted(pod, it.what(), it.remedy()))
+        .or(
+            () ->
+                name.map(
+                    it ->
+                        "the certificate of %s lacks the name %s; issue one with that name: setkeeper rotate certificates"
+                            .formatted(pod, it)));
+  }
+
+  /** What a mongod lacks for access from outside, and the commands that add it. */
+  public record Lack(String what, String remedy) {}
+
+  /** What it lacks of TLS and an enforced login; empty if it has both. */
+  public Optional<Lack> lack() {
+    String auth = "setkeeper auth on, then setkeeper auth on --require";
+    if (tls) {
+      return login ? Optional.empty() : Optional.of(new Lack("enforces no login", auth));
+    }
+    return Optional.of(
+        login
+            ? new Lack("has no TLS", "setkeeper tls on")
+            : new Lack("has no TLS and enforces no login", "setkeeper tls on, " + auth));
+  }
+
+  private boolean covers(String host) {
     return names.stream().anyMatch(name -> covers(name, host));
   }
 

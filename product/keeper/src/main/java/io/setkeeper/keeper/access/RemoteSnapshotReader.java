@@ -1,6 +1,7 @@
 package io.setkeeper.keeper.access;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -78,14 +79,16 @@ public final class RemoteSnapshotReader implements AutoCloseable {
   public Snapshot snapshot() {
     ClusterView view = cluster.read();
     Map<String, Mongod> answers = ParallelProbes.ask(view.pods(), this::ask);
-    return new Snapshot(
-        self(view.pods(), answers),
-        view.statefulSet(),
-        view.pods(),
-        view.claims(),
-        view.record(),
-        view.lease(),
-        EndedMongods.explained(answers, view.ends()));
+    Snapshot read =
+        new Snapshot(
+            self(view.pods(), answers),
+            view.statefulSet(),
+            view.pods(),
+            view.claims(),
+            view.record(),
+            view.lease(),
+            EndedMongods.explained(answers, view.ends()));
+    return Horizons.withProtections(read, pod -> send(pod, Mongods::protection));
   }
 
   /**

@@ -2,12 +2,14 @@ package io.setkeeper.keeper.access;
 
 import io.setkeeper.core.reconcile.Action;
 import io.setkeeper.core.reconcile.ClusterAccess;
+import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.reconcile.PrimaryConnection;
 import io.setkeeper.core.reconcile.ProbeTargets;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Protection;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.kubernetes.ClusterView;
@@ -86,14 +88,16 @@ public final class SidecarClusterAccess implements ClusterAccess {
     Map<String, Mongod> answers = new HashMap<>(ParallelProbes.ask(others, this::ask));
     answers.put(self.pod(), ownMongod);
     mongods.keepOnly(addresses(others, primary));
-    return new Snapshot(
-        self.pod(),
-        view.statefulSet(),
-        pods,
-        view.claims(),
-        view.record(),
-        view.lease(),
-        EndedMongods.explained(answers, view.ends()));
+    Snapshot read =
+        new Snapshot(
+            self.pod(),
+            view.statefulSet(),
+            pods,
+            view.claims(),
+            view.record(),
+            view.lease(),
+            EndedMongods.explained(answers, view.ends()));
+    return Horizons.withProtections(read, this::protection);
   }
 
   @Override
@@ -136,5 +140,11 @@ public final class SidecarClusterAccess implements ClusterAccess {
 
   private Mongod ask(Pod pod) {
     return address(pod).map(mongods::ask).orElseGet(ParallelProbes::withoutAddress);
+  }
+
+  private Optional<Protection> protection(Pod pod) {
+    return pod.name().equals(self.pod())
+        ? mongods.protection(self.mongod())
+        : address(pod).flatMap(mongods::protection);
   }
 }

@@ -3,6 +3,7 @@ package io.setkeeper.manifests.rule;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.core.state.Protection;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
@@ -18,6 +19,7 @@ import io.setkeeper.manifests.text.Scalars;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
@@ -63,11 +65,8 @@ public final class ExternalRoutes implements Rule.OfSet {
         .toList();
   }
 
-  /** What mongod lacks for access from outside, and the commands that add it. */
-  public record Lack(String what, String remedy) {}
-
   /** What the files do not show of TLS and an enforced login; empty if they show both. */
-  public static Optional<Lack> lacks(DeclaredSet set) {
+  public static Optional<Protection.Lack> lacks(DeclaredSet set) {
     boolean tls = set.member().tlsMode() != TlsMode.DISABLED;
     boolean login =
         set.member().demandsLogin()
@@ -75,14 +74,7 @@ public final class ExternalRoutes implements Rule.OfSet {
                 .option("--transitionToAuth", "security.transitionToAuth")
                 .filter(it -> !it.value().equals("false"))
                 .isEmpty();
-    String auth = "setkeeper auth on, then setkeeper auth on --require";
-    if (tls) {
-      return login ? Optional.empty() : Optional.of(new Lack("enforces no login", auth));
-    }
-    return Optional.of(
-        login
-            ? new Lack("has no TLS", "setkeeper tls on")
-            : new Lack("has no TLS and enforces no login", "setkeeper tls on, " + auth));
+    return new Protection(login, tls, Set.of()).lack();
   }
 
   private static void require(

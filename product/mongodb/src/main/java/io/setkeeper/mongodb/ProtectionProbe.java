@@ -1,0 +1,51 @@
+package io.setkeeper.mongodb;
+
+import com.mongodb.MongoException;
+import io.setkeeper.core.state.Protection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bson.BsonDocument;
+
+/** A probe of how a running mongod protects itself. */
+final class ProtectionProbe {
+  private ProtectionProbe() {}
+
+  /**
+   * Empty if the mongod does not answer.
+   *
+   * @param certificate reads the certificate that it shows
+   */
+  static Optional<Protection> ask(
+      Commands commands, Supplier<Optional<CertificateView>> certificate) {
+    BsonDocument options;
+    try {
+      options = section(commands.ask("getCmdLineOpts"), "parsed");
+    } catch (MongoException e) {
+      return Optional.empty();
+    }
+    boolean login = enforcesLogin(section(options, "security"));
+    return hasTls(section(options, "net"))
+        ? certificate.get().map(it -> new Protection(login, true, it.names()))
+        : Optional.of(new Protection(login, false, Set.of()));
+  }
+
+  /** A login among the members implies one for clients. */
+  private static boolean enforcesLogin(BsonDocument security) {
+    return !Replies.flag(security, "transitionToAuth")
+        && (security.containsKey("keyFile")
+            || security.containsKey("clusterAuthMode")
+            || Replies.text(security, "authorization").equals(Optional.of("enabled")));
+  }
+
+  private static boolean hasTls(BsonDocument net) {
+    return Stream.of("tls", "ssl")
+        .flatMap(name -> Replies.text(section(net, name), "mode").stream())
+        .anyMatch(mode -> !mode.equals("disabled"));
+  }
+
+  private static BsonDocument section(BsonDocument options, String name) {
+    return Replies.document(options, name).orElseGet(BsonDocument::new);
+  }
+}

@@ -1,0 +1,127 @@
+package io.setkeeper.mongodb;
+
+import com.mongodb.MongoException;
+import com.mongodb.client.MongoClient;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Protection;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import javax.net.ssl.SSLSocket;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+
+/**
+ * A probe of a member's outside address, from this machine. It takes the steps of a driver one by
+ * one, to tell which fails. It sends no login.
+ */
+public record RouteProbe(TlsSettings tls, Duration timeout) {
+  /** How far a client comes. */
+  public enum Stage {
+    /** The name does not resolve. */
+    NO_NAME,
+    REFUSED,
+    /** The connection is not answered. */
+    UNREACHABLE,
+    NO_TLS,
+    /** The certificate lacks the name. */
+    WRONG_NAME,
+    UNTRUSTED,
+    /** TLS works, but {@code hello} is not answered. */
+    NO_HELLO,
+    ANSWERED
+  }
+
+  /**
+   * The result.
+   *
+   * @param detail the cause of a failure, or the address that the mongod calls its own ({@code me})
+   * @param setName the set of the mongod that answered; else empty
+   */
+  public record Result(Stage stage, String detail, String setName) {}
+
+  /** Probes an address. */
+  public Result ask(HostPort address) {
+    Stage stage = Stage.NO_NAME;
+    try {
+      List<InetAddress> all = List.of(InetAddress.getAllByName(address.host()));
+      stage = Stage.UNREACHABLE;
+      List<InetAddress> reached;
+      try (Socket plain = connect(all, address.port())) {
+        reached = List.of(plain.getInetAddress());
+        stage = Stage.NO_TLS;
+        Set<String> names = handshake(tls.acceptingAnyServer(), plain, address);
+        if (!tls.allowInvalidHostnames()
+            && names.stream().noneMatch(it -> Protection.covers(it, address.host()))) {
+          return new Result(Stage.WRONG_NAME, String.join(", ", new TreeSet<>(names)), "");
+        }
+      }
+      stage = Stage.UNREACHABLE;
+      try (Socket plain = connect(reached, address.port())) {
+        stage = Stage.UNTRUSTED;
+        var _ = handshake(tls, plain, address);
+      }
+      stage = Stage.NO_HELLO;
+      return hello(address);
+    } catch (IOException | GeneralSecurityException | MongoException e) {
+      return new Result(e instanceof ConnectException ? Stage.REFUSED : stage, cause(e), "");
+    }
+  }
+
+  /** Like a driver, it tries each IP address of the name. */
+  private Socket connect(List<InetAddress> all, int port) throws IOException {
+    Socket socket = new Socket();
+    try {
+      socket.connect(new InetSocketAddress(all.getFirst(), port), (int) timeout.toMillis());
+      socket.setSoTimeout((int) timeout.toMillis());
+      return socket;
+    } catch (IOException e) {
+      socket.close();
+      if (all.size() == 1) {
+        throw e;
+      }
+      return connect(all.subList(1, all.size()), port);
+    }
+  }
+
+  /** Returns the names in the server's certificate. */
+  private static Set<String> handshake(TlsSettings settings, Socket plain, HostPort address)
+      throws IOException, GeneralSecurityException {
+    try (SSLSocket socket = new TlsSockets(settings).over(plain, address.host())) {
+      return CertificateReader.names(
+          (X509Certificate) socket.getSession().getPeerCertificates()[0]);
+    }
+  }
+
+  private Result hello(HostPort address) {
+    MongodAccess access = new MongodAccess(Optional.empty(), Optional.of(tls), Optional.empty());
+    try (MongoClient client =
+        DirectClient.openRemote(address, access, "setkeeper", timeout, timeout)) {
+      BsonDocument hello =
+          client
+              .getDatabase("admin")
+              .runCommand(new BsonDocument("hello", new BsonInt32(1)), BsonDocument.class);
+      return new Result(
+          Stage.ANSWERED,
+          Replies.text(hello, "me").orElse(""),
+          Replies.text(hello, "setName").orElse(""));
+    }
+  }
+
+  private static String cause(Throwable failure) {
+    Throwable deeper = failure.getCause();
+    return deeper == null
+        ? Objects.requireNonNullElse(failure.getMessage(), "no answer")
+        : cause(deeper);
+  }
+}
