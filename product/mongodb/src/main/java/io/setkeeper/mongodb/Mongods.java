@@ -127,6 +127,16 @@ public final class Mongods implements AutoCloseable {
     return ReplSetCommands.stepDown(connection(address));
   }
 
+  /** Does the same when its writes have ended. Only for a mongod whose pod terminates. */
+  public WriteDrain.Result drainAndStepDown(HostPort address) {
+    return WriteDrain.stepDown(connection(address), WriteDrain.LONGEST);
+  }
+
+  /** The commands about who logs in to a mongod. */
+  public Logins logins(HostPort address) {
+    return new Logins(connection(address));
+  }
+
   /**
    * Runs {@code replSetFreeze}: the mongod does not run for election during the period. Zero ends
    * it.

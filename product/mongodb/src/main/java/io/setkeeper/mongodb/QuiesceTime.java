@@ -75,9 +75,6 @@ final class QuiesceTime {
     boolean isHello =
         operation.getDocument("command", new BsonDocument()).keySet().stream()
             .anyMatch(HELLO::contains);
-    return !driver.isEmpty()
-        && !driver.startsWith("NetworkInterfaceTL")
-        && !driver.equals("MongoDB Internal Client")
-        && !isHello;
+    return CurrentOperations.isClientsDriver(driver) && !isHello;
   }
 }

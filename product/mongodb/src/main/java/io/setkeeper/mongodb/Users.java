@@ -48,6 +48,11 @@ final class Users {
                   .formatted(credentials)
               + " localhost exception, or set a user in admin with a password");
     }
+    return create(mongod, credentials);
+  }
+
+  /** Creates the user, with the role root. Stale if it exists. */
+  static Outcome create(Commands mongod, Credentials credentials) {
     return mongod.attempt(
         command(credentials),
         e ->

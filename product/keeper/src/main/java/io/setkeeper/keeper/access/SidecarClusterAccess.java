@@ -34,6 +34,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
   private final PrimaryConnection primaryConnection;
   private final UnaryOperator<List<Pod>> ending;
   private final UnaryOperator<Outcome> initiated;
+  private Optional<Snapshot> last = Optional.empty();
   private StatefulSetView lastStatefulSet = new StatefulSetView.Unknown("it has not been read yet");
 
   /**
@@ -71,6 +72,12 @@ public final class SidecarClusterAccess implements ClusterAccess {
 
   @Override
   public Snapshot snapshot(Freshness freshness) {
+    Snapshot snapshot = read(freshness);
+    last = Optional.of(snapshot);
+    return snapshot;
+  }
+
+  private Snapshot read(Freshness freshness) {
     ClusterView view =
         switch (freshness) {
           case CACHED -> cluster.cached();
@@ -116,7 +123,8 @@ public final class SidecarClusterAccess implements ClusterAccess {
               .orElseGet(() -> mongods.reconfig(self.mongod(), from, to));
       case Action.ForceReconfig(var from, var to) -> mongods.forceReconfig(self.mongod(), from, to);
       case Action.StepUp stepUp -> mongods.stepUp(self.mongod());
-      case Action.StepDown stepDown -> mongods.stepDown(self.mongod());
+      case Action.StepDown stepDown ->
+          new HandOver(mongods, self.mongod()).stepDown(last.orElseThrow());
       case Action.Freeze(var period, var until) -> mongods.freeze(self.mongod(), period);
       case Action.RaiseCompatibility(var to) -> mongods.raiseCompatibility(self.mongod(), to);
     };

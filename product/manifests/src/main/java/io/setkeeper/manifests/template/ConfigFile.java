@@ -123,6 +123,7 @@ final class ConfigFile {
         switch (entry) {
           case "sharding.clusterRole" -> "--" + value;
           case "security.authorization" -> value.equals("enabled") ? "--auth" : "--noauth";
+          case "security.transitionToAuth" -> value.equals("true") ? "--transitionToAuth" : entry;
           case "net.bindIpAll" -> value.equals("true") ? "--bind_ip_all" : entry;
           default -> FLAGS.getOrDefault(entry, entry);
         };

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.template;
 
+import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
@@ -122,10 +123,18 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
     return tlsMode() == TlsMode.REQUIRE;
   }
 
-  /** Whether it requires a login. A key file implies that. */
+  /** Whether it requires a login, or is in the transition to that. A key file implies it. */
   public boolean demandsLogin() {
     return has("--auth", "--keyFile")
         || value("--clusterAuthMode").filter(mode -> !mode.equals("none")).isPresent();
+  }
+
+  /** Whether it asks for a login. */
+  public LoginMode loginMode() {
+    if (!demandsLogin()) {
+      return LoginMode.OFF;
+    }
+    return has("--transitionToAuth") ? LoginMode.TRANSITION : LoginMode.REQUIRED;
   }
 
   /** Whether the entry point of the official image starts it, and prepares its data. */

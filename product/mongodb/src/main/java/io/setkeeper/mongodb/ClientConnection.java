@@ -1,0 +1,55 @@
+package io.setkeeper.mongodb;
+
+import java.util.List;
+import java.util.Optional;
+import org.bson.BsonDocument;
+
+/**
+ * A connection of a client to a mongod. The connections with which a driver monitors the mongod
+ * never log in.
+ *
+ * @param host the client's address, without the port
+ * @param application the name that it gives itself ({@code appName}); empty if it gives none
+ * @param driver the name of its driver
+ * @param user as whom it has logged in, as {@code NAME@DATABASE}; empty if it has not
+ * @param inSession whether it runs a command of a session now, which no monitor does
+ */
+public record ClientConnection(
+    String host, String application, String driver, Optional<String> user, boolean inSession) {
+  private static final String PIPELINE =
+      """
+      [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false}},
+       {$project: {client: 1, appName: 1, effectiveUsers: 1, session: "$lsid.id",
+                   driver: "$clientMetadata.driver.name"}}]
+      """;
+
+  /** The connections of a mongod, without those of other members. */
+  static List<ClientConnection> read(Commands mongod) {
+    return CurrentOperations.read(mongod, PIPELINE).stream()
+        .map(ClientConnection::of)
+        .filter(connection -> CurrentOperations.isClientsDriver(connection.driver()))
+        .toList();
+  }
+
+  private static ClientConnection of(BsonDocument entry) {
+    return new ClientConnection(
+        Replies.text(entry, "client").orElse("").replaceFirst(":[0-9]+$", ""),
+        Replies.text(entry, "appName").orElse(""),
+        Replies.text(entry, "driver").orElse(""),
+        Replies.documents(entry, "effectiveUsers")
+            .findFirst()
+            .map(user -> Logins.name(user, "user")),
+        entry.containsKey("session"));
+  }
+
+  /** Whether one of Setkeeper's programs has opened it. */
+  public boolean isSetkeepers() {
+    return application.equals("setkeeper") || application.startsWith("setkeeper-");
+  }
+
+  /** The client for a person, such as {@code 10.0.0.7 (shop)}. The client has chosen the name. */
+  public String client() {
+    String name = application.isEmpty() ? driver : application;
+    return "%s (%s)".formatted(host, name.replaceAll("\\p{C}", "?"));
+  }
+}

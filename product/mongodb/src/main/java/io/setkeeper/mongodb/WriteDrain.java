@@ -1,0 +1,136 @@
+package io.setkeeper.mongodb;
+
+import com.mongodb.MongoException;
+import io.setkeeper.core.reconcile.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonNull;
+import org.bson.BsonValue;
+
+/**
+ * A step-down that interrupts no retryable write and no commit.
+ *
+ * <p>A step-down interrupts the writes that are applied and wait for a majority. Their drivers send
+ * them again, and a successor that does not know their sessions applies them again. So the primary
+ * first admits no new operation, and finishes those that it has admitted:
+ *
+ * <ul>
+ *   <li>An operation that waits for admission has done nothing, so its retry is its first attempt.
+ *   <li>An admitted batch runs to its end. Replication and administrative commands need no
+ *       admission.
+ *   <li>A commit needs none either. So an open transaction counts until it has ended, or until its
+ *       next statement waits for admission. The step-down then aborts it.
+ * </ul>
+ *
+ * <p>MongoDB has this queue from 8.0 on. A lock ({@code fsync}) can't replace it: it stops batches
+ * in their middle, and keeps applied writes from being acknowledged (measured).
+ *
+ * <p>The queue's size lasts only as long as the process. So only a mongod whose pod terminates may
+ * be drained: it can't stay closed, even if the caller dies.
+ */
+public final class WriteDrain {
+  /** The longest wait for admitted writes. Clients can't read from the primary meanwhile. */
+  static final Duration LONGEST = Duration.ofSeconds(5);
+
+  private static final String TICKETS = "ingressAdmissionControllerTicketPoolSize";
+  private static final int DEFAULT_TICKETS = 1_000_000;
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
+  /** A list is no snapshot: it can miss a transaction whose statement begins meanwhile. */
+  private static final int QUIET_LISTS = 3;
+
+  private static final String WRITES =
+      """
+      [{$currentOp: {allUsers: true, idleSessions: true}},
+       {$match: {$or: [{transaction: {$exists: true}}, {"command.txnNumber": {$exists: true}}]}},
+       {$project: {type: 1, queue: "$currentQueue.name",
+                   session: {$ifNull: ["$lsid.id", "$command.lsid.id"]}}}]
+      """;
+
+  /**
+   * The outcome of the step-down.
+   *
+   * @param risk why it may have interrupted writes; empty if it has not
+   */
+  public record Result(Outcome outcome, Optional<String> risk) {}
+
+  private WriteDrain() {}
+
+  /** Steps down, also if writes are left: the end of the mongod would interrupt more of them. */
+  static Result stepDown(Commands mongod, Duration longest) {
+    long tickets;
+    try {
+      BsonDocument get =
+          new BsonDocument("getParameter", new BsonInt32(1)).append(TICKETS, new BsonInt32(1));
+      tickets = Replies.integer(mongod.ask("admin", get), TICKETS, 0);
+    } catch (MongoException e) {
+      String why =
+          "mongod can't hold new writes back, which needs MongoDB 8.0: " + Failures.words(e);
+      return new Result(ReplSetCommands.stepDown(mongod), Optional.of(why));
+    }
+    try {
+      Optional<String> risk = drain(mongod, longest);
+      return new Result(ReplSetCommands.stepDown(mongod), risk);
+    } finally {
+      // No tickets are what a sidecar has left that died here.
+      var _ =
+          mongod.attempt(admit(tickets > 0 ? (int) tickets : DEFAULT_TICKETS), Failures::outcome);
+    }
+  }
+
+  private static Optional<String> drain(Commands mongod, Duration longest) {
+    long end = System.nanoTime() + longest.toNanos();
+    try {
+      mongod.execute("admin", admit(0));
+      int quiet = 0;
+      while (quiet < QUIET_LISTS) {
+        LockSupport.parkNanos(PAUSE.toNanos());
+        long left = unfinished(CurrentOperations.read(mongod, WRITES));
+        quiet = left == 0 ? quiet + 1 : 0;
+        if (left > 0 && System.nanoTime() - end >= 0) {
+          return Optional.of(
+              "writes or transactions have not ended within %d s: %d"
+                  .formatted(longest.toSeconds(), left));
+        }
+      }
+      return Optional.empty();
+    } catch (MongoException e) {
+      return Optional.of("mongod has not shown that its writes have ended: " + Failures.words(e));
+    }
+  }
+
+  private static long unfinished(List<BsonDocument> writes) {
+    Set<BsonValue> held =
+        writes.stream()
+            .filter(WriteDrain::isHeld)
+            .map(WriteDrain::session)
+            .collect(Collectors.toSet());
+    return writes.stream()
+        .filter(it -> isIdle(it) ? !held.contains(session(it)) : !isHeld(it))
+        .count();
+  }
+
+  private static boolean isHeld(BsonDocument write) {
+    return Replies.text(write, "queue").orElse("").equals("ingress");
+  }
+
+  /** Whether this is a transaction between two statements. */
+  private static boolean isIdle(BsonDocument write) {
+    return Replies.text(write, "type").orElse("").equals("idleSession");
+  }
+
+  private static BsonValue session(BsonDocument write) {
+    return write.get("session", BsonNull.VALUE);
+  }
+
+  private static BsonDocument admit(int tickets) {
+    return new BsonDocument("setParameter", new BsonInt32(1))
+        .append(TICKETS, new BsonInt32(tickets));
+  }
+}
