@@ -1,0 +1,132 @@
+package io.setkeeper.status.history;
+
+import io.setkeeper.core.history.Bounds;
+import io.setkeeper.core.history.History;
+import io.setkeeper.core.history.Lane;
+import io.setkeeper.core.history.LaneState;
+import io.setkeeper.core.history.Mark;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * What happened to a set between two times.
+ *
+ * @param lanes by ordinal
+ * @param withoutPrimary the times in which the set had no primary ({@link LaneState#AWAY}), or lost
+ *     it again and again ({@link LaneState#UNSTABLE})
+ * @param marks the oldest first
+ * @param notes sentences that say why the history is empty or ends early, with the remedy
+ */
+public record SetHistory(
+    String namespace,
+    String statefulSet,
+    Instant from,
+    Instant to,
+    List<MemberLane> lanes,
+    List<Stretch> withoutPrimary,
+    List<Mark> marks,
+    List<String> notes) {
+  /**
+   * The states of a member.
+   *
+   * @param member the name of its pod, or else its host
+   * @param stretches the oldest first; none for a time in which it was no member
+   */
+  public record MemberLane(String member, List<Stretch> stretches) {}
+
+  /** A time with one state. */
+  public record Stretch(LaneState state, Instant from, Instant to) {}
+
+  /**
+   * Lays out a stored history.
+   *
+   * @param isWatched whether its last states still hold; otherwise the time since is not known
+   */
+  public static SetHistory of(
+      String namespace,
+      String statefulSet,
+      History history,
+      boolean isWatched,
+      Instant now,
+      List<String> notes) {
+    // This machine's clock may be behind the cluster's.
+    Instant to =
+        Stream.concat(
+                Stream.of(now, history.until().plusMillis(1)),
+                history.marks().stream().map(Mark::last))
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    Function<String, List<Stretch>> stretches =
+        member -> {
+          Lane lane = history.lane(member);
+          boolean holds = isWatched || lane.state() == LaneState.ABSENT;
+          return stretches(holds ? lane : lane.with(history.until(), LaneState.UNKNOWN), to);
+        };
+    List<MemberLane> lanes =
+        history.lanes().keySet().stream()
+            .filter(member -> !member.equals(History.SET))
+            .sorted(
+                Comparator.comparingInt(
+                    member ->
+                        StatefulSetObject.ordinal(member, statefulSet).orElse(Integer.MAX_VALUE)))
+            .map(member -> new MemberLane(member, stretches.apply(member)))
+            .toList();
+    List<Stretch> withoutPrimary =
+        stretches.apply(History.SET).stream()
+            .filter(it -> it.state() == LaneState.AWAY || it.state() == LaneState.UNSTABLE)
+            .toList();
+    Instant from =
+        Stream.concat(
+                lanes.stream().flatMap(lane -> lane.stretches().stream()).map(Stretch::from),
+                history.marks().stream().map(Mark::at))
+            .min(Comparator.naturalOrder())
+            .orElse(to);
+    return new SetHistory(
+            namespace, statefulSet, from, to, lanes, withoutPrimary, history.marks(), notes)
+        .since(to.minus(Bounds.AGE));
+  }
+
+  private static List<Stretch> stretches(Lane lane, Instant to) {
+    List<Stretch> all = new ArrayList<>();
+    Instant end = to;
+    for (Lane.Change change : lane.changes().reversed()) {
+      if (change.state() != LaneState.ABSENT && change.at().isBefore(end)) {
+        all.add(new Stretch(change.state(), change.at(), end));
+      }
+      end = change.at();
+    }
+    return List.copyOf(all.reversed());
+  }
+
+  /** The part from this time on. A series of marks that reaches into it is kept whole. */
+  public SetHistory since(Instant time) {
+    return new SetHistory(
+        namespace,
+        statefulSet,
+        later(from, time),
+        later(to, time),
+        lanes.stream()
+            .map(lane -> new MemberLane(lane.member(), cut(lane.stretches(), time)))
+            .filter(lane -> !lane.stretches().isEmpty())
+            .toList(),
+        cut(withoutPrimary, time),
+        marks.stream().filter(mark -> !mark.last().isBefore(time)).toList(),
+        notes);
+  }
+
+  private static List<Stretch> cut(List<Stretch> stretches, Instant time) {
+    return stretches.stream()
+        .filter(it -> it.to().isAfter(time))
+        .map(it -> new Stretch(it.state(), later(it.from(), time), it.to()))
+        .toList();
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
+  }
+}
