@@ -252,7 +252,8 @@ groups:
         The certificate of the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} expires in
         {{ $value | humanizeDuration }}
       description: >-
-        After that, the members no longer trust each other, and the set stops. Renew the certificate. If the Secret has a new one
+        After that, the members no longer trust each other, and the set stops. Renew the certificate:
+        setkeeper rotate certificates -n {{ $labels.namespace }} statefulset/{{ $labels.statefulset }}. If the Secret has a new one
         already, the mongods have not read it, and the sidecars' logs say why. If the Secret is right, restart the pods:
         kubectl rollout restart -n {{ $labels.namespace }} statefulset/{{ $labels.statefulset }} --field-manager=flux-client-side-apply
         (docs/monitoring.md, SetkeeperCertificateExpires)

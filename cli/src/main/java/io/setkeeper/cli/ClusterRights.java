@@ -29,10 +29,16 @@ final class ClusterRights {
   static final String TO_SCALE =
       "get on statefulsets.apps, get and update on statefulsets.apps/scale";
   static final String TO_UPGRADE =
-      "patch on statefulsets.apps, get, list and delete on pods, list on persistentvolumeclaims, get"
-          + " on configmaps and leases.coordination.k8s.io, and get and create on pods/portforward";
+      "patch on statefulsets.apps, get, list and delete on pods, list on persistentvolumeclaims,"
+          + " get on configmaps and leases.coordination.k8s.io, and get and create on"
+          + " pods/portforward";
 
   static final String TO_SWITCH_TLS = TO_UPGRADE + ", get on secrets, and get on pods/log";
+  static final String TO_GET_A_CERTIFICATE =
+      TO_SWITCH_TLS
+          + "; for a new certificate also create on secrets, or get and create on"
+          + " certificates.cert-manager.io and issuers.cert-manager.io";
+
   static final String TO_ROTATE = "get and patch on secrets, " + TO_UPGRADE;
 
   static final String TO_RESIZE =

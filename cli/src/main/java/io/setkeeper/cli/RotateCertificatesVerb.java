@@ -1,6 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.operations.rotate.RotationRequest;
+import io.setkeeper.remote.Refusal;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,8 +13,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "certificates",
     description =
-        "Replaces the members' certificate, and the CA that they trust. Both are in Secrets. With"
-            + " cert-manager, there is nothing to do.",
+        "Replaces the members' certificate, and the CA that they trust. Without options, it renews"
+            + " a certificate that Setkeeper or its chart has made. With cert-manager, there"
+            + " is nothing to do.",
     mixinStandardHelpOptions = true)
 final class RotateCertificatesVerb implements Callable<Integer> {
   @Mixin private RotationOption rotation = new RotationOption();
@@ -38,8 +40,22 @@ final class RotateCertificatesVerb implements Callable<Integer> {
               + " stay. Without --certificate, the members trust these in addition.")
   private Optional<Path> ca = Optional.empty();
 
+  @Option(
+      names = "--new-ca",
+      description =
+          "Replaces the CA that Setkeeper has made, too: if its key is lost, or known to others.")
+  private boolean newCa;
+
   @Override
   public Integer call() throws InterruptedException {
+    if (certificate.isEmpty() && key.isEmpty() && ca.isEmpty()) {
+      return rotation.run(new RotationRequest.OwnCertificates(newCa));
+    }
+    if (newCa) {
+      throw new Refusal(
+          "--new-ca makes the CA and the certificate, so it takes no files",
+          "Leave it out, and name your own CA: --ca FILE");
+    }
     return rotation.run(new RotationRequest.Certificates(read(certificate), read(key), read(ca)));
   }
 

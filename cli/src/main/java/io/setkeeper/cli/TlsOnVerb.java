@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.tls.TlsRequest;
 import io.setkeeper.operations.tls.TlsSecret;
 import io.setkeeper.operations.tls.TlsSwitch;
@@ -27,7 +28,8 @@ final class TlsOnVerb implements Callable<Integer> {
       names = "--secret",
       paramLabel = "NAME",
       description =
-          "The Secret with the certificate of all members and the CA. Required the first time.")
+          "The Secret with the certificate of all members and the CA. Without it, a set that has"
+              + " no certificate gets one of a new CA, and its clients need none.")
   private Optional<String> secret = Optional.empty();
 
   @Option(
@@ -44,6 +46,8 @@ final class TlsOnVerb implements Callable<Integer> {
       description = "The key in the Secret of the CA's certificate. The default is ca.crt.")
   private Optional<String> ca = Optional.empty();
 
+  @Mixin private CertificateOptions issuer = new CertificateOptions();
+
   @Option(names = "--require", description = "Clients without TLS can't connect any more.")
   private boolean require;
 
@@ -55,8 +59,8 @@ final class TlsOnVerb implements Callable<Integer> {
   @Option(
       names = "--clients-without-certificates",
       description =
-          "Clients need no certificate of their own. By default, mongod refuses a client that uses"
-              + " TLS without a certificate of this CA.")
+          "Clients need no certificate of their own. With --secret, mongod otherwise refuses a"
+              + " client that uses TLS without a certificate of this CA.")
   private boolean anyClient;
 
   @Override
@@ -65,12 +69,21 @@ final class TlsOnVerb implements Callable<Integer> {
       throw new Refusal(
           "--certificate and --ca name keys of a Secret", "Name the Secret, too: --secret NAME");
     }
+    CertificateSource source = issuer.source();
+    if (secret.isPresent() && !(source instanceof CertificateSource.OwnCa)) {
+      throw new Refusal(
+          "--secret names a certificate that exists, and the option for cert-manager asks for a new"
+              + " one",
+          "Leave one of them out");
+    }
     Optional<TlsSecret> named =
         secret.map(
             name ->
                 new TlsSecret(
                     name, certificate.orElse(TlsSecret.CERTIFICATE), ca.orElse(TlsSecret.CA)));
-    TlsRequest request = new TlsRequest.On(named, require, anyClient, shutOut);
-    return steps.run(ClusterRights.TO_SWITCH_TLS, target -> TlsSwitch.of(target, request));
+    TlsRequest request = new TlsRequest.On(named, source, require, anyClient, shutOut);
+    return steps.run(
+        secret.isPresent() ? ClusterRights.TO_SWITCH_TLS : ClusterRights.TO_GET_A_CERTIFICATE,
+        target -> TlsSwitch.of(target, request));
   }
 }

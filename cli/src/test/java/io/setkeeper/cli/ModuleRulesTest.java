@@ -170,6 +170,8 @@ class ModuleRulesTest {
                       "io.setkeeper.remote.",
                       "io.setkeeper.status.",
                       "io.fabric8.",
+                      "org.bouncycastle.",
+                      "javax.security.",
                       "tools.jackson.",
                       "org.slf4j.")),
               Map.entry(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.tls.TlsRequest;
 import io.setkeeper.operations.tls.TlsSecret;
 import io.setkeeper.operations.tls.TlsSwitch;
@@ -68,7 +69,8 @@ class ManualTlsStepsTest {
             TlsSwitch.of(
                 new OperationTarget(
                     kube, place, set, () -> Access.of(none), InstantSource.system()),
-                new TlsRequest.On(Optional.of(secret), false, false, false))) {
+                new TlsRequest.On(
+                    Optional.of(secret), new CertificateSource.OwnCa(), false, false, false))) {
       Refusal refusal = new Wording(place, set).refusal(operation.plan().blocked().orElseThrow());
       return refusal.what() + "\n  " + refusal.remedy();
     }

@@ -36,7 +36,7 @@ final class CertificateEvents {
   void expires(CertificateView served, String why, Instant now) {
     report(
         "certificate-expires",
-        "The certificate of this pod's mongod is valid until %s, and %s. Renew it in its Secret, with the same subject, names and CA (docs/day-two.md, Renew certificates)"
+        "The certificate of this pod's mongod is valid until %s, and %s. Renew it: setkeeper rotate certificates; or in its Secret, with the same subject, names and CA (docs/day-two.md, Renew certificates)"
             .formatted(served.until(), why),
         now);
   }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * A text in PEM with certificates: the content of mongod's {@code --tlsCertificateKeyFile}, which
@@ -137,6 +138,19 @@ public record CertificateText(String name, String text) {
   /** The certificates that another text does not have. */
   public CertificateText without(CertificateText other) {
     return joined(blocks().filter(block -> other.blocks().noneMatch(block::equals)));
+  }
+
+  /** The certificates that another text's first one names as its issuer. */
+  public CertificateText issuersOf(CertificateText issued) {
+    X500Principal issuer = issued.certificates().getFirst().getIssuerX500Principal();
+    return joined(blocks().filter(block -> issuer.equals(subject(block))));
+  }
+
+  private X500Principal subject(Pem block) {
+    return new CertificateText(name, block.text())
+        .certificates()
+        .getFirst()
+        .getSubjectX500Principal();
   }
 
   /** The certificates alone. */

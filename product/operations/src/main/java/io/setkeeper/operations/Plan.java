@@ -3,6 +3,7 @@ package io.setkeeper.operations;
 import io.setkeeper.core.plan.StepReason;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What an operation is going to do with a set, as the set is now.
@@ -36,6 +37,17 @@ public record Plan(
       List<StepReason> notes,
       List<StepReason> closing) {
     this(state, steps, obstacles, notes, closing, Optional.empty());
+  }
+
+  /** The same plan after some other steps. */
+  public Plan after(List<StepReason> first) {
+    return new Plan(
+        state,
+        Stream.concat(first.stream().map(Step::new), steps.stream()).toList(),
+        obstacles,
+        notes,
+        closing,
+        blocked);
   }
 
   static Plan of(StepResult.Blocked blocked) {

@@ -76,7 +76,8 @@ final class KnownErrors {
                               ? ""
                               : " (valid from %s to %s)"
                                   .formatted(found.part(1), found.part(2).strip())),
-                      "Renew the certificate. mongod reads it when it starts again")),
+                      "Renew the certificate (setkeeper rotate certificates). mongod reads it when"
+                          + " it starts again")),
           known(
               "(?i)can(?:not| not) (?:read|use|retrieve) (?:the )?(?:certificate|PEM|CRL|key file)",
               KnownErrors::certificate),

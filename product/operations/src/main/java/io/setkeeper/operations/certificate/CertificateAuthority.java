@@ -126,8 +126,10 @@ public record CertificateAuthority(CertificateText text) {
     try {
       X509Certificate ca = text.certificates().getFirst();
       KeyPair key = newKey();
+      // The warnings of expiry look at the certificate, so it must not outlive the CA.
+      Instant end = Collections.min(List.of(until, until()));
       JcaX509v3CertificateBuilder builder =
-          builder(ca.getSubjectX500Principal(), subject, key, now, until);
+          builder(ca.getSubjectX500Principal(), subject, key, now, end);
       builder.addExtension(
           Extension.subjectAlternativeName,
           false,

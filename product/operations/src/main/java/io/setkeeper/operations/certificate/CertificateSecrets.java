@@ -16,6 +16,9 @@ public final class CertificateSecrets {
   /** The annotation of the members' Secret that names the Secret of its CA. */
   public static final String CA_SECRET = "setkeeper.io/ca-secret";
 
+  /** The annotation of a CA's Secret that names the StatefulSet for which it was made. */
+  private static final String CA_OF = "setkeeper.io/ca-of";
+
   public static final String CERTIFICATE = "tls.crt";
   public static final String KEY = "tls.key";
   public static final String COMBINED = "tls-combined.pem";
@@ -25,7 +28,14 @@ public final class CertificateSecrets {
 
   /** The Secret of a CA. */
   public static ObjectNode ofCa(SetNames names, CertificateAuthority ca) {
-    return secret(names, names.caSecret(), apart(ca.text()));
+    ObjectNode secret = secret(names, names.caSecret(), apart(ca.text()));
+    Json.with(secret, "metadata", "annotations").put(CA_OF, names.statefulSet());
+    return secret;
+  }
+
+  /** Whether Setkeeper has made a Secret as the CA of this set. */
+  public static boolean isCaOf(SetNames names, JsonNode secret) {
+    return Json.text(secret, "metadata", "annotations", CA_OF).equals(names.statefulSet());
   }
 
   /** The members' Secret, with a new certificate. */

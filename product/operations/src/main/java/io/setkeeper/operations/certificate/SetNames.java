@@ -1,6 +1,10 @@
 package io.setkeeper.operations.certificate;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.network.ExternalServices;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,6 +20,19 @@ public record SetNames(
     String namespace, String statefulSet, String service, String domain, List<String> outside) {
   public SetNames {
     outside = List.copyOf(outside);
+  }
+
+  /** Reads the names of a running set, with those that its access from outside needs. */
+  public static SetNames of(OperationTarget target) {
+    MongoSet set = target.set();
+    StatefulSetObject object =
+        new StatefulSetObject(target.kube().find(set.ref()).orElseThrow(set::gone));
+    return new SetNames(
+        set.namespace(),
+        set.name(),
+        set.service(),
+        set.domain(),
+        new ExternalServices(object).certificateNames());
   }
 
   /** The Secret that the members mount. */

@@ -6,7 +6,12 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.Kube;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The entries of Secrets that are the mongods' certificate and the CAs that they trust.
@@ -87,6 +92,25 @@ record CertificateEntries(
             ? first
             : SetSecret.read(kube, namespace, ca.secret());
     return new Read(first, text(first, certificate), second, text(second, ca));
+  }
+
+  /** Writes the certificate. Entries that have the former one and its key apart follow it. */
+  void writeCertificate(Read now, CertificateText next) {
+    SetSecret secret = now.certificateSecret();
+    Map<String, Optional<String>> texts = new HashMap<>();
+    boolean hasCopy =
+        Stream.of(CertificateSecrets.CERTIFICATE, CertificateSecrets.KEY)
+            .allMatch(
+                key ->
+                    secret
+                        .text(key)
+                        .filter(it -> now.certificate().text().contains(it.strip()))
+                        .isPresent());
+    if (hasCopy && !ca.key().equals(CertificateSecrets.CERTIFICATE)) {
+      CertificateSecrets.apart(next).forEach((key, text) -> texts.put(key, Optional.of(text)));
+    }
+    texts.put(certificate.key(), Optional.of(next.text()));
+    secret.write(texts, Map.of());
   }
 
   private static CertificateText text(SetSecret secret, SecretEntry entry) {

@@ -157,12 +157,11 @@ record CertificateRotator(
     return switch (step) {
       case ADD_CA ->
           write(read.caSecret(), files.ca(), read.ca().with(ca), RotationReason.CA_ADDED);
-      case WRITE_CERTIFICATE ->
-          write(
-              read.certificateSecret(),
-              files.certificate(),
-              certificate.orElseThrow().text(),
-              RotationReason.CERTIFICATE_WRITTEN);
+      case WRITE_CERTIFICATE -> {
+        files.writeCertificate(read, certificate.orElseThrow().text());
+        yield new StepResult.Applied(
+            RotationReason.CERTIFICATE_WRITTEN.with(files.certificate().secret()));
+      }
       case LOAD -> new StepResult.Waiting(RotationReason.LOADING.with(now.loaded(), now.mongods()));
       case REMOVE_FORMER_CA -> write(read.caSecret(), files.ca(), ca, RotationReason.CA_REMOVED);
       case REPLACE_PODS -> {

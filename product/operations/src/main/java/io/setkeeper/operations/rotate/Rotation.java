@@ -7,7 +7,9 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.certificate.SetNames;
 import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.status.problem.Commands;
 import java.util.Optional;
 
 /** The operation that replaces a secret of a running set. */
@@ -23,6 +25,7 @@ public final class Rotation {
               case RotationRequest.Password(var password) ->
                   password(target, password.map(NewPassword::of));
               case RotationRequest.Certificates given -> certificates(target, given);
+              case RotationRequest.OwnCertificates(boolean newCa) -> renewal(target, newCa);
             });
   }
 
@@ -63,10 +66,20 @@ public final class Rotation {
     PodTemplate template = target.template();
     CertificateEntries files =
         CertificateEntries.of(target.kube(), target.set().namespace(), template);
-    CertificateEntries.Read present = files.read();
-    CertificateText ca = given.ca().map(NewCertificate::authorities).orElse(present.ca());
+    CertificateText ca =
+        given.ca().map(NewCertificate::authorities).orElseGet(() -> files.read().ca());
     Optional<NewCertificate> certificate =
         given.certificate().map(it -> NewCertificate.of(it, given.key(), ca));
+    return certificates(target, template, files, ca, certificate);
+  }
+
+  private static Procedure certificates(
+      OperationTarget target,
+      PodTemplate template,
+      CertificateEntries files,
+      CertificateText ca,
+      Optional<NewCertificate> certificate) {
+    CertificateEntries.Read present = files.read();
     certificate.ifPresent(
         it ->
             it.check(
@@ -90,6 +103,21 @@ public final class Rotation {
         template,
         members,
         new CertificateRotator(files, ca, certificate, members, target.patches(), target.clock()));
+  }
+
+  private static Procedure renewal(OperationTarget target, boolean wantsNewCa) {
+    String namespace = target.set().namespace();
+    PodTemplate template = target.template();
+    CertificateEntries files = CertificateEntries.of(target.kube(), namespace, template);
+    CertificateEntries.Read present = files.read();
+    CaSecret stored = CaSecret.of(present.certificateSecret(), SetNames.of(target));
+    Renewal renewal = Renewal.of(present, stored, wantsNewCa, target.clock().instant());
+    return new RenewalProcedure(
+        renewal,
+        stored,
+        files,
+        certificates(target, template, files, renewal.trusted(), renewal.certificate()),
+        new Commands(target.place(), namespace));
   }
 
   private static Optional<KeyFileEntry> keyFileIf(

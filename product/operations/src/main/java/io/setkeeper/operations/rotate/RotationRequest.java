@@ -29,6 +29,13 @@ public sealed interface RotationRequest {
       implements RotationRequest {}
 
   /**
+   * The members' certificate, if Setkeeper has made it.
+   *
+   * @param newCa whether its CA is replaced, too, although it is not near its end
+   */
+  record OwnCertificates(boolean newCa) implements RotationRequest {}
+
+  /**
    * A text from the user.
    *
    * @param source where it is from, such as the name of a file

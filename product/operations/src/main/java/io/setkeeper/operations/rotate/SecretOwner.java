@@ -16,6 +16,9 @@ import tools.jackson.databind.JsonNode;
 final class SecretOwner {
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
+  /** The annotation of a Secret whose keys and passwords the chart writes only once. */
+  private static final String GENERATED = "chart.setkeeper.io/generated";
+
   /** A label or annotation that a tool sets on the objects that it applies. */
   private record Trace(String name, String tool) {}
 
@@ -31,6 +34,9 @@ final class SecretOwner {
 
   /** Who that is; empty if it is nobody. */
   static Optional<String> of(JsonNode secret) {
+    if (note(secret, GENERATED).isPresent() && !Json.has(secret, "metadata", "ownerReferences")) {
+      return Optional.empty();
+    }
     return Stream.of(
             Fields.objects(secret, "metadata", "ownerReferences").stream()
                 .map(owner -> Json.text(owner, "kind") + " " + Json.text(owner, "name")),

@@ -24,6 +24,7 @@ public enum TlsReason implements StepReason.Code {
   NO_LOGIN("object cause remedy"),
   OTHER_SECRET_IN_USE("secret"),
   OTHER_FILES_IN_USE(""),
+  HAS_CERTIFICATE(""),
   NO_SECRET_NAMED(""),
   NO_SECRET("secret certificate ca"),
   NO_CA_KEY("secret key keys"),

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.tls;
 
+import io.setkeeper.operations.certificate.CertificateSource;
 import java.util.Optional;
 
 /** What the user wants of {@link TlsSwitch}. */
@@ -7,12 +8,18 @@ public sealed interface TlsRequest {
   /**
    * Switch TLS on. A set that requires it already goes on to do so.
    *
-   * @param secret empty to keep the present Secret
+   * @param secret empty to keep the present Secret, or to make one if the set has none
+   * @param source who makes it
    * @param require whether clients must use TLS
    * @param anyClient whether clients need no certificate
    * @param shutOut whether clients that are connected without TLS do not count
    */
-  record On(Optional<TlsSecret> secret, boolean require, boolean anyClient, boolean shutOut)
+  record On(
+      Optional<TlsSecret> secret,
+      CertificateSource source,
+      boolean require,
+      boolean anyClient,
+      boolean shutOut)
       implements TlsRequest {}
 
   /**

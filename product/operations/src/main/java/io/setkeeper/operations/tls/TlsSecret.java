@@ -1,5 +1,7 @@
 package io.setkeeper.operations.tls;
 
+import io.setkeeper.operations.certificate.CertificateSecrets;
+
 /**
  * The Secret with the files that all pods of a set use for TLS.
  *
@@ -8,7 +10,7 @@ package io.setkeeper.operations.tls;
  */
 public record TlsSecret(String name, String certificate, String ca) {
   /** The keys that cert-manager writes. */
-  public static final String CERTIFICATE = "tls-combined.pem";
+  public static final String CERTIFICATE = CertificateSecrets.COMBINED;
 
-  public static final String CA = "ca.crt";
+  public static final String CA = CertificateSecrets.TRUSTED;
 }

@@ -8,7 +8,12 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.certificate.CertificateAuthority;
+import io.setkeeper.operations.certificate.Issuance;
+import io.setkeeper.operations.certificate.IssuanceReason;
+import io.setkeeper.operations.certificate.SetNames;
 import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.status.problem.Commands;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,15 +24,58 @@ public final class TlsSwitch {
   private TlsSwitch() {}
 
   public static Operation of(OperationTarget target, TlsRequest request) {
-    return new Operation(() -> open(target, request));
+    return new Operation(
+        () ->
+            request instanceof TlsRequest.On on && on.secret().isEmpty()
+                ? withoutNamedSecret(target, on)
+                : open(target, request, List.of()));
   }
 
-  private static Procedure open(OperationTarget target, TlsRequest request) {
+  /** A set keeps the files that it has. Any other gets a new certificate. */
+  private static Procedure withoutNamedSecret(OperationTarget target, TlsRequest.On request) {
+    PodTemplate template = target.template();
+    PresentTls now = PresentTls.of(template);
+    SetNames names = SetNames.of(target);
+    Issuance issuance = new Issuance(target.kube(), names, request.source(), target.clock());
+    Optional<TlsSecret> made =
+        Optional.of(new TlsSecret(names.secret(), TlsSecret.CERTIFICATE, TlsSecret.CA));
+    if (now.secret().isPresent() || now.use().mode().connectsWithTls()) {
+      if (!issuance.isOwn() && !(now.secret().equals(made) && issuance.left().isEmpty())) {
+        throw new BlockedException(TlsReason.HAS_CERTIFICATE.with());
+      }
+      return open(target, request, List.of());
+    }
+    // No client has a certificate of the new CA.
+    TlsRequest.On named =
+        new TlsRequest.On(made, request.source(), request.require(), true, request.shutOut());
+    TlsGoal goal = goal(now, named);
+    ManualTlsSteps.requireNone(template, goal);
+    if (issuance.left().isEmpty()) {
+      return open(target, named, List.of(IssuanceReason.SECRET_EXISTS.with(names.secret())));
+    }
+    List<StepReason> summary = new ArrayList<>();
+    summary.add(
+        IssuanceReason.GIVE_CA.with(
+            new Commands(target.place(), names.namespace()).secret(names.secret(), TlsSecret.CA)));
+    if (issuance.isOwn()) {
+      summary.add(IssuanceReason.RENEW.with(CertificateAuthority.CERTIFICATE_LIFE.toDays() / 365));
+    }
+    Procedure planner =
+        new TlsProcedure(
+            TlsClients.open(target, Optional.empty()),
+            target.patches(),
+            new TlsChecks(goal, List.of(), !request.shutOut()),
+            List.of());
+    return new IssuingProcedure(issuance, planner, () -> open(target, named, List.of()), summary);
+  }
+
+  private static Procedure open(
+      OperationTarget target, TlsRequest request, List<StepReason> known) {
     PodTemplate template = target.template();
     PresentTls now = PresentTls.of(template);
     TlsGoal goal = goal(now, request);
     ManualTlsSteps.requireNone(template, goal);
-    List<StepReason> notes = new ArrayList<>();
+    List<StepReason> notes = new ArrayList<>(known);
     Optional<SecretContent> content =
         goal.secret().flatMap(secret -> read(target, secret, goal.mode(), notes));
     List<String> faults =

@@ -62,6 +62,16 @@ public final class Kube implements AutoCloseable {
     return get(ref.path()).map(Json::parse);
   }
 
+  /** The object at a path, for a kind that {@link Kind} does not have. */
+  public Optional<ObjectNode> findAt(String path) {
+    return get(path).map(Json::parse);
+  }
+
+  /** Creates an object of such a kind. */
+  public void createAt(String collection, JsonNode object) {
+    send(collection, "POST", object.toString());
+  }
+
   /** An object that belongs to no namespace; empty if it does not exist, or can't be read. */
   public Optional<JsonNode> findIfAllowed(Kind kind, String name) {
     try {
