@@ -9,6 +9,7 @@ import io.setkeeper.server.StateFolder;
 import io.setkeeper.server.mongod.MongodChoice;
 import io.setkeeper.server.mongod.MongodMemory;
 import io.setkeeper.server.mongod.MongodProgram;
+import io.setkeeper.system.FileTree;
 import java.io.PrintWriter;
 import java.util.Optional;
 
@@ -48,6 +49,20 @@ record UpServer(ServerProcess process, boolean ours) {
 
   /** Finds the server of a folder, or starts one. */
   static UpServer in(StateFolder folder, Wish wish, Lifetime lifetime) throws InterruptedException {
+    UpServer server = findOrStart(folder, wish, lifetime);
+    // A server of an earlier version has left the folder as it was.
+    if (!FileTree.makePrivate(folder.path())) {
+      wish.words()
+          .printf(
+              "Warning: other users may read the Secrets and the data in %s, whose mode can't be"
+                  + " changed. Name a folder of your own: --state DIR%n",
+              folder.path());
+    }
+    return server;
+  }
+
+  private static UpServer findOrStart(StateFolder folder, Wish wish, Lifetime lifetime)
+      throws InterruptedException {
     boolean gluster = wish.gluster().check(folder);
     Optional<ServerProcess> running = ServerProcess.find(folder);
     if (running.isPresent()) {

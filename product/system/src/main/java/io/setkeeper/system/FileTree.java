@@ -5,7 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Operations on a folder with everything in it. */
@@ -45,6 +49,25 @@ public final class FileTree {
       }
     } catch (UncheckedIOException e) {
       throw new IOException(e.getMessage(), e); // a folder has vanished meanwhile
+    }
+  }
+
+  /**
+   * Keeps other users out of a folder, and so away from everything in it.
+   *
+   * @return false if they can still enter: it belongs to another user, or its file system has no
+   *     modes
+   */
+  public static boolean makePrivate(Path folder) {
+    Set<PosixFilePermission> owners = PosixFilePermissions.fromString("rwx------");
+    try {
+      Set<PosixFilePermission> mode = new HashSet<>(Files.getPosixFilePermissions(folder));
+      if (mode.retainAll(owners)) {
+        Files.setPosixFilePermissions(folder, mode);
+      }
+      return owners.containsAll(Files.getPosixFilePermissions(folder));
+    } catch (IOException | UnsupportedOperationException e) {
+      return false;
     }
   }
 }

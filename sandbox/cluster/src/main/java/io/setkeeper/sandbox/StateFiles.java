@@ -2,6 +2,7 @@ package io.setkeeper.sandbox;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.system.AtomicFile;
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
@@ -38,6 +39,8 @@ final class StateFiles implements AutoCloseable {
   static StateFiles take(Path folder) {
     try {
       Files.createDirectories(folder);
+      // It has the Secrets and the data. The command warns its user if this fails.
+      var _ = FileTree.makePrivate(folder);
       FileChannel channel =
           FileChannel.open(
               folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

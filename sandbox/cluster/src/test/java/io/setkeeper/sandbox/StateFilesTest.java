@@ -1,0 +1,32 @@
+package io.setkeeper.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StateFilesTest {
+  @Test
+  void aNewFolderIsPrivate(@TempDir Path parent) throws IOException {
+    StateFiles.take(parent.resolve("new")).close();
+
+    assertThat(mode(parent.resolve("new"))).isEqualTo("rwx------");
+  }
+
+  @Test
+  void aFolderThatOthersCouldReadBecomesPrivate(@TempDir Path folder) throws IOException {
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxr-x"));
+
+    StateFiles.take(folder).close();
+
+    assertThat(mode(folder)).isEqualTo("rwx------");
+  }
+
+  private static String mode(Path folder) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder));
+  }
+}
