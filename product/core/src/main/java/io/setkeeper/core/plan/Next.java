@@ -68,4 +68,13 @@ public sealed interface Next<S> {
                     ? new Wait<S>(RollOutReason.POD_ENDING.with(pod.name()))
                     : new DeletePod<S>(pod.name()));
   }
+
+  /**
+   * Gives the pod at which a replacement of pods has halted another try; empty if there is none.
+   */
+  static <S> Optional<Next<S>> retrying(SetState set) {
+    return set.stuck()
+        .filter(pod -> set.isHalted() && !pod.terminating())
+        .map(pod -> new DeletePod<S>(pod.name()));
+  }
 }

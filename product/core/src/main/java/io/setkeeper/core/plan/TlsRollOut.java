@@ -30,13 +30,7 @@ public record TlsRollOut(
     if (!set.isHalted()) {
       return Optional.empty();
     }
-    return faultySecret
-        .<Next<TlsUse>>map(Next.Refuse::new)
-        .or(
-            () ->
-                set.stuck()
-                    .filter(pod -> !pod.terminating())
-                    .map(pod -> new Next.DeletePod<TlsUse>(pod.name())));
+    return faultySecret.<Next<TlsUse>>map(Next.Refuse::new).or(() -> Next.<TlsUse>retrying(set));
   }
 
   /**

@@ -95,17 +95,27 @@ public record KeyFileAccess(JsonNode pod, Mongod mongod) {
   /** Why mongod does not run as root, if the manifests show that. */
   private Optional<String> otherUser() {
     Container container = mongod.container();
-    int ofPod = Fields.number(pod, -1, "securityContext", "runAsUser");
-    int user = Fields.number(container.tree(), ofPod, "securityContext", "runAsUser");
+    int user = user();
     if (user > 0) {
       return Optional.of("mongod runs as user " + user);
     }
     if (user < 0 && ImageUser.of(container.image()).isFromTheStart()) {
       return Optional.of("the image starts mongod as another user");
     }
-    return mongod.usesEntryPoint() && changesUser(mongod.container())
+    return dropsRoot()
         ? Optional.of("the image's entry point starts mongod as user 999")
         : Optional.empty();
+  }
+
+  /** The user that a security context names; -1 if none does. */
+  private int user() {
+    int ofPod = Fields.number(pod, -1, "securityContext", "runAsUser");
+    return Fields.number(mongod.container().tree(), ofPod, "securityContext", "runAsUser");
+  }
+
+  /** Whether the container starts as root, and its entry point starts mongod as another user. */
+  public boolean dropsRoot() {
+    return user() <= 0 && mongod.usesEntryPoint() && changesUser(mongod.container());
   }
 
   /** The entry point of the official image leaves any other program, such as a shell, to root. */

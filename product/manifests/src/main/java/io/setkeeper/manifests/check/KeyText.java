@@ -15,7 +15,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import tools.jackson.databind.JsonNode;
 
 /** The content of a key file. mongod reads it as YAML: a key, or a list of keys. */
-final class KeyText {
+public final class KeyText {
   private static final int SHORTEST = 6;
   private static final int LONGEST = 1024;
   private static final String NOT_BASE64 = "has characters that base64 lacks";
@@ -44,7 +44,7 @@ final class KeyText {
   }
 
   /** Why mongod refuses a text. The answer shows no part of it. */
-  static Optional<String> fault(String text) {
+  public static Optional<String> fault(String text) {
     if (PLACEHOLDER.matcher(text).find()) {
       return Optional.empty();
     }

@@ -99,6 +99,11 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
     return has("--replSet") || !gaps.isEmpty() || container.hasVariable(BITNAMI);
   }
 
+  /** Whether the manifests show all options of this member. Otherwise its image may add any. */
+  public boolean showsAllOptions() {
+    return has("--replSet") && gaps.isEmpty();
+  }
+
   /** The port that it listens on. */
   public int port() {
     return value("--port")

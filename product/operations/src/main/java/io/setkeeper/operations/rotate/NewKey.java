@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 
 /** The new key of a set's members. */
-final class NewKey {
+public final class NewKey {
   /** As many random bytes as MongoDB's manual takes. They become 1008 characters of 1024. */
   private static final int BYTES = 756;
 
@@ -17,7 +17,7 @@ final class NewKey {
 
   private NewKey() {}
 
-  static String random() {
+  public static String random() {
     byte[] bytes = new byte[BYTES];
     new SecureRandom().nextBytes(bytes);
     return Base64.getEncoder().encodeToString(bytes);

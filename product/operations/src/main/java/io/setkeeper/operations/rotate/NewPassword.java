@@ -5,13 +5,13 @@ import java.security.SecureRandom;
 import java.util.Base64;
 
 /** The new password of the sidecars' user. */
-final class NewPassword {
+public final class NewPassword {
   /** They become 32 letters, digits, - and _, which a connection string can have as they are. */
   private static final int BYTES = 24;
 
   private NewPassword() {}
 
-  static String random() {
+  public static String random() {
     byte[] bytes = new byte[BYTES];
     new SecureRandom().nextBytes(bytes);
     return Base64.getUrlEncoder().encodeToString(bytes);

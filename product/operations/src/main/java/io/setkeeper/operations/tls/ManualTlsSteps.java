@@ -29,8 +29,7 @@ final class ManualTlsSteps {
     Mongod mongod = member.get();
     List<TlsUse> uses = goal.uses(template);
     List<TlsUse> steps = uses.isEmpty() ? List.of(TlsUse.of(goal.mode())) : uses;
-    boolean isAllShown =
-        !mongod.has("--config") && mongod.has("--replSet") && mongod.gaps().isEmpty();
+    boolean isAllShown = !mongod.has("--config") && mongod.showsAllOptions();
     if ((uses.isEmpty() || isAllShown)
         && steps.stream().allMatch(use -> goal.canEdit(template, use))) {
       return;

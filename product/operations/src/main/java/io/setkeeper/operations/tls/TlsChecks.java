@@ -7,9 +7,11 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.operations.ShellClients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +21,8 @@ import java.util.stream.Stream;
  * @param sparesClients whether a client without TLS keeps the set from requiring it
  */
 record TlsChecks(TlsGoal goal, List<String> faults, boolean sparesClients) {
+  private static final Pattern SHELL_WITH_TLS = Pattern.compile("--tls|--ssl|[?&](tls|ssl)=true");
+
   /** Whether the step to this mode depends on the clients that are connected. */
   boolean dependsOnClients(TlsMode next) {
     return sparesClients && next == TlsMode.REQUIRE;
@@ -42,7 +46,7 @@ record TlsChecks(TlsGoal goal, List<String> faults, boolean sparesClients) {
       found.add(TlsReason.MEMBER_CERTIFICATES.with());
     }
     if (next == TlsMode.REQUIRE) {
-      found.addAll(ShellClients.in(template));
+      found.addAll(ShellClients.without(SHELL_WITH_TLS, template, TlsReason.PLAIN_SHELL));
     }
     if (!plainClients.isEmpty()) {
       found.add(TlsReason.PLAIN_CLIENTS.with(plainClients));

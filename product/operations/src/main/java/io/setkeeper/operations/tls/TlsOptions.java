@@ -22,7 +22,8 @@ final class TlsOptions {
       Set.of("--tlsCertificateKeyFile", "--sslPEMKeyFile", "--tlsCAFile", "--sslCAFile");
 
   /** The chart writes the options for TLS after the last of these. */
-  private static final Set<String> BEFORE = Set.of("--bind_ip", "--bind_ip_all", "--keyFile");
+  private static final Set<String> BEFORE =
+      Set.of("--bind_ip", "--bind_ip_all", "--keyFile", "--transitionToAuth");
 
   private TlsOptions() {}
 

@@ -7,19 +7,17 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.PodLists;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The patch of a pod template that gives its pods another use of TLS.
  *
- * <p>The result is what Setkeeper's chart makes of the same choice, with each list in the same
- * order. Otherwise the next {@code helm upgrade} would replace the pods again. So a list is
- * replaced as a whole: merged into it, a new element would come first.
+ * <p>The result is what Setkeeper's chart makes of the same choice ({@link PodLists}).
  */
 record TlsPatch(
     PodTemplate template,
@@ -31,9 +29,6 @@ record TlsPatch(
   static final String MONGOD_FOLDER = "/etc/mongod/tls";
   static final String SIDECAR_FOLDER = "/etc/setkeeper/tls";
   private static final Set<String> FOLDERS = Set.of(MONGOD_FOLDER, SIDECAR_FOLDER);
-
-  /** The first volume that the chart adds for backups. */
-  private static final String BACKUP_PROGRAM = "backup-program";
 
   /** The mode 0444: mongod and the sidecar are different users. */
   private static final int READABLE = 292;
@@ -52,18 +47,6 @@ record TlsPatch(
           "MONGO_TLS_KEY",
           "MONGO_TLS_PASS",
           "MONGO_TLS_CRL");
-
-  /** The chart writes the variables for TLS after the last of these. */
-  private static final Set<String> BEFORE =
-      Set.of(
-          "MONGO_SIDECAR_POD_LABELS",
-          "KUBERNETES_MONGO_SERVICE_NAME",
-          "KUBERNETES_CLUSTER_DOMAIN",
-          "SETKEEPER_BACKUP_OF",
-          "SETKEEPER_BACKUP_EVERY",
-          "MONGODB_USERNAME",
-          "MONGODB_PASSWORD",
-          "SETKEEPER_KEY_FILE");
 
   /**
    * The patch; empty if the template is like that already. {@link ManualTlsSteps} must have none
@@ -91,14 +74,14 @@ record TlsPatch(
       if (isMongod(container)) {
         words(changed, anyClient);
       } else if (isClient(container)) {
-        replace(changed, "env", container.tree(), variables(container));
+        PodLists.replace(changed, "env", container.tree(), variables(container));
       }
-      replace(changed, "volumeMounts", container.tree(), mounts(container));
+      PodLists.replace(changed, "volumeMounts", container.tree(), mounts(container));
       if (changed.size() > 1) {
         Json.list(spec, container.list()).add(changed);
       }
     }
-    replace(spec, "volumes", template.spec(), volumes());
+    PodLists.replace(spec, "volumes", template.spec(), volumes());
     ObjectNode patch = Json.object();
     patch.set("spec", spec);
     return spec.isEmpty() ? Optional.empty() : Optional.of(patch);
@@ -135,22 +118,14 @@ record TlsPatch(
     variables.removeIf(variable -> VARIABLES.contains(Json.text(variable, "name")));
     if (use.sidecars() && secret.isPresent()) {
       String folder = folder(template, client, secret.get()).orElse(SIDECAR_FOLDER);
-      int at = 0;
-      for (int i = 0; i < variables.size(); i++) {
-        at = BEFORE.contains(Json.text(variables.get(i), "name")) ? i + 1 : at;
-      }
-      variables.addAll(
-          at,
+      PodLists.addAccess(
+          variables,
           List.of(
-              variable(ENABLED, "true"),
-              variable(CA, folder + "/" + secret.get().ca()),
-              variable(CERTIFICATE, folder + "/" + secret.get().certificate())));
+              PodLists.variable(ENABLED, "true"),
+              PodLists.variable(CA, folder + "/" + secret.get().ca()),
+              PodLists.variable(CERTIFICATE, folder + "/" + secret.get().certificate())));
     }
     return variables;
-  }
-
-  private static ObjectNode variable(String name, String value) {
-    return Json.object().put("name", name).put("value", value);
   }
 
   /** The folder at which a container has the files of a Secret; empty if it has none yet. */
@@ -180,7 +155,7 @@ record TlsPatch(
     } else if (!isOff() && lacksFiles(container)) {
       String folder = isMongod(container) ? MONGOD_FOLDER : SIDECAR_FOLDER;
       mounts.removeIf(mount -> Json.text(mount, "mountPath").equals(folder));
-      add(mounts, Json.object().put("name", VOLUME).put("mountPath", folder).put("readOnly", true));
+      PodLists.addBefore(mounts, PodLists.mount(VOLUME, folder), PodLists.BACKUP_PROGRAM);
     }
     return mounts;
   }
@@ -203,36 +178,9 @@ record TlsPatch(
           .put("defaultMode", READABLE);
       if (!volumes.contains(volume)) {
         volumes.removeIf(other -> Json.text(other, "name").equals(VOLUME));
-        add(volumes, volume);
+        PodLists.addBefore(volumes, volume, PodLists.BACKUP_PROGRAM);
       }
     }
     return volumes;
-  }
-
-  /** Adds a volume, or its mount, where the chart has it: before those of the backups. */
-  private static void add(List<ObjectNode> list, ObjectNode added) {
-    int at = 0;
-    while (at < list.size() && !Json.text(list.get(at), "name").equals(BACKUP_PROGRAM)) {
-      at++;
-    }
-    list.add(at, added);
-  }
-
-  /** Sets a list to its new elements if they differ. */
-  private static void replace(
-      ObjectNode patch, String property, JsonNode now, List<ObjectNode> next) {
-    if (Fields.objects(now, property).equals(next)) {
-      return;
-    }
-    if (next.isEmpty()) {
-      patch.putNull(property);
-      return;
-    }
-    ArrayNode list = patch.putArray(property);
-    // Where there is no list yet, Kubernetes would take this for its first element.
-    if (!Fields.objects(now, property).isEmpty()) {
-      list.addObject().put("$patch", "replace");
-    }
-    next.forEach(list::add);
   }
 }
