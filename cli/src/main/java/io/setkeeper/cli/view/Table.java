@@ -6,6 +6,7 @@ import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.explain.Columns;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.risk.Exposure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class Table {
     }
     ProblemText.of(snapshot.status().problems()).forEach(text -> lines.addAll(text.lines()));
     snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
+    Exposure.line(snapshot.status().open()).ifPresent(lines::add);
     snapshot.status().backup().map(BackupStatus::lines).ifPresent(lines::addAll);
     if (!snapshot.status().mongodb().toString().isEmpty()) {
       lines.add(snapshot.status().mongodb().toString());

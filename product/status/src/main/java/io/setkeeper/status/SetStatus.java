@@ -2,6 +2,7 @@ package io.setkeeper.status;
 
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.risk.Exposure;
 import io.setkeeper.status.risk.Risks;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.OptionalLong;
  * @param problems why the set is not healthy, as far as its objects show it
  * @param backup empty if the set has no backups
  * @param risks its single points of failure
+ * @param open the protections that it lacks
  */
 public record SetStatus(
     String set,
@@ -34,13 +36,15 @@ public record SetStatus(
     MongodVersion mongodb,
     List<Problem> problems,
     Optional<BackupStatus> backup,
-    Risks risks) {
+    Risks risks,
+    List<Exposure> open) {
 
   public SetStatus {
     issues = List.copyOf(issues);
     members = List.copyOf(members);
     processes = List.copyOf(processes);
     problems = List.copyOf(problems);
+    open = List.copyOf(open);
   }
 
   /** A status without known risks. */
@@ -68,7 +72,8 @@ public record SetStatus(
         mongodb,
         problems,
         backup,
-        Risks.NONE);
+        Risks.NONE,
+        List.of());
   }
 
   /** The status of a set of which only the name is known. */
@@ -91,28 +96,35 @@ public record SetStatus(
   public SetStatus with(MongodVersion version) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, version, problems, backup,
-        risks);
+        risks, open);
   }
 
   /** The same status, with the problems. */
   public SetStatus with(List<Problem> found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, found, backup,
-        risks);
+        risks, open);
   }
 
   /** The same status, with the state of the backups. */
   public SetStatus with(Optional<BackupStatus> backups) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backups,
-        risks);
+        risks, open);
   }
 
   /** The same status, with the single points of failure. */
   public SetStatus with(Risks found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        found);
+        found, open);
+  }
+
+  /** The same status, with the protections that the set lacks. */
+  public SetStatus withOpen(List<Exposure> found) {
+    return new SetStatus(
+        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
+        risks, found);
   }
 
   /** Whether the set is whole, each member's pod is ready, and its data is that of the primary. */

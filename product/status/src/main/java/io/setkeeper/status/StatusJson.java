@@ -3,6 +3,7 @@ package io.setkeeper.status;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.status.problem.ProblemJson;
+import io.setkeeper.status.risk.Exposure;
 import java.util.OptionalLong;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,6 +43,7 @@ public final class StatusJson {
     mongodb.put("standIn", status.mongodb().standIn());
     json.set("problems", ProblemJson.of(status.problems()));
     json.set("risks", status.risks().json());
+    json.putArray("open").addAll(status.open().stream().map(Exposure::json).toList());
     status
         .backup()
         .ifPresent(

@@ -3,6 +3,7 @@ package io.setkeeper.status;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import io.setkeeper.backup.report.ReportText;
+import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.reconcile.DryRun;
 import io.setkeeper.core.reconcile.NodeFailure;
 import io.setkeeper.core.reconcile.Policy;
@@ -14,6 +15,8 @@ import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.remote.cluster.Kube;
@@ -25,11 +28,14 @@ import io.setkeeper.status.backup.IdentityReader;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.ProblemReader;
+import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.risk.Exposures;
 import io.setkeeper.status.risk.NodeZones;
 import io.setkeeper.status.risk.Risks;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,6 +89,7 @@ public final class StatusReader implements AutoCloseable {
     last = Optional.of(snapshot);
     SetStatus status =
         Assessment.of(set, snapshot, pods, clock.instant(), place::rssMiB)
+            .withOpen(statefulSet.map(it -> exposures(it, own, snapshot)).orElse(List.of()))
             .with(MongodVersion.of(set, own, pod -> versions.of(snapshot, pod)))
             .with(
                 statefulSet
@@ -118,6 +125,28 @@ public final class StatusReader implements AutoCloseable {
             snapshot.ownMongod() instanceof Mongod.InSet in ? in.compatibility() : Optional.empty(),
             new ReportText(clock.instant(), ZoneId.systemDefault()))
         .withIdentity(identity.isUsed(statefulSet, own, clock.instant()));
+  }
+
+  private List<Exposure> exposures(JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
+    PodTemplate template = MongoSet.template(kube, statefulSet);
+    Map<String, Optional<? extends JsonNode>> read = new HashMap<>();
+    ConfigMaps once = name -> read.computeIfAbsent(name, template.configMaps()::find);
+    List<PodTemplate> templates =
+        Stream.concat(Stream.of(template.spec()), own.stream().map(pod -> pod.path("spec")))
+            .map(spec -> new PodTemplate(spec, once))
+            .toList();
+    return new Exposures(
+            templates,
+            "statefulset/" + set.name() + place.options(set.namespace()),
+            place.isLocal())
+        .find(() -> reportedLogin(snapshot));
+  }
+
+  private Optional<LoginMode> reportedLogin(Snapshot snapshot) {
+    return snapshot
+        .selfPod()
+        .filter(_ -> snapshot.ownMongod() instanceof Mongod.InSet)
+        .flatMap(pod -> reader.send(pod, (mongods, at) -> mongods.logins(at).mode()));
   }
 
   /** A sandbox is one machine by design. */

@@ -43,11 +43,11 @@ class StatusJsonTest {
         .isEqualTo(
             "{\"set\":\"rs0\",\"healthy\":true,\"issues\":[],\"primary\":\"mongo-0\",\"config\":{\"version\":5,\"term\":1},"
                 + "\"members\":[{\"id\":0,\"host\":\"mongo-0.m:27017\",\"pod\":\"mongo-0\",\"state\":\"PRIMARY\","
-                + "\"votes\":1,\"priority\":1.0,\"health\":1,\"lagSeconds\":0}],"
-                + "\"keeper\":{\"writer\":\"mongo-0\",\"decision\":\"Nothing to do\",\"reason\":\"all well\"},"
+                + "\"votes\":1,\"priority\":1.0,\"health\":1,\"lagSeconds\":0}],\"keeper\":{\"writer\":\"mongo-0\",\"decision\":\"Nothing"
+                + " to do\",\"reason\":\"all well\"},"
                 + "\"processes\":[{\"pod\":\"mongo-0\",\"container\":\"mongo\",\"pid\":42,\"rssMiB\":130,\"restarts\":0}],"
                 + "\"mongodb\":{\"versions\":[\"8.0.4\"],\"standIn\":false},\"problems\":[],"
-                + "\"risks\":{\"singlePoints\":[],\"zoneUnknown\":[]}}");
+                + "\"risks\":{\"singlePoints\":[],\"zoneUnknown\":[]},\"open\":[]}");
   }
 
   @Test

@@ -1,0 +1,102 @@
+package io.setkeeper.status.risk;
+
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodOption;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.status.risk.Exposure.Protection;
+import io.setkeeper.status.risk.Exposure.State;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The search for the protections that a set lacks. The weakest pod counts. Pure.
+ *
+ * @param templates the StatefulSet's template, and then its pods
+ * @param arguments the words that name the set in a command
+ * @param isLocal whether it runs in a sandbox
+ */
+public record Exposures(List<PodTemplate> templates, String arguments, boolean isLocal) {
+  /**
+   * Finds them.
+   *
+   * @param reported asks a mongod, if the manifests do not show all of its options
+   */
+  public List<Exposure> find(Supplier<Optional<LoginMode>> reported) {
+    List<Mongod> mongods = templates.stream().flatMap(it -> it.member().stream()).toList();
+    return Stream.of(login(mongods, reported), tls(mongods), backup())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<Exposure> login(List<Mongod> mongods, Supplier<Optional<LoginMode>> reported) {
+    Optional<LoginMode> mode =
+        mongods.stream().allMatch(Mongod::showsAllOptions)
+            ? mongods.stream().map(Mongod::loginMode).min(Comparator.naturalOrder())
+            : reported.get();
+    if (mode.isEmpty()) {
+      return unknown(Protection.LOGIN, "a login");
+    }
+    return switch (mode.get()) {
+      case OFF -> open(Protection.LOGIN, State.OFF, "no login", "auth on " + arguments);
+      case TRANSITION ->
+          open(
+              Protection.LOGIN,
+              State.OPTIONAL,
+              "login not required",
+              "auth on --require " + arguments);
+      case REQUIRED -> Optional.empty();
+    };
+  }
+
+  private Optional<Exposure> tls(List<Mongod> mongods) {
+    Optional<TlsMode> mode =
+        mongods.stream().allMatch(Exposures::showsTlsMode)
+            ? mongods.stream().map(Mongod::tlsMode).min(Comparator.naturalOrder())
+            : Optional.empty();
+    if (mode.isEmpty()) {
+      return unknown(Protection.TLS, "TLS");
+    }
+    return switch (mode.get()) {
+      case DISABLED -> open(Protection.TLS, State.OFF, "no TLS", "tls on " + arguments);
+      case ALLOW, PREFER ->
+          open(Protection.TLS, State.OPTIONAL, "TLS not required", "tls on --require " + arguments);
+      case REQUIRE -> Optional.empty();
+    };
+  }
+
+  private static boolean showsTlsMode(Mongod mongod) {
+    return mongod
+        .option("--tlsMode", "--sslMode")
+        .map(MongodOption::known)
+        .orElseGet(mongod::showsAllOptions);
+  }
+
+  private Optional<Exposure> backup() {
+    return templates.getFirst().containers().stream().anyMatch(Container::isBackup)
+        ? Optional.empty()
+        : open(
+            Protection.BACKUP,
+            State.OFF,
+            "no backup",
+            isLocal ? "up --backup DIR" : "modernize --backup REPOSITORY");
+  }
+
+  private static Optional<Exposure> open(Protection what, State state, String text, String verb) {
+    return Optional.of(new Exposure(what, state, text, Optional.of("setkeeper " + verb)));
+  }
+
+  private static Optional<Exposure> unknown(Protection what, String name) {
+    return Optional.of(
+        new Exposure(
+            what,
+            State.UNKNOWN,
+            "not known whether %s is required".formatted(name),
+            Optional.empty()));
+  }
+}

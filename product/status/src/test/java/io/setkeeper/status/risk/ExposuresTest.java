@@ -1,0 +1,81 @@
+package io.setkeeper.status.risk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class ExposuresTest {
+  private static final String SECURE = "--keyFile /k --tlsMode requireTLS";
+
+  private static PodTemplate pod(String options) {
+    ObjectNode spec =
+        Json.parse(
+            """
+            {"containers": [{"name": "mongo", "image": "mongo"},
+                            {"name": "backup", "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "a/b"}]}]}
+            """);
+    Stream.of(("mongod --replSet rs0 " + options).split(" ", -1))
+        .forEach(spec.withArray("/containers/0/command")::add);
+    return new PodTemplate(spec, ConfigMaps.NONE);
+  }
+
+  private static List<Exposure> of(PodTemplate... pods) {
+    return new Exposures(List.of(pods), "db -n shop", false).find(Optional::empty);
+  }
+
+  @Test
+  void oneLineNamesEachLackWithItsCommand() {
+    PodTemplate bare = pod("--quiet");
+    bare.spec().withArray("/containers").remove(1);
+
+    assertThat(Exposure.line(of(bare)))
+        .contains(
+            "Open: no login (setkeeper auth on db -n shop), no TLS (setkeeper tls on db -n shop),"
+                + " no backup (setkeeper modernize --backup REPOSITORY)");
+  }
+
+  @Test
+  void aProtectedSetHasNoLine() {
+    assertThat(Exposure.line(of(pod(SECURE)))).isEmpty();
+  }
+
+  @Test
+  void aPodThatIsNotReplacedYetKeepsTheSetOpen() {
+    assertThat(of(pod(SECURE), pod("--keyFile /k --transitionToAuth --tlsMode preferTLS")))
+        .extracting(Exposure::text)
+        .containsExactly("login not required", "TLS not required");
+  }
+
+  @Test
+  void whatAnUnseenConfigFileMaySetIsUnknown() {
+    assertThat(of(pod("--config /etc/mongod.conf")))
+        .hasSize(2)
+        .allSatisfy(
+            it ->
+                assertThat(it.json().toString())
+                    .contains("\"state\":\"unknown\"", "\"remedy\":null"));
+  }
+
+  @Test
+  void aModeFromAVariableIsUnknown() {
+    assertThat(Exposure.line(of(pod("--keyFile /k --tlsMode $(MODE)"))))
+        .contains("Perhaps open: not known whether TLS is required");
+  }
+
+  @Test
+  void aMongodReportsTheLoginThatItsManifestDoesNotShow() {
+    Exposures hidden = new Exposures(List.of(pod("--config /etc/mongod.conf")), "db", false);
+
+    assertThat(hidden.find(() -> Optional.of(LoginMode.REQUIRED)))
+        .extracting(Exposure::what)
+        .containsExactly(Exposure.Protection.TLS);
+  }
+}
