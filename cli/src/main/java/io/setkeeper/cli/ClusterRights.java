@@ -26,6 +26,9 @@ final class ClusterRights {
       "list on statefulsets.apps in all namespaces, which a ClusterRoleBinding gives. Without it,"
           + " name one namespace in place of -A: -n NAMESPACE";
 
+  static final String TO_READ_HISTORY =
+      "list on statefulsets.apps and pods, and get on leases.coordination.k8s.io";
+
   static final String TO_SCALE =
       "get on statefulsets.apps, get and update on statefulsets.apps/scale";
   static final String TO_UPGRADE =

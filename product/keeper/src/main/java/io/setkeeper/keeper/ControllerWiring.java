@@ -8,6 +8,8 @@ import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.keeper.access.GuardedAccess;
 import io.setkeeper.keeper.access.MemberHostnames;
 import io.setkeeper.keeper.access.SidecarClusterAccess;
+import io.setkeeper.keeper.history.HistoryObserver;
+import io.setkeeper.keeper.history.HistoryWriter;
 import io.setkeeper.keeper.http.Health;
 import io.setkeeper.keeper.identity.SetFinder;
 import io.setkeeper.keeper.loop.ControlLoop;
@@ -19,6 +21,7 @@ import io.setkeeper.keeper.prestop.PodTermination;
 import io.setkeeper.keeper.prestop.PreStopHook;
 import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.Events;
+import io.setkeeper.kubernetes.HistoryStore;
 import io.setkeeper.kubernetes.InformerCache;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.kubernetes.SetScope;
@@ -73,6 +76,8 @@ record ControllerWiring(
     HostPort self = scope.host(settings.pod());
     MemberHostnames names = new MemberHostnames(settings.ownMongod(), self.host());
     try (Mongods mongods = mongods(names);
+        HistoryWriter history =
+            new HistoryWriter(new HistoryStore(client, scope, clock)::update, steady);
         InformerCache cluster = new InformerCache(client, scope, wakeup::ring)) {
       hook.beforeItEnds(new ExitPreparation(mongods, settings.ownMongod())::run);
       arbiterRule.learn(() -> mongods.isArbiter(settings.ownMongod()));
@@ -117,6 +122,9 @@ record ControllerWiring(
               inUse -> mongods.endBackupLock(settings.ownMongod(), inUse)));
       listeners.add((_, _) -> expectBackups(cluster));
       listeners.add(new BackupEvents(backups::latest, setEvents::record, clock));
+      shutdown.onHalt(history.start()::interrupt);
+      listeners.add(
+          new HistoryObserver(cluster::objects, backups::latest, history::add, clock, steady));
       ControlLoop loop =
           new ControlLoop(
               new GuardedAccess(clusterAccess, shutdown::checkpoint),

@@ -10,6 +10,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.kubernetes.exit.MongodEnd;
+import io.setkeeper.kubernetes.history.WatchedObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
@@ -140,6 +141,14 @@ public final class InformerCache implements AutoCloseable {
     return statefulSet.objects().stream()
         .findFirst()
         .map(object -> Json.text(object, "metadata", "annotations", name));
+  }
+
+  /** The StatefulSet and the pods themselves, as the watches show them. */
+  public WatchedObjects objects() {
+    return statefulSet.synced() && pods.synced()
+        ? new WatchedObjects(
+            statefulSet.objects().stream().findFirst(), pods.objects(), !isBroken())
+        : WatchedObjects.NONE;
   }
 
   /** Reads everything as the API server has it now. */

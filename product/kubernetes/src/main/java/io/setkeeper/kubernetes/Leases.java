@@ -2,6 +2,7 @@ package io.setkeeper.kubernetes;
 
 import io.setkeeper.core.reconcile.LeaseAge;
 import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -40,7 +41,7 @@ final class Leases {
     }
   }
 
-  /** The Lease as its new holder writes it, with times by its own clock. */
+  /** The Lease as its new holder writes it, with times by its own clock. The history stays. */
   static ObjectNode taken(SetScope scope, Optional<ObjectNode> before, String pod, Instant now) {
     ObjectNode lease =
         Meta.create(
@@ -49,6 +50,10 @@ final class Leases {
         it ->
             Json.with(lease, "metadata")
                 .put("resourceVersion", Json.text(it, "metadata", "resourceVersion")));
+    before
+        .flatMap(it -> Fields.optional(it, "metadata", "annotations", HistoryAnnotation.KEY))
+        .ifPresent(
+            it -> Json.with(lease, "metadata", "annotations").put(HistoryAnnotation.KEY, it));
     lease
         .putObject("spec")
         .put("holderIdentity", pod)

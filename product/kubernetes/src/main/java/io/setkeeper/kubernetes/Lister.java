@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,14 +61,22 @@ record Lister(KubernetesClient client, String namespace) {
    * @throws KubernetesClientException if the API server refuses, or its answer is no object
    */
   Optional<ObjectNode> get(Kind kind, String name) {
+    return getDated(kind, name).object();
+  }
+
+  /** An object, and the server's time when it answered. */
+  record Dated(Optional<ObjectNode> object, Optional<Instant> date) {}
+
+  /** As {@link #get}, with the server's time. */
+  Dated getDated(Kind kind, String name) {
     try (ResponseBody body = send(uri(kind) + "/" + URLEncoder.encode(name, UTF_8), WHOLE)) {
       if (body.code() == HttpURLConnection.HTTP_NOT_FOUND) {
         var _ = body.readNBytes(LONGEST_ERROR); // an unread body would cost the connection
-        return Optional.empty();
+        return new Dated(Optional.empty(), body.date());
       }
       requireOk(body);
       if (JsonMapper.shared().readTree(body.readAllBytes()) instanceof ObjectNode object) {
-        return Optional.of(object);
+        return new Dated(Optional.of(object), body.date());
       }
       throw new IOException("the answer is not an object");
     } catch (IOException | JacksonException e) {

@@ -30,6 +30,11 @@ record NamespacedApi(KubernetesClient client, String namespace) {
     return call("get", kind, name, () -> lister().get(kind, name)).orElseThrow();
   }
 
+  /** Reads one object, and the server's time. */
+  Lister.Dated getDated(Kind kind, String name) throws ApiFailure {
+    return call("get", kind, name, () -> lister().getDated(kind, name)).orElseThrow();
+  }
+
   /** Lists the selected objects. */
   List<ObjectNode> list(Selection selection) throws ApiFailure {
     return call("list", selection.kind(), "", () -> lister().list(selection).items()).orElseThrow();

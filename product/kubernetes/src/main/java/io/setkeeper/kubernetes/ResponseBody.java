@@ -10,8 +10,12 @@ import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
@@ -76,6 +80,17 @@ final class ResponseBody extends InputStream {
   /** The HTTP status. */
   int code() {
     return response.code();
+  }
+
+  /** The server's time, if the response has it. */
+  Optional<Instant> date() {
+    try {
+      return response.headers("Date").stream()
+          .findFirst()
+          .map(it -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(it, Instant::from));
+    } catch (DateTimeParseException _) {
+      return Optional.empty();
+    }
   }
 
   @Override

@@ -1,0 +1,62 @@
+package io.setkeeper.cli;
+
+import io.setkeeper.status.history.HistoryJson;
+import io.setkeeper.status.history.HistoryReader;
+import io.setkeeper.status.history.HistoryText;
+import io.setkeeper.status.history.SetHistory;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code setkeeper history}. */
+@Command(
+    name = "history",
+    description = {
+      "Shows what happened to a replica set: who was primary when, which pod or mongod ended and"
+          + " why, and what the sidecars did.",
+      "The sidecars keep up to 14 days. This asks no mongod, so it needs no login.",
+      ClusterRights.WHICH_CLUSTER_TO_READ
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:the history was shown, or why there is none",
+      "2:failed; the message says why"
+    })
+final class HistoryVerb implements Callable<Integer> {
+  @Mixin private Streams streams = new Streams();
+  @Mixin private SetOption set = new SetOption();
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "Leaves out what is older: 90m, 12h, 2d, 22:00 or '2026-12-17 22:00'.")
+  private Optional<String> since = Optional.empty();
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "text|json",
+      description = "The output format.")
+  private OutputFormat format = OutputFormat.text;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    ZoneId zone = ZoneId.systemDefault();
+    Instant from = since.map(text -> Since.of(text, Instant.now(), zone)).orElse(Instant.EPOCH);
+    SetHistory history =
+        set.reading(
+                ClusterRights.TO_READ_HISTORY,
+                opened -> HistoryReader.read(opened.kube(), opened.set(), Instant.now()))
+            .since(from);
+    if (format == OutputFormat.json) {
+      streams.println(HistoryJson.of(history).toPrettyString());
+    } else {
+      new HistoryText(history, zone).lines().forEach(streams::println);
+    }
+    return ExitCode.OK;
+  }
+}

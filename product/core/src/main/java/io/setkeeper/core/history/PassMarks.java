@@ -1,0 +1,170 @@
+package io.setkeeper.core.history;
+
+import io.setkeeper.core.reconcile.Action;
+import io.setkeeper.core.reconcile.ConfigDiff;
+import io.setkeeper.core.reconcile.Decision;
+import io.setkeeper.core.reconcile.NodeFailure;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.reconcile.Reason;
+import io.setkeeper.core.reconcile.Reconciliation;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Snapshot;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The marks that a pass of the control loop gives rise to, compared with the pass before. */
+public final class PassMarks {
+  private PassMarks() {}
+
+  /** What this sidecar has done or refused. Its notes in the record and the Lease are left out. */
+  public static List<Mark> own(Optional<Reconciliation> before, Reconciliation pass, Instant at) {
+    Reason reason = pass.decision().reason();
+    if (before
+        .filter(
+            it ->
+                it.decision().getClass() == pass.decision().getClass()
+                    && it.decision().reason().what().equals(reason.what())
+                    && it.outcome().equals(pass.outcome()))
+        .isPresent()) {
+      return List.of();
+    }
+    if (pass.decision() instanceof Decision.Refuse) {
+      return List.of(
+          Mark.of(at, Mark.Kind.REFUSAL, pass.snapshot().self(), reason.what(), reason.why())
+              .warning(true));
+    }
+    if (!(pass.decision() instanceof Decision.Act(Action action, _))
+        || action instanceof Action.TakeLease
+        || action instanceof Action.WriteRecord) {
+      return List.of();
+    }
+    Mark.Kind kind = isReconfig(action) ? Mark.Kind.RECONFIG : Mark.Kind.ACTION;
+    String self = pass.snapshot().self();
+    Optional<Mark> mark =
+        pass.outcome()
+            .flatMap(
+                outcome ->
+                    switch (outcome) {
+                      case Outcome.Done _ ->
+                          Optional.of(
+                              Mark.of(at, kind, self, reason.what(), reason.why())
+                                  .warning(action instanceof Action.ForceReconfig));
+                      case Outcome.Stale _ -> Optional.empty();
+                      case Outcome.Refused(String why) ->
+                          Optional.of(
+                              Mark.of(at, kind, self, reason.what() + " (refused)", why)
+                                  .warning(true));
+                      case Outcome.Unknown _ ->
+                          Optional.of(
+                              Mark.of(
+                                      at,
+                                      kind,
+                                      self,
+                                      reason.what() + " (outcome not known)",
+                                      reason.why())
+                                  .warning(true));
+                    });
+    return mark.stream().map(it -> it.named(self + at)).toList();
+  }
+
+  private static boolean isReconfig(Action action) {
+    return action instanceof Action.Reconfig
+        || action instanceof Action.ForceReconfig
+        || action instanceof Action.Initiate;
+  }
+
+  /** An election, and a reconfig that no sidecar has made. */
+  public static List<Mark> common(Reconciliation before, Reconciliation pass, Instant at) {
+    if (!(pass.snapshot().ownMongod() instanceof Mongod.InSet own)) {
+      return List.of();
+    }
+    return Stream.concat(
+            election(before.snapshot().ownMongod(), own, pass.snapshot(), at).stream(),
+            foreignReconfig(before, own, at).stream())
+        .toList();
+  }
+
+  private static Optional<Mark> election(
+      Mongod before, Mongod.InSet own, Snapshot snapshot, Instant at) {
+    boolean isSelf = own.state() == MemberState.PRIMARY;
+    // A mongod that has just come back learns of an election that may be days old.
+    boolean isNews =
+        switch (before) {
+          case Mongod.InSet in ->
+              in.term() < own.term()
+                  || (elected(in).isEmpty()
+                      && (isSelf || in.config().version().term() < own.term()));
+          case Mongod.Unknown unknown -> isSelf && unknown.refused();
+          case Mongod.Uninitiated _, Mongod.Removed _ -> isSelf;
+        };
+    return elected(own)
+        .filter(_ -> isNews)
+        .map(
+            primary ->
+                Mark.of(
+                        at,
+                        Mark.Kind.ELECTION,
+                        MemberStates.name(snapshot, own, primary),
+                        "Elected primary",
+                        "term " + own.term())
+                    .named(own.config().replicaSetId().orElse("") + "/" + own.term()));
+  }
+
+  /** The primary of a mongod's term. Each new primary writes a config with its term. */
+  private static Optional<Member> elected(Mongod.InSet in) {
+    if (in.state() == MemberState.PRIMARY) {
+      return in.self();
+    }
+    return in.config().version().term() == in.term()
+            && in.peers().stream().filter(it -> it.state() == MemberState.PRIMARY).count() == 1
+        ? in.primary()
+        : Optional.empty();
+  }
+
+  private static Optional<Mark> foreignReconfig(
+      Reconciliation before, Mongod.InSet own, Instant at) {
+    if (!(before.snapshot().ownMongod() instanceof Mongod.InSet old)
+        || !old.writable()
+        || old.term() != own.term()
+        || old.config().version().equals(own.config().version())
+        || (before.decision() instanceof Decision.Act act && isReconfig(act.action()))) {
+      return Optional.empty();
+    }
+    List<String> changes = ConfigDiff.between(old.config(), own.config());
+    return changes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Mark.of(
+                    at,
+                    Mark.Kind.RECONFIG,
+                    "",
+                    "Somebody else changed the config",
+                    String.join("; ", changes))
+                .named(own.config().version().toString()));
+  }
+
+  /** The nodes that have failed since the pass before. */
+  public static List<Mark> nodes(List<NodeFailure> before, List<NodeFailure> failures, Instant at) {
+    return failures.stream()
+        .filter(it -> !before.contains(it))
+        .map(
+            it ->
+                Mark.of(
+                        at,
+                        Mark.Kind.NODE,
+                        it.pod(),
+                        switch (it.state()) {
+                          case SILENT -> "Node failed";
+                          case RUNNING -> "Node stopped reporting";
+                          case STRANDED -> "Volume is out of reach";
+                        },
+                        it.cause())
+                    .warning(true)
+                    .named(it.pod() + it.since() + it.state()))
+        .toList();
+  }
+}

@@ -1,0 +1,128 @@
+package io.setkeeper.keeper.history;
+
+import io.setkeeper.core.history.Mark;
+import io.setkeeper.core.history.News;
+import io.setkeeper.core.history.PassMarks;
+import io.setkeeper.core.history.Sighting;
+import io.setkeeper.core.reconcile.NodeFailure;
+import io.setkeeper.core.reconcile.Reconciliation;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.keeper.loop.ControlLoop;
+import io.setkeeper.kubernetes.history.PodMarks;
+import io.setkeeper.kubernetes.history.StatefulSetMarks;
+import io.setkeeper.kubernetes.history.WatchedObjects;
+import io.setkeeper.mongodb.backup.BackupReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A listener that compares each pass with the one before, and hands on what is new. It does no I/O.
+ */
+public final class HistoryObserver implements ControlLoop.Listener {
+  private static final Logger log = LoggerFactory.getLogger(HistoryObserver.class);
+
+  private final Supplier<WatchedObjects> watches;
+  private final Supplier<Optional<BackupReport>> backups;
+  private final Consumer<News> writer;
+  private final InstantSource clock;
+  private final InstantSource steady;
+  private Optional<Reconciliation> pass = Optional.empty();
+  private Sighting sighting = Sighting.NONE;
+  private WatchedObjects objects = WatchedObjects.NONE;
+  private Optional<ObjectNode> statefulSet = Optional.empty();
+  private List<NodeFailure> failures = List.of();
+  private BackupReport report = BackupReport.NONE;
+  private boolean hasFailed;
+
+  /**
+   * @param backups the last report of this pod's backup process
+   * @param writer does not block
+   * @param clock the time of day
+   * @param steady a monotonic clock
+   */
+  public HistoryObserver(
+      Supplier<WatchedObjects> watches,
+      Supplier<Optional<BackupReport>> backups,
+      Consumer<News> writer,
+      InstantSource clock,
+      InstantSource steady) {
+    this.watches = watches;
+    this.backups = backups;
+    this.writer = writer;
+    this.clock = clock;
+    this.steady = steady;
+  }
+
+  @Override
+  public void taken(Reconciliation step, Instant begun) {
+    try {
+      // The snapshot of a pass that has acted is older than the end of the pass.
+      observe(step, step.outcome().isPresent() ? begun : steady.instant());
+    } catch (RuntimeException bug) {
+      if (!hasFailed) {
+        log.error("Can't add a pass to the history", bug);
+      }
+      hasFailed = true;
+    }
+  }
+
+  private void observe(Reconciliation step, Instant at) {
+    Snapshot snapshot = step.snapshot();
+    if (pass.isEmpty()
+        && snapshot.pods().isEmpty()
+        && !(snapshot.ownMongod() instanceof Mongod.InSet)) {
+      return;
+    }
+    Instant now = clock.instant().minus(Duration.between(at, steady.instant()));
+    UnaryOperator<Mark> steadied =
+        mark -> mark.retimed(time -> at.plus(Duration.between(now, time)));
+    List<Mark> common = objectMarks(snapshot, now);
+    pass.ifPresent(before -> common.addAll(PassMarks.common(before, step, now)));
+    List<Mark> own = new ArrayList<>(PassMarks.own(pass, step, now));
+    BackupReport latest = backups.get().orElse(report);
+    own.addAll(BackupMarks.between(report, latest));
+    Sighting next =
+        sighting.next(snapshot, objects.roles().filter(_ -> !snapshot.pods().isEmpty()));
+    if (!next.equals(sighting) || !common.isEmpty() || !own.isEmpty()) {
+      common.replaceAll(steadied);
+      own.replaceAll(steadied);
+      writer.accept(News.of(at, next, snapshot, common, own));
+    }
+    pass = Optional.of(step);
+    sighting = next;
+    report = latest;
+  }
+
+  private List<Mark> objectMarks(Snapshot snapshot, Instant now) {
+    WatchedObjects before = objects;
+    objects = watches.get();
+    List<Mark> marks = new ArrayList<>();
+    // A resize deletes the StatefulSet, and creates it again.
+    if (objects.statefulSet().isPresent() && !objects.statefulSet().equals(statefulSet)) {
+      ObjectNode present = objects.statefulSet().get();
+      marks.addAll(
+          statefulSet
+              .map(old -> StatefulSetMarks.between(old, present, now))
+              .orElseGet(() -> StatefulSetMarks.atFirstSight(present)));
+      statefulSet = objects.statefulSet();
+    }
+    if (!objects.equals(before)) {
+      marks.addAll(PodMarks.between(before, objects, now));
+    }
+    List<NodeFailure> failed = NodeFailure.of(snapshot, now);
+    marks.addAll(PassMarks.nodes(failures, failed, now));
+    failures = failed;
+    return marks;
+  }
+}

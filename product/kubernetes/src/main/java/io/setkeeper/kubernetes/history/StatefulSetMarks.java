@@ -1,0 +1,174 @@
+package io.setkeeper.kubernetes.history;
+
+import io.setkeeper.core.history.Mark;
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The marks for operations. Each step of one changes the StatefulSet, so they also tell of changes
+ * by kubectl, Helm or GitOps. They quote no variable and no command line. Pure.
+ */
+public final class StatefulSetMarks {
+  private static final String ROTATION = "rotate.setkeeper.io/";
+  private static final String RESTART = "kubectl.kubernetes.io/restartedAt";
+
+  private StatefulSetMarks() {}
+
+  /** The mark of a set that a restore has made. */
+  public static List<Mark> atFirstSight(JsonNode statefulSet) {
+    return Fields.optional(statefulSet, "metadata", "labels", SidecarContract.RESTORED_FROM)
+        .stream()
+        .map(
+            from ->
+                mark(
+                        Meta.created(statefulSet),
+                        "Restore began",
+                        "from the backups of namespace " + from)
+                    .named(from))
+        .toList();
+  }
+
+  /** What has changed between two versions of the StatefulSet. */
+  public static List<Mark> between(JsonNode before, JsonNode after, Instant at) {
+    StatefulSetObject old = new StatefulSetObject(before);
+    StatefulSetObject set = new StatefulSetObject(after);
+    List<Mark> marks = new ArrayList<>();
+    if (old.replicas() != set.replicas()) {
+      marks.add(mark(at, "Scaled from %d to %d".formatted(old.replicas(), set.replicas()), ""));
+    }
+    if (!volumes(old).equals(volumes(set))) {
+      marks.add(mark(at, "Resize of the volumes", volumes(old) + " -> " + volumes(set)));
+    }
+    if (!template(before).equals(template(after))) {
+      marks.add(mark(at, "Rollout began", rollout(old, set)));
+    } else if (!old.currentRevision().equals(old.updateRevision())
+        && set.currentRevision().equals(old.updateRevision())) {
+      marks.add(mark(at, "Rollout ended", ""));
+    }
+    String generation = Json.uid(after) + Json.text(after, "metadata", "generation");
+    marks.replaceAll(mark -> mark.named(generation + mark.what()));
+    changedAnnotations(before, after)
+        .forEach(key -> annotation(key, before, after, at).ifPresent(marks::add));
+    return marks;
+  }
+
+  private static String rollout(StatefulSetObject old, StatefulSetObject set) {
+    List<String> changes = new ArrayList<>();
+    Map<String, String> former = settings(old);
+    settings(set)
+        .forEach(
+            (name, value) -> {
+              if (!value.equals(former.get(name))) {
+                changes.add(
+                    "%s %s -> %s".formatted(name, former.getOrDefault(name, "none"), value));
+              }
+            });
+    for (String key : changedAnnotations(template(old.tree()), template(set.tree()))) {
+      if (key.startsWith(ROTATION)) {
+        changes.add("rotate " + key.substring(ROTATION.length()));
+      } else if (key.equals(RESTART)) {
+        changes.add("kubectl rollout restart");
+      }
+    }
+    return changes.isEmpty() ? "the pod template has changed" : String.join(", ", changes);
+  }
+
+  private static Map<String, String> settings(StatefulSetObject set) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    PodTemplate template = set.template(ConfigMaps.NONE);
+    template
+        .member()
+        .ifPresent(
+            mongod -> {
+              settings.put("TLS", mongod.tlsMode().toString());
+              settings.put("login", login(mongod));
+            });
+    for (Container container : template.allContainers()) {
+      settings.put("image of " + container.name(), container.image());
+    }
+    return settings;
+  }
+
+  private static String login(Mongod mongod) {
+    if (mongod.loginMode() == LoginMode.TRANSITION) {
+      return "optional";
+    }
+    return mongod.demandsLogin() ? "required" : "off";
+  }
+
+  private static Optional<Mark> annotation(
+      String key, JsonNode before, JsonNode after, Instant at) {
+    String value = Meta.annotation(after, key);
+    if (key.equals(Annotations.PAUSED)) {
+      return Optional.of(
+          mark(at, value.isEmpty() || value.equals("false") ? "Resumed" : "Paused", ""));
+    }
+    String ordinal = key.substring(key.lastIndexOf('-') + 1);
+    String replaced = UnfinishedPlans.REPLACED_MEMBER + ordinal;
+    boolean isMove =
+        key.equals(UnfinishedPlans.HELD_MEMBER + ordinal)
+            && !annotations(before).containsKey(replaced)
+            && !annotations(after).containsKey(replaced);
+    boolean isThere = annotations(after).containsKey(key);
+    if ((!isMove && !key.equals(replaced)) || annotations(before).containsKey(key) == isThere) {
+      return Optional.empty();
+    }
+    String what =
+        (isMove ? "Move to a new volume " : "Replacement ") + (isThere ? "began" : "ended");
+    return Optional.of(
+        Mark.of(at, Mark.Kind.OPERATION, Json.name(after) + "-" + ordinal, what, ""));
+  }
+
+  private static List<String> changedAnnotations(JsonNode before, JsonNode after) {
+    Map<String, String> old = annotations(before);
+    Map<String, String> now = annotations(after);
+    return Stream.concat(old.keySet().stream(), now.keySet().stream())
+        .distinct()
+        .sorted()
+        .filter(key -> !Objects.equals(old.get(key), now.get(key)))
+        .toList();
+  }
+
+  private static Map<String, String> annotations(JsonNode object) {
+    return Fields.strings(object, "metadata", "annotations");
+  }
+
+  private static JsonNode template(JsonNode statefulSet) {
+    return Json.at(statefulSet, "spec", "template");
+  }
+
+  private static String volumes(StatefulSetObject set) {
+    return set.claimTemplates().stream()
+        .map(
+            it ->
+                Json.text(it, "spec", "resources", "requests", "storage")
+                    + Fields.optional(it, "spec", "storageClassName")
+                        .map(" of class "::concat)
+                        .orElse(""))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static Mark mark(Instant at, String what, String why) {
+    return Mark.of(at, Mark.Kind.OPERATION, "", what, why);
+  }
+}

@@ -1,0 +1,29 @@
+package io.setkeeper.kubernetes.history;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.SidecarContract;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A set's objects as the watches show them. Comparing two is cheap, because an unchanged object is
+ * the same tree.
+ *
+ * @param isCurrent whether the watches are open
+ */
+public record WatchedObjects(
+    Optional<ObjectNode> statefulSet, List<ObjectNode> pods, boolean isCurrent) {
+  /** Before the watches show anything. */
+  public static final WatchedObjects NONE = new WatchedObjects(Optional.empty(), List.of(), false);
+
+  /** The pods' role labels, by pod; empty if they may be out of date. */
+  public Optional<Map<String, String>> roles() {
+    Map<String, String> roles = new HashMap<>();
+    pods.forEach(pod -> roles.put(Json.name(pod), new PodObject(pod).label(SidecarContract.ROLE)));
+    return isCurrent ? Optional.of(roles) : Optional.empty();
+  }
+}
