@@ -1,14 +1,17 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.external.ExternalWarnings;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code setkeeper scale}. */
 @Command(
@@ -36,13 +39,17 @@ final class ScaleVerb implements Callable<Integer> {
 
   private int scale(PlaceOption.Opened opened) {
     Ref ref = ObjectArgument.parse(target, Kind.STATEFUL_SET, opened.namespace());
-    if (MongoSet.of(ObjectArgument.require(opened.kube(), ref)).isEmpty()) {
+    ObjectNode statefulSet = (ObjectNode) ObjectArgument.require(opened.kube(), ref).deepCopy();
+    if (MongoSet.of(statefulSet).isEmpty()) {
       throw new Refusal(
           "%s in namespace '%s' has no mongod --replSet".formatted(ref, ref.namespace()),
           "Its pods are not members of a replica set: scale it with kubectl");
     }
     opened.kube().scale(ref, replicas);
     streams.println(ref + " scaled");
+    Json.with(statefulSet, "spec").put("replicas", replicas);
+    ExternalWarnings.missingServices(opened.kube(), statefulSet)
+        .ifPresent(it -> streams.err().println("Warning: " + it));
     return ExitCode.OK;
   }
 }

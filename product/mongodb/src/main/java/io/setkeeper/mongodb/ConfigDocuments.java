@@ -91,7 +91,7 @@ final class ConfigDocuments {
     }
     if (to.horizons().isEmpty()) {
       document.remove("horizons"); // mongod refuses an empty one
-    } else {
+    } else if (!to.horizons().equals(Replies.horizons(document))) {
       BsonDocument horizons = new BsonDocument();
       new TreeMap<>(to.horizons())
           .forEach((name, at) -> horizons.put(name, new BsonString(at.toString())));

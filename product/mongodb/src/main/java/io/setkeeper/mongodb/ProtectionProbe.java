@@ -1,6 +1,7 @@
 package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
+import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.state.Protection;
 import java.util.Optional;
 import java.util.Set;
@@ -25,18 +26,14 @@ final class ProtectionProbe {
     } catch (MongoException e) {
       return Optional.empty();
     }
-    boolean login = enforcesLogin(section(options, "security"));
+    Optional<LoginMode> mode = new Logins(commands).mode();
+    if (mode.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean login = mode.get() == LoginMode.REQUIRED;
     return hasTls(section(options, "net"))
         ? certificate.get().map(it -> new Protection(login, true, it.names()))
         : Optional.of(new Protection(login, false, Set.of()));
-  }
-
-  /** A login among the members implies one for clients. */
-  private static boolean enforcesLogin(BsonDocument security) {
-    return !Replies.flag(security, "transitionToAuth")
-        && (security.containsKey("keyFile")
-            || security.containsKey("clusterAuthMode")
-            || Replies.text(security, "authorization").equals(Optional.of("enabled")));
   }
 
   private static boolean hasTls(BsonDocument net) {

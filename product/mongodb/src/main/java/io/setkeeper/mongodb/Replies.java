@@ -88,7 +88,7 @@ final class Replies {
         horizons(member));
   }
 
-  private static Map<String, HostPort> horizons(BsonDocument member) {
+  static Map<String, HostPort> horizons(BsonDocument member) {
     return member.getDocument("horizons", new BsonDocument()).entrySet().stream()
         .collect(
             Collectors.toMap(

@@ -290,7 +290,8 @@ class ReplSetCommandsTest {
         m.delaySecs(),
         m.arbiterOnly(),
         m.newlyAdded(),
-        m.tags());
+        m.tags(),
+        m.horizons());
   }
 
   private static Member delayed(Member m) {

@@ -9,6 +9,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.network.ExternalServices;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
@@ -118,5 +119,11 @@ public record ObservedSet(
   private Optional<String> halted() {
     List<Problem> lasting = status.problems().stream().filter(Problem::lasting).toList();
     return ProblemText.of(lasting).stream().map(ProblemText::causeAndLog).findFirst();
+  }
+
+  /** Whether the set has horizons, or may get them at any time. */
+  public boolean hasHorizons() {
+    return new ExternalServices(view()).pattern().isPresent()
+        || (snapshot.ownMongod() instanceof Mongod.InSet in && !in.config().horizons().isEmpty());
   }
 }

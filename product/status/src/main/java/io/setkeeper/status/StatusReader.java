@@ -26,6 +26,7 @@ import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.backup.IdentityReader;
 import io.setkeeper.status.backup.SetBackups;
+import io.setkeeper.status.external.ExternalWarnings;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.risk.Exposure;
@@ -51,6 +52,7 @@ public final class StatusReader implements AutoCloseable {
   private final SetReader reader;
   private final ProblemReader problems;
   private final NodeZones zones;
+  private final ExternalWarnings external;
   private final ReportedVersions versions;
   private final IdentityReader identity;
   private final InstantSource clock;
@@ -70,6 +72,7 @@ public final class StatusReader implements AutoCloseable {
     this.reader = SetReader.open(kube, place, set, access);
     this.problems = new ProblemReader(kube, place, set.namespace());
     this.zones = new NodeZones(kube);
+    this.external = new ExternalWarnings(kube, pod -> reader.send(pod, Mongods::protection));
     this.versions = new ReportedVersions(pod -> reader.send(pod, Mongods::version));
     this.identity = new IdentityReader(kube);
     this.clock = clock;
@@ -95,11 +98,13 @@ public final class StatusReader implements AutoCloseable {
                 statefulSet
                     .filter(it -> BackupContainer.in(it).isPresent())
                     .map(it -> backup(it, own, snapshot)));
+    List<String> outside =
+        statefulSet.map(it -> external.read(it, snapshot, clock.instant())).orElse(List.of());
     return new StatusSnapshot(
         wanted,
         pods,
         claims,
-        withProblems(status, snapshot).with(risks(status, snapshot, own)),
+        withProblems(status, snapshot).with(risks(status, snapshot, own).withExternal(outside)),
         place.connection(set, pods.stream().map(PodInfo::name).toList()));
   }
 

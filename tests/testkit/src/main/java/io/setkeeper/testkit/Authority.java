@@ -72,8 +72,8 @@ public final class Authority {
   }
 
   /** Issues a member's certificate, and returns it with its key, as mongod reads them. */
-  public String memberPem(String host) {
-    return issue("member", host).combinedPem();
+  public String memberPem(String... hosts) {
+    return issue("member", List.of(hosts), usualExpiry(), Optional.empty()).combinedPem();
   }
 
   private static Instant usualExpiry() {

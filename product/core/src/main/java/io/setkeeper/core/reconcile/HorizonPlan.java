@@ -4,6 +4,7 @@ import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -29,6 +30,14 @@ record HorizonPlan(Snapshot snapshot, StatefulSetView.Known set, ReplicaSetConfi
     return new HorizonPlan(view.snapshot(), view.wanted(), view.config());
   }
 
+  /** Empty unless the snapshot has the StatefulSet and a config. */
+  static Optional<HorizonPlan> of(Snapshot snapshot) {
+    return snapshot.statefulSet() instanceof StatefulSetView.Known set
+            && snapshot.ownMongod() instanceof Mongod.InSet own
+        ? Optional.of(new HorizonPlan(snapshot, set, own.config()))
+        : Optional.empty();
+  }
+
   /** The config with these horizons. It may have a {@link #fault}. */
   ReplicaSetConfig desired() {
     return set.annotations().external().isEmpty()
@@ -37,7 +46,19 @@ record HorizonPlan(Snapshot snapshot, StatefulSetView.Known set, ReplicaSetConfi
   }
 
   private Member desired(Member member) {
-    Map<String, HostPort> horizons = addresses(member);
+    return withoutRemoved(member.withHorizons(addresses(member)));
+  }
+
+  /**
+   * The config to which members are added. A horizon that is to be removed has no address for them,
+   * so it goes now, even if the rest of the annotation is refused.
+   */
+  ReplicaSetConfig beforeAddition() {
+    return config.withMembers(config.members().stream().map(this::withoutRemoved).toList());
+  }
+
+  private Member withoutRemoved(Member member) {
+    Map<String, HostPort> horizons = new HashMap<>(member.horizons());
     set.annotations().external().ifPresent(access -> horizons.keySet().removeIf(access::removes));
     return member.withHorizons(horizons);
   }

@@ -82,6 +82,15 @@ public final class Horizons {
                     Reason.of(RULE, "Not setting the horizons of " + Annotations.EXTERNAL, why)));
   }
 
+  /**
+   * The same reason for a reader outside the pods; empty while a mongod has only not answered yet.
+   */
+  public static Optional<String> refusal(Snapshot snapshot) {
+    return HorizonPlan.of(snapshot)
+        .filter(plan -> !snapshot.protections().isEmpty() || plan.fault(plan.desired()).isPresent())
+        .flatMap(plan -> obstacle(plan, plan.desired()));
+  }
+
   /** Whether a decision is such a refusal. */
   public static boolean isRefusal(Decision decision) {
     return decision instanceof Decision.Converged && decision.reason().rule().equals(RULE);
@@ -89,12 +98,7 @@ public final class Horizons {
 
   /** What lets the set grow, if it has a horizon that the annotation does not name. */
   public static Optional<String> missingAnnotation(Snapshot snapshot) {
-    return snapshot.statefulSet() instanceof StatefulSetView.Known set
-            && snapshot.ownMongod() instanceof Mongod.InSet own
-        ? Optional.of(new HorizonPlan(snapshot, set, own.config()))
-            .filter(plan -> !plan.namesAll())
-            .map(HorizonPlan::suggestion)
-        : Optional.empty();
+    return HorizonPlan.of(snapshot).filter(plan -> !plan.namesAll()).map(HorizonPlan::suggestion);
   }
 
   /**

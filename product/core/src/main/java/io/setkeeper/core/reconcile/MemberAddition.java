@@ -95,7 +95,7 @@ final class MemberAddition {
 
   private static Decision addThoseWithHorizons(PrimaryView view, List<Pod> ready) {
     HorizonPlan horizons = HorizonPlan.of(view);
-    ReplicaSetConfig config = view.config();
+    ReplicaSetConfig config = horizons.beforeAddition();
     List<Pod> addressed = new ArrayList<>();
     List<String> faults = new ArrayList<>();
     for (Pod pod : ready) {
@@ -136,8 +136,9 @@ final class MemberAddition {
       added.add(
           isArbiter(view, pod) ? Member.arbiter(id, pod.host()) : Member.newcomer(id, pod.host()));
     }
+    HorizonPlan horizons = HorizonPlan.of(view);
     ReplicaSetConfig config =
-        view.config().plus(added.stream().map(HorizonPlan.of(view)::joining).toList());
+        horizons.beforeAddition().plus(added.stream().map(horizons::joining).toList());
     String how = data.isEmpty() ? "as an arbiter" : "without a vote";
     return view.reconfig(
         config,

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The check of a set whose annotation asks for access from outside. */
+/** The check of a set whose annotation asks for access from outside the cluster. */
 final class ExternalCheck implements Check {
   private static final String NAME = "external";
 

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
@@ -68,12 +69,7 @@ public final class ExternalRoutes implements Rule.OfSet {
   /** What the files do not show of TLS and an enforced login; empty if they show both. */
   public static Optional<Protection.Lack> lacks(DeclaredSet set) {
     boolean tls = set.member().tlsMode() != TlsMode.DISABLED;
-    boolean login =
-        set.member().demandsLogin()
-            && set.member()
-                .option("--transitionToAuth", "security.transitionToAuth")
-                .filter(it -> !it.value().equals("false"))
-                .isEmpty();
+    boolean login = set.member().loginMode() == LoginMode.REQUIRED;
     return new Protection(login, tls, Set.of()).lack();
   }
 

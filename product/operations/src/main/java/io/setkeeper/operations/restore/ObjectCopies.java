@@ -3,6 +3,7 @@ package io.setkeeper.operations.restore;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.rule.ExternalPolicy;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
@@ -51,9 +52,16 @@ record ObjectCopies(JsonNode original, String namespace, Optional<String> accoun
   /** The objects that the pods need. */
   List<Manifest> of(List<Manifest> around) {
     return around.stream()
+        .filter(it -> !opensToOutside(it))
         .filter(it -> account.isEmpty() || !it.ref().type().equals(Kind.SERVICE_ACCOUNT))
         .map(it -> manifest(it.ref().type(), copy(it.object(), it.ref().type())))
         .toList();
+  }
+
+  /** A copy has neither the original's outside addresses nor its Services for them. */
+  private boolean opensToOutside(Manifest object) {
+    return object.ref().type().equals(Kind.NETWORK_POLICY)
+        && object.ref().name().equals(ExternalPolicy.name(Json.name(original)));
   }
 
   private ObjectNode copy(JsonNode object, Kind type) {

@@ -45,6 +45,9 @@ record TlsChecks(TlsGoal goal, List<String> faults, boolean sparesClients) {
     if (!next.connectsWithTls() && usesMemberCertificates(template)) {
       found.add(TlsReason.MEMBER_CERTIFICATES.with());
     }
+    if (goal.mode() == TlsMode.DISABLED && set.hasHorizons()) {
+      found.add(TlsReason.HORIZONS.with());
+    }
     if (next == TlsMode.REQUIRE) {
       found.addAll(ShellClients.without(SHELL_WITH_TLS, template, TlsReason.PLAIN_SHELL));
     }

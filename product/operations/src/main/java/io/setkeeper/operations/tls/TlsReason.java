@@ -39,6 +39,7 @@ public enum TlsReason implements StepReason.Code {
   FAULTY_SECRET("secret fault"),
   VOLUME_NAME_TAKEN(""),
   MEMBER_CERTIFICATES(""),
+  HORIZONS(""),
   PLAIN_SHELL("call container"),
   PLAIN_CLIENTS("clients"),
   CLIENTS_CHECKED_LATER(""),

@@ -2,6 +2,7 @@ package io.setkeeper.operations.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -19,7 +20,8 @@ class ObjectCopiesTest {
       """
       "labels": {"team": "db", "app.kubernetes.io/instance": "shop", "argocd.argoproj.io/instance": "shop",
         "app.kubernetes.io/managed-by": "Helm", "helm.sh/chart": "db", "kustomize.toolkit.fluxcd.io/name": "apps"},
-      "annotations": {"argocd.argoproj.io/tracking-id": "shop:x", "meta.helm.sh/release-name": "shop"}""";
+      "annotations": {"argocd.argoproj.io/tracking-id": "shop:x", "meta.helm.sh/release-name": "shop"}\
+      """;
 
   private static final ObjectNode SET =
       Json.parse(
@@ -28,7 +30,8 @@ class ObjectCopiesTest {
            "spec": {"selector": {"matchLabels": {"app.kubernetes.io/instance": "shop"}},
              "template": {"metadata": {"labels": {"app.kubernetes.io/instance": "shop"}},
                "spec": {"serviceAccountName": "keeper", "serviceAccount": "keeper"}},
-             "volumeClaimTemplates": [{"metadata": {"name": "data", %s}}]}}"""
+             "volumeClaimTemplates": [{"metadata": {"name": "data", %s}}]}}\
+          """
               .formatted(MARKED, MARKED));
 
   private final ObjectCopies copies = new ObjectCopies(SET, "mine", Optional.empty());
@@ -75,5 +78,19 @@ class ObjectCopiesTest {
         .containsExactly(Ref.to(Kind.ROLE_BINDING, "mine", "keeper-reader"));
     assertThat(around.getFirst().object().path("subjects"))
         .hasToString("[{\"kind\":\"ServiceAccount\",\"name\":\"reader\",\"namespace\":\"mine\"}]");
+  }
+
+  @Test
+  void aCopyHasNothingOfTheAccessFromOutside() {
+    ObjectNode open = SET.deepCopy();
+    Json.with(open, "metadata", "annotations").put(Annotations.EXTERNAL, "m-{ordinal}.example.org");
+    ObjectCopies closed = new ObjectCopies(open, "mine", Optional.empty());
+    ObjectNode policy =
+        Meta.create("networking.k8s.io/v1", "NetworkPolicy", "shop", "mongo-external");
+
+    assertThat(closed.statefulSet().toString()).doesNotContain("example.org");
+    assertThat(closed.of(List.of(ObjectCopies.manifest(Kind.NETWORK_POLICY, policy)))).isEmpty();
+    assertThat(RestoreManifests.needs(open, Ref.to(Kind.SERVICE, "shop", "mongo-0-external")))
+        .isFalse();
   }
 }

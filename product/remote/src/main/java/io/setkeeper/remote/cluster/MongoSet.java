@@ -197,4 +197,21 @@ public record MongoSet(
   private String hostName(String pod) {
     return "%s.%s.%s.svc.%s".formatted(pod, service, namespace, domain);
   }
+
+  /** The same set for a client that uses TLS, even if mongod only prefers it. */
+  public MongoSet demandingTls() {
+    return new MongoSet(
+        namespace,
+        name,
+        setName,
+        replicas,
+        firstOrdinal,
+        service,
+        domain,
+        container,
+        port,
+        true,
+        demandsLogin,
+        claimTemplates);
+  }
 }

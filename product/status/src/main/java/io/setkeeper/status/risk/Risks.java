@@ -13,11 +13,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The single points of failure of a set. They don't count for its health.
+ * The single points of failure of a set, and the faults of its access from outside. They don't
+ * count for its health.
  *
  * @param withoutZone the pods of voters whose zones are not known
+ * @param external what keeps clients outside the cluster from the set, each with its remedy
  */
-public record Risks(List<Risk> known, List<String> withoutZone) {
+public record Risks(List<Risk> known, List<String> withoutZone, List<String> external) {
   /** No risk is known. */
   public static final Risks NONE = new Risks(List.of(), List.of());
 
@@ -26,6 +28,17 @@ public record Risks(List<Risk> known, List<String> withoutZone) {
   public Risks {
     known = List.copyOf(known);
     withoutZone = List.copyOf(withoutZone);
+    external = List.copyOf(external);
+  }
+
+  /** Only the single points of failure. */
+  public Risks(List<Risk> known, List<String> withoutZone) {
+    this(known, withoutZone, List.of());
+  }
+
+  /** The same with the faults of the access from outside. */
+  public Risks withExternal(List<String> warnings) {
+    return new Risks(known, withoutZone, warnings);
   }
 
   /**
@@ -67,6 +80,7 @@ public record Risks(List<Risk> known, List<String> withoutZone) {
           "Whether the set survives the loss of a zone is not known: no zone is known for "
               + String.join(", ", withoutZone));
     }
+    external.forEach(warning -> lines.add("Warning: " + warning));
     return List.copyOf(lines);
   }
 
@@ -86,6 +100,7 @@ public record Risks(List<Risk> known, List<String> withoutZone) {
     known.forEach(risk -> put(points.addObject(), risk));
     ArrayNode unknown = json.putArray("zoneUnknown");
     withoutZone.forEach(unknown::add);
+    external.forEach(warning -> Json.list(json, "external").add(warning));
     return json;
   }
 

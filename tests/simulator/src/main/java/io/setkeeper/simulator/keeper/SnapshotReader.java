@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.keeper;
 
 import io.setkeeper.core.reconcile.ClusterAccess;
+import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.reconcile.PrimaryConnection;
 import io.setkeeper.core.reconcile.ProbeTargets;
 import io.setkeeper.core.state.Claim;
@@ -230,7 +231,15 @@ final class SnapshotReader {
   }
 
   private Snapshot snapshot(Seen seen, Map<String, Mongod> answers) {
-    return new Snapshot(
-        self, seen.statefulSet(), seen.pods(), seen.claims(), seen.record(), seen.lease(), answers);
+    Snapshot read =
+        new Snapshot(
+            self,
+            seen.statefulSet(),
+            seen.pods(),
+            seen.claims(),
+            seen.record(),
+            seen.lease(),
+            answers);
+    return Horizons.withProtections(read, pod -> context.mongods().protection(pod.name()));
   }
 }

@@ -12,6 +12,7 @@ public final class ExpectedMarks {
           "feature-compatibility",
           "fence-after-recovery",
           "hand-over-before-leaving",
+          "horizons",
           "implicit-write-concern",
           "initiate-once",
           "lasting-names",
@@ -75,6 +76,15 @@ public final class ExpectedMarks {
    */
   public static final String DEAD_MEMBER_REPLACED = "a member on a dead node is replaced";
 
+  /** The set has horizons, and mongod takes the reconfig that adds a member. */
+  public static final String ADDED_WITH_HORIZONS = "a member is added with its horizons";
+
+  /** A mongod lacks its login, TLS or a name, and the set is whole. */
+  public static final String HORIZONS_REFUSED = "horizons are refused";
+
+  /** The annotation says {@code none}. */
+  public static final String HORIZONS_REMOVED = "the horizons are removed";
+
   private ExpectedMarks() {}
 
   /** Returns the mark of a run in which a rule made a decision. */
@@ -91,6 +101,7 @@ public final class ExpectedMarks {
     marks.addAll(
         List.of(FEATURES_RAISED, FORMER_KEY_REMOVED, CA_CHANGED, TLS_USED, VOLUME_RENEWED));
     marks.add(DEAD_MEMBER_REPLACED);
+    marks.addAll(List.of(ADDED_WITH_HORIZONS, HORIZONS_REFUSED, HORIZONS_REMOVED));
     LegacyFailure.ofDecisions().forEach(failure -> marks.add(failure.mark()));
     return marks;
   }

@@ -77,6 +77,10 @@ final class ConfigRules {
 
   private static @Nullable String wrongMember(List<Member> members) {
     for (Member m : members) {
+      String horizons = HorizonRules.wrongMember(m);
+      if (horizons != null) {
+        return horizons;
+      }
       boolean mustNotBeElected = m.votes() == 0 || m.hidden() || m.delaySecs() > 0;
       if (m.id() < 0
           || m.votes() < 0
@@ -120,7 +124,7 @@ final class ConfigRules {
           + " or none must be";
     }
     return anyElectable
-        ? null
+        ? HorizonRules.wrongWhole(members)
         : "Replica set configuration must contain at least one non-arbiter member with priority >"
             + " 0";
   }

@@ -3,6 +3,7 @@ package io.setkeeper.simulator.mongod;
 import io.setkeeper.core.state.DefaultWriteConcern;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Protection;
 import io.setkeeper.simulator.time.Network;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.time.VirtualTime;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,7 @@ public final class Mongods {
   private boolean writeConcernSet;
   private boolean isShard;
   private int initiated;
+  private Function<String, Protection> protections = _ -> new Protection(false, false, Set.of());
 
   public Mongods(
       VirtualTime timeline, Network network, SeededRandom random, Trace trace, Timing timing) {
@@ -198,5 +201,15 @@ public final class Mongods {
   /** Gives the mongods the two parameters for the oplog fetcher that the manifests have. */
   public void useQuickFetcher() {
     hasQuickFetcher = true;
+  }
+
+  /** Sets how the mongod at each place protects itself. */
+  public void protect(Function<String, Protection> byPlace) {
+    protections = byPlace;
+  }
+
+  /** Returns how the mongod at a place protects itself, or empty if it does not answer. */
+  public Optional<Protection> protection(String place) {
+    return at(place).filter(mongod -> !mongod.frozen()).map(_ -> protections.apply(place));
   }
 }

@@ -183,7 +183,8 @@ final class Reconfiguration {
             m.delaySecs(),
             m.arbiterOnly(),
             value,
-            m.tags());
+            m.tags(),
+            m.horizons());
   }
 
   private void force(ReplicaSetConfig now, ReplicaSetConfig asked, Call call) {

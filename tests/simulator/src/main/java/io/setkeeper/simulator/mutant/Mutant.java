@@ -10,6 +10,7 @@ import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.core.reconcile.Action;
 import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -26,10 +27,12 @@ import io.setkeeper.simulator.plan.PlanMutation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -269,6 +272,40 @@ public enum Mutant implements KeeperMutation {
       "makes failovers quicker by giving a new primary no time to catch up",
       "catch-up-completes",
       (s, d) -> SnapshotChanges.to(d, (from, to) -> to.with(withoutCatchUp(to.failover())))),
+  ADDS_WITHOUT_HORIZONS(
+      "adds members without the horizons of the others",
+      "whole-in-the-end",
+      (s, d) ->
+          SnapshotChanges.to(
+              d,
+              (from, to) ->
+                  to.withMembers(
+                      to.members().stream()
+                          .map(m -> from.member(m.id()).isEmpty() ? m.withHorizons(Map.of()) : m)
+                          .toList()))),
+  SETS_NO_HORIZONS(
+      "never sets horizons", "whole-in-the-end", (s, d) -> SnapshotChanges.suppress(d, "horizons")),
+  TRUSTS_ITS_OWN_PROTECTION(
+      "assumes that all members have the login and the certificate of the primary",
+      "horizons-protected",
+      s ->
+          Optional.ofNullable(s.protections().get(s.self()))
+              .map(
+                  own ->
+                      s.withProtections(
+                          s.pods().stream().collect(Collectors.toMap(Pod::name, _ -> own))))
+              .orElse(s)),
+  DROPS_UNNAMED_HORIZONS(
+      "removes the horizons when the annotation is missing",
+      "horizons-removed-on-request",
+      s ->
+          SnapshotChanges.statefulSet(
+              s,
+              StatefulSetEdits.annotate(
+                  it ->
+                      it.withExternal(
+                          it.external()
+                              .or(() -> Optional.of(ExternalAccess.parse(ExternalAccess.NONE))))))),
   OVERLAPS_STEPS(
       "begins a step while the one before it still replaces pods",
       "members-accept-each-other",

@@ -4,6 +4,7 @@ import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.simulator.fault.Adoption;
+import io.setkeeper.simulator.fault.ExternalChanges;
 import io.setkeeper.simulator.fault.Faults;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.KeeperMutation;
@@ -44,6 +45,12 @@ public final class Simulation {
   /** One seed in so many has quick failovers. Their many heartbeats make it slow. */
   private static final long SPREAD_EVERY = 11;
 
+  /** One seed in so many has clients outside the cluster. */
+  private static final long EXTERNAL_EVERY = 13;
+
+  /** No seed that once violated an invariant has this remainder, so those runs stay the same. */
+  private static final long EXTERNAL_REMAINDER = 11;
+
   private Simulation() {}
 
   /** Runs a seed. */
@@ -76,11 +83,19 @@ public final class Simulation {
     }
     Faults faults = new Faults(cluster, faultRandom, adopted ? Adoption.QUIET : 0);
     Optional<Command> command = command(seed, cluster, mutation);
+    Optional<ExternalChanges> external =
+        seed % EXTERNAL_EVERY == EXTERNAL_REMAINDER
+            ? Optional.of(
+                new ExternalChanges(
+                    cluster, new SeededRandom(-seed).split(), adopted ? Adoption.QUIET : 0))
+            : Optional.empty();
     long wholeAfter = -1;
     if (cluster.runUntil(FAULTS_END)) {
       faults.end();
       command.ifPresent(Command::end);
+      external.ifPresent(ExternalChanges::end);
       wholeAfter = untilWhole(cluster);
+      external.ifPresent(ExternalChanges::checkEnd);
     }
     return new Result(
         seed,

@@ -1,0 +1,121 @@
+package io.setkeeper.status.external;
+
+import io.setkeeper.core.reconcile.Horizons;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Protection;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.network.ExternalServices;
+import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The reader of what keeps clients outside the cluster from a set. It reads nothing for a set
+ * without horizons. Used by one thread.
+ */
+public final class ExternalWarnings {
+  /** A TLS handshake with each member is too much for every read of a watch. */
+  private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+  private final Kube kube;
+  private final Function<Pod, Optional<Protection>> ask;
+  private final Map<String, Optional<Protection>> answers = new HashMap<>();
+  private Instant nextQuestions = Instant.MIN;
+
+  /** Sends no request yet. */
+  public ExternalWarnings(Kube kube, Function<Pod, Optional<Protection>> ask) {
+    this.kube = kube;
+    this.ask = ask;
+  }
+
+  /** The warnings, each with its remedy. */
+  public List<String> read(JsonNode statefulSet, Snapshot snapshot, Instant now) {
+    Optional<String> refusal =
+        Horizons.refusal(snapshot).map(why -> "The horizons are not set: " + why);
+    if (!(snapshot.ownMongod() instanceof Mongod.InSet own) || own.config().horizons().isEmpty()) {
+      return refusal.stream().toList();
+    }
+    return Stream.of(
+            refusal,
+            Horizons.missingAnnotation(snapshot)
+                .map(
+                    it ->
+                        "The set can't grow until an annotation gives new members their horizons; "
+                            + it),
+            unprotected(snapshot, own.config(), now).map(it -> "The set has horizons, but " + it),
+            missingServices(kube, statefulSet))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** The sidecar checks a member only before its address changes, and a new member not at all. */
+  private Optional<String> unprotected(Snapshot snapshot, ReplicaSetConfig config, Instant now) {
+    if (now.isAfter(nextQuestions)) {
+      answers.clear();
+      nextQuestions = now.plus(INTERVAL);
+    }
+    for (Member member : config.members()) {
+      Optional<String> objection =
+          snapshot
+              .pod(member.host())
+              .filter(pod -> snapshot.inSet(config, pod).isPresent())
+              .flatMap(
+                  pod ->
+                      answers
+                          .computeIfAbsent(pod.name(), _ -> ask.apply(pod))
+                          .flatMap(it -> it.objection(pod.name(), member.horizons().values())));
+      if (objection.isPresent()) {
+        return objection;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The warning for pods without a Service; empty if there are none, or if the caller may not list
+   * Services.
+   */
+  public static Optional<String> missingServices(Kube kube, JsonNode statefulSet) {
+    ExternalServices pods = new ExternalServices(new StatefulSetObject(statefulSet));
+    if (pods.pattern().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> missing;
+    try {
+      missing =
+          pods.missing(kube.list(Kind.SERVICE, Json.namespace(statefulSet))).stream()
+              .map(pods::pod)
+              .toList();
+    } catch (ApiRefusal _) {
+      return Optional.empty();
+    }
+    String remedy =
+        Meta.annotation(statefulSet, "meta.helm.sh/release-name").isEmpty()
+            ? "Write replicas: %d in the manifests, run setkeeper modernize --in-place --external %s on them, and apply them"
+                .formatted(
+                    pods.statefulSet().replicas(),
+                    ShellWord.of(pods.access().orElseThrow().toString()))
+            : "Give the Helm release %d replicas, too".formatted(pods.statefulSet().replicas());
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "No Service leads to %s from outside: clients there can't write while such a member is primary. %s"
+                .formatted(String.join(", ", missing), remedy));
+  }
+}

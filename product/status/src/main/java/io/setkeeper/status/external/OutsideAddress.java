@@ -1,0 +1,130 @@
+package io.setkeeper.status.external;
+
+import io.setkeeper.core.reconcile.Horizons;
+import io.setkeeper.core.state.AddressPattern;
+import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.MongoSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The address at which clients outside the cluster reach a member.
+ *
+ * @param member the name of its pod, or else its host
+ */
+public record OutsideAddress(String member, HostPort address) {
+
+  /**
+   * The addresses of the members that serve clients. They are the config's, or the annotation's if
+   * no member can be read.
+   *
+   * @param horizon empty for the main one
+   * @throws Refusal if there are none
+   */
+  public static List<OutsideAddress> all(
+      MongoSet set, Snapshot snapshot, Optional<String> horizon) {
+    AnnotationSpec annotations =
+        snapshot.statefulSet() instanceof StatefulSetView.Known known
+            ? known.annotations()
+            : AnnotationSpec.NONE;
+    Optional<ReplicaSetConfig> config =
+        Stream.concat(Stream.of(snapshot.ownMongod()), snapshot.mongods().values().stream())
+            .flatMap(it -> it instanceof Mongod.InSet in ? Stream.of(in.config()) : Stream.empty())
+            .findFirst();
+    Map<String, AddressPattern> patterns =
+        annotations.external().map(it -> it.patterns(Set.of())).orElse(Map.of());
+    Set<String> names = config.map(ReplicaSetConfig::horizons).orElseGet(patterns::keySet);
+    if (names.isEmpty()) {
+      throw none(set, snapshot, annotations, config.isPresent());
+    }
+    String name =
+        horizon
+            .or(() -> config.flatMap(it -> ExternalAccess.mainHorizon(it, annotations.external())))
+            .orElseGet(names.iterator()::next);
+    if (!names.contains(name)) {
+      throw new Refusal(
+          "statefulset/%s has no horizon '%s'".formatted(set.name(), name),
+          "Name one of these: " + String.join(", ", names));
+    }
+    List<OutsideAddress> all =
+        config
+            .map(it -> inConfig(snapshot, it, name))
+            .orElseGet(
+                () -> byPattern(set, annotations, Objects.requireNonNull(patterns.get(name))));
+    if (all.isEmpty()) {
+      throw new Refusal(
+          "statefulset/%s has no pod with an outside address".formatted(set.name()), "Scale it up");
+    }
+    return all;
+  }
+
+  private static List<OutsideAddress> inConfig(
+      Snapshot snapshot, ReplicaSetConfig config, String horizon) {
+    List<HostPort> seeds = config.seeds(horizon);
+    return config.members().stream()
+        .flatMap(
+            member ->
+                member.horizons().values().stream()
+                    .filter(seeds::contains)
+                    .map(
+                        it ->
+                            new OutsideAddress(
+                                snapshot
+                                    .pod(member.host())
+                                    .map(Pod::name)
+                                    .orElse(member.host().toString()),
+                                it)))
+        .toList();
+  }
+
+  private static List<OutsideAddress> byPattern(
+      MongoSet set, AnnotationSpec annotations, AddressPattern pattern) {
+    return IntStream.range(
+            set.firstOrdinal(), set.firstOrdinal() + annotations.size().orElse(set.replicas()))
+        .filter(
+            ordinal ->
+                !annotations.member(ordinal).arbiter()
+                    && !annotations.member(ordinal).hidden().orElse(false))
+        .boxed()
+        .flatMap(
+            ordinal ->
+                pattern.address(ordinal).stream()
+                    .map(it -> new OutsideAddress(set.name() + "-" + ordinal, it)))
+        .toList();
+  }
+
+  private static Refusal none(
+      MongoSet set, Snapshot snapshot, AnnotationSpec annotations, boolean hasConfig) {
+    Optional<String> why =
+        annotations.faults().stream()
+            .filter(it -> it.annotation().equals(Annotations.EXTERNAL))
+            .map(it -> it.annotation() + ": " + it.why())
+            .findFirst()
+            .or(() -> Horizons.refusal(snapshot));
+    String remedy =
+        annotations.external().flatMap(ExternalAccess::pattern).isPresent()
+            ? "The sidecar has not set them yet. To see why: setkeeper explain"
+            : "Give it some: setkeeper modernize --external PATTERN (docs/external.md). For this"
+                + " machine alone: setkeeper connect";
+    return new Refusal(
+        "statefulset/%s has no outside addresses%s"
+            .formatted(
+                set.name(),
+                hasConfig ? "" : " in its annotation, and no member can be asked for its horizons"),
+        why.orElse(remedy));
+  }
+}

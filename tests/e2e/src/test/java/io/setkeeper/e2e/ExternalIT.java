@@ -1,0 +1,182 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.setkeeper.testkit.Authority;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Writer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bson.Document;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tests of horizons. The client runs on this machine, where no pod's name or IP works. */
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
+class ExternalIT {
+  /** Kubernetes gives out the lowest node ports last. */
+  private static final int PORT = 30_040;
+
+  private static final String PATTERN = "localhost:{" + PORT + "+ordinal}";
+
+  private final Authority authority = Authority.rsa();
+  @TempDir Path folder;
+
+  @Test
+  @Tag("cluster")
+  @ClusterNeeds(ClusterNeeds.Thing.NODE)
+  void aDriverOutsideFollowsAScaleUpAndAFailover() throws Exception {
+    try (TestSet set = twoMembers("external");
+        NodePorts _ = new NodePorts(set.target().node().orElseThrow(), folder, PORT, 3)) {
+      Cli setkeeper = Setkeeper.of(set);
+      open(set);
+      set.awaitWhole(2, 2);
+      String uri =
+          TestSet.patiently("addresses that work")
+              .until(() -> setkeeper.run("uri", "--external", "--login"), it -> it.exitCode() == 0)
+              .out()
+              .strip();
+      assertThat(uri).contains("@localhost:30040,localhost:30041/", "tls=true");
+
+      try (Writer writer =
+          new Route(uri, List.of(), authority.clientOptions(folder), Optional.empty())
+              .startWriter("outside")) {
+        assertThat(setkeeper.run("scale", "statefulset/mongo", "--replicas=3").succeeded().err())
+            .contains("No Service leads to mongo-2");
+        set.awaitWhole(3, 3);
+        Run unrouted = setkeeper.run("uri", "--external");
+        assertThat(unrouted.exitCode()).isEqualTo(1);
+        assertThat(unrouted.err()).contains("30041  ok", "30042  the port is open, but");
+        open(set);
+
+        // The connection string does not name this member.
+        annotate(set, "member-2", "{\"priority\": 2}");
+        TestSet.patiently("the new member as primary").until(set::primary, "mongo-2"::equals);
+        writer.awaitMore(20);
+
+        set.delete("mongo-2");
+        TestSet.patiently("another primary").until(() -> !set.primary().equals("mongo-2"));
+        writer.awaitMore(20);
+        Writer.Result result = writer.finish();
+        Figures.print("outside", result);
+        assertThat(result.failed()).isEmpty();
+        assertThat(result.missing()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aSetWithTwoHorizonsOfItsOwnGrowsByThePrintedAnnotation() throws Exception {
+    try (TestSet set = twoMembers("horizons")) {
+      Cli setkeeper = Setkeeper.direct(set);
+      set.awaitWhole(2, 2);
+      Setkeeper.awaitHealthy(setkeeper);
+      Document config = config(set);
+      for (Document member : config.getList("members", Document.class)) {
+        int id = member.getInteger("_id");
+        member.put(
+            "horizons",
+            new Document("office", "localhost:" + (PORT + id))
+                .append("vpn", "db%d.vpn.test".formatted(id + 1)));
+      }
+      config.put("version", Mongods.number(config, "version") + 1);
+      set.mongods().run(set.pod(set.primary()), new Document("replSetReconfig", config));
+
+      set.scale(3);
+      String value = "office=" + PATTERN + ";vpn=db{1+ordinal}.vpn.test:27017";
+      assertThat(awaitStatus(setkeeper, "Can't add mongo-2"))
+          .contains("setkeeper.io/external='" + value + "'");
+      annotate(set, "external", value);
+      set.awaitWhole(3, 3);
+      assertThat(config(set).toJson()).contains("localhost:30042", "db3.vpn.test:27017");
+
+      annotate(set, "external", "vpn=db{ordinal}.other.test");
+      assertThat(Setkeeper.awaitHealthy(setkeeper).at("/risks/external").toString())
+          .containsPattern("not set: the certificate of mongo-. lacks the name db..other.test")
+          .contains("No Service leads to mongo-0");
+      assertThat(setkeeper.run("tls", "off").all()).contains("setkeeper.io/external=none");
+
+      annotate(set, "external", "none");
+      TestSet.patiently("no horizons").until(() -> !config(set).toJson().contains("\"office\""));
+      assertThat(setkeeper.run("uri", "--external").err()).contains("has no outside addresses");
+    }
+  }
+
+  private TestSet twoMembers(String namespace) throws IOException {
+    Secret secret =
+        new SecretBuilder(Secured.secret(authority, namespace))
+            .addToStringData(
+                "tls.pem",
+                authority.memberPem(
+                    "*.mongo.%s.svc.cluster.local".formatted(namespace), "localhost", "*.vpn.test"))
+            .build();
+    return Recipe.applied(
+        namespace,
+        folder,
+        Secured.USER + ":" + Secured.PASSWORD,
+        List.of(secret),
+        it -> {
+          Secured.demandAccess(it);
+          it.getSpec().setReplicas(2);
+        });
+  }
+
+  /** Applies the annotation and the Services that modernize writes. The pods stay as they are. */
+  private void open(TestSet set) throws IOException {
+    Path files = Files.createTempDirectory(folder, "live");
+    Files.writeString(
+        files.resolve("mongo.yaml"),
+        Kubectl.ok(
+            set.target(),
+            Map.of(),
+            "get",
+            "statefulsets,services,networkpolicies",
+            "-o",
+            "yaml",
+            "-n",
+            set.namespace()));
+    Cli.launcher().ok("modernize", "--in-place", "--external", PATTERN, files.toString());
+    for (HasMetadata object : Manifests.read(set.client(), files)) {
+      if (object instanceof StatefulSet) {
+        annotate(
+            set,
+            "external",
+            object.getMetadata().getAnnotations().getOrDefault("setkeeper.io/external", ""));
+      } else if (object.getMetadata().getName().endsWith("-external")) {
+        set.apply(object);
+      }
+    }
+  }
+
+  private static void annotate(TestSet set, String name, String value) {
+    set.edit(
+        it ->
+            it.edit()
+                .editMetadata()
+                .addToAnnotations("setkeeper.io/" + name, value)
+                .endMetadata()
+                .build());
+  }
+
+  private static Document config(TestSet set) {
+    return set.mongods()
+        .run(set.pod(set.primary()), new Document("replSetGetConfig", 1))
+        .get("config", Document.class);
+  }
+
+  private static String awaitStatus(Cli setkeeper, String text) {
+    return TestSet.patiently(text)
+        .until(() -> setkeeper.run("status").out(), it -> it.contains(text));
+  }
+}
