@@ -16,9 +16,10 @@ import java.util.stream.Collectors;
 
 /**
  * The image of a real mongod from this machine. It contains the program and the libraries that the
- * loader gives it here, and nothing else.
+ * loader gives it here, and {@code install}, with which pods copy their key file.
  */
 final class GivenMongod {
+  private static final Path INSTALL = Path.of("/usr/bin/install");
   private static final String MISSING = " => not found";
   private static final Pattern RELEASE = Pattern.compile("db version v(\\d+\\.\\d+)");
 
@@ -30,9 +31,11 @@ final class GivenMongod {
     FileTree.delete(root);
     Folders.copy(binary, Layout.in(root, Layout.MONGOD + "/bin/mongod"));
     Files.createDirectories(Layout.in(root, "/data/db"));
+    Folders.copy(INSTALL, Layout.in(root, Layout.MONGOD + "/bin/install"));
     Set<String> libraries = new TreeSet<>();
     if (order.base().isEmpty()) {
       libraries.addAll(copyLibraries(binary, root));
+      libraries.addAll(copyLibraries(INSTALL, root));
       libraries.addAll(MachineBase.layOut(order.machine(), root));
       libraries.addAll(copyForJava(root, libraries));
     }
