@@ -65,6 +65,13 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
           "The output format. json: one line when the proxies are open, and one for each change.")
   private OutputFormat format = OutputFormat.text;
 
+  @Option(
+      names = "--login",
+      description =
+          "Adds a login to the command's connection string: that in MONGODB_USERNAME and"
+              + " MONGODB_PASSWORD, or else the set's first declared user.")
+  private boolean login;
+
   private List<String> command = List.of();
 
   @Override
@@ -76,6 +83,10 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
   public Integer call() throws InterruptedException {
     if (!command.isEmpty()) {
       ChildProcess.check(command, Environment.ofProcess());
+    } else if (login) {
+      throw new Refusal(
+          "--login needs a command",
+          "Add -- COMMAND; setkeeper uri --login prints the user and the password");
     }
     return set.withCluster(ClusterRights.TO_CONNECT, this::connect);
   }
@@ -97,7 +108,7 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       reporter.ready();
       OpenProxies proxies = new OpenProxies(connect, reporter);
       if (!command.isEmpty()) {
-        return proxies.run(command, uri, () -> {});
+        return proxies.run(command, login ? ClientLogin.addTo(uri, opened) : uri, () -> {});
       }
       proxies.stay();
       return ExitCode.OK;

@@ -4,9 +4,6 @@ import io.setkeeper.cli.manifest.Kustomization;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.cli.manifest.SourceWriter;
 import io.setkeeper.manifests.check.Finding;
-import io.setkeeper.manifests.model.BackupWish;
-import io.setkeeper.manifests.model.KubernetesVersion;
-import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Joined;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Note;
@@ -14,13 +11,9 @@ import io.setkeeper.manifests.modernize.Report;
 import io.setkeeper.manifests.modernize.Result;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.server.Dist;
-import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.SourceFile;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,10 +41,9 @@ import picocli.CommandLine.Parameters;
       "2:failed; nothing was written"
     })
 final class ModernizeVerb implements Callable<Integer> {
-  private static final int PASSWORD_BYTES = 24;
 
   @Mixin private Streams streams = new Streams();
-  @Mixin private KubeconfigOption kubeconfig = new KubeconfigOption();
+  @Mixin private RuleOptions rules = new RuleOptions();
 
   @Parameters(
       arity = "1..*",
@@ -71,76 +63,6 @@ final class ModernizeVerb implements Callable<Integer> {
   private boolean inPlace;
 
   @Option(
-      names = "--image",
-      paramLabel = "IMAGE",
-      description =
-          "The sidecar's image. By default, Setkeeper's sidecar keeps its image, and a new one gets"
-              + " setkeeper/keeper with this version.")
-  private Optional<String> image = Optional.empty();
-
-  @Option(
-      names = "--backup-image",
-      paramLabel = "IMAGE",
-      description =
-          "The image of the backup process. The default is FOLDER/backup, if the sidecar's image is"
-              + " FOLDER/keeper.")
-  private Optional<String> backupImage = Optional.empty();
-
-  @Option(
-      names = "--kubernetes",
-      paramLabel = "VERSION",
-      description =
-          "The target version, 1.20 or later. From 1.32 on, Setkeeper runs as a native sidecar. By"
-              + " default, the result works on every version from 1.21 on.")
-  private Optional<String> kubernetes = Optional.empty();
-
-  @Option(
-      names = "--context",
-      paramLabel = "CONTEXT",
-      description = "Takes the target version and the namespace from this context.")
-  private Optional<String> context = Optional.empty();
-
-  @Option(
-      names = "--storage-class",
-      paramLabel = "NAME",
-      description =
-          "The StorageClass of the claims. Required if the cluster no longer provisions the present"
-              + " one, such as kubernetes.io/rbd from 1.31 on.")
-  private Optional<String> storageClass = Optional.empty();
-
-  @Option(
-      names = {"-n", "--namespace"},
-      paramLabel = "NAMESPACE",
-      description = "The namespace of objects that name none. The RoleBinding has to name it.")
-  private Optional<String> namespace = Optional.empty();
-
-  @Option(
-      names = "--backup",
-      paramLabel = "REPOSITORY",
-      description =
-          "Adds backups into this repository of restic, such as"
-              + " s3:https://s3.example.org/bucket.")
-  private Optional<String> backup = Optional.empty();
-
-  @Mixin private BackupKeepOption keep = new BackupKeepOption();
-
-  @Option(
-      names = "--backup-ca",
-      paramLabel = "SECRET",
-      description = "The Secret whose key ca.crt has the private CA of the backups' storage.")
-  private Optional<String> backupCa = Optional.empty();
-
-  @Option(
-      names = "--backup-snapshots",
-      paramLabel = "CLASS",
-      description =
-          "Takes the backups from snapshots of this VolumeSnapshotClass, so that a member is locked"
-              + " only for seconds. The pods' account may then create pods.")
-  private Optional<String> snapshotClass = Optional.empty();
-
-  @Mixin private NetworkOptions network = new NetworkOptions();
-
-  @Option(
       names = "--report",
       paramLabel = "text|full|json",
       description =
@@ -156,7 +78,7 @@ final class ModernizeVerb implements Callable<Integer> {
             .collect(Collectors.partitioningBy(file -> Kustomization.is(file.path())));
     List<SourceFile> manifests = read.getOrDefault(false, List.of());
     Result result =
-        Modernizer.modernize(manifests.stream().map(SourceFile::source).toList(), options());
+        Modernizer.modernize(manifests.stream().map(SourceFile::source).toList(), rules.options());
     write(manifests, read.getOrDefault(true, List.of()), result.files());
     PrintWriter err = streams.err();
     Report.lines(withRemarks(result, manifests), report).forEach(err::println);
@@ -206,69 +128,6 @@ final class ModernizeVerb implements Callable<Integer> {
           "Standard input can't be combined with --in-place or --output",
           "Omit these options, or name files");
     }
-    if (kubernetes.isPresent() && context.isPresent()) {
-      throw new Refusal(
-          "--kubernetes and --context both set the target version", "Give one of them");
-    }
-    for (Optional<String> name : List.of(storageClass, namespace, snapshotClass)) {
-      if (name.isPresent() && !name.get().matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")) {
-        throw new Refusal(
-            "'%s' is not a valid Kubernetes name".formatted(name.get()),
-            "Use lower-case letters, digits, '-' and '.'");
-      }
-    }
-    if (backup.filter(String::isBlank).isPresent()) {
-      throw new Refusal(
-          "--backup names no repository",
-          "Name one as restic does, such as s3:https://s3.example.org/bucket");
-    }
-    if (backup.isEmpty() && (keep.value().isPresent() || backupCa.isPresent())) {
-      throw new Refusal(
-          "--backup-keep and --backup-ca need --backup",
-          "Name the repository: --backup REPOSITORY");
-    }
-    if (backupCa.filter(name -> !name.matches("[a-z0-9]([-.a-z0-9]*[a-z0-9])?")).isPresent()) {
-      throw new Refusal(
-          "--backup-ca: '%s' is not the name of a Secret".formatted(backupCa.get()),
-          "Create one: kubectl create secret generic NAME --from-file=ca.crt=FILE");
-    }
-    image.ifPresent(name -> checkImage("--image", name));
-    backupImage.ifPresent(name -> checkImage("--backup-image", name));
-  }
-
-  private static void checkImage(String option, String name) {
-    if (!name.matches("[\\w./:@-]+")) {
-      throw new Refusal(
-          "'%s' is not an image name".formatted(name), "Use %s NAME:TAG".formatted(option));
-    }
-  }
-
-  private ModernizeOptions options() {
-    Optional<ClusterFacts> cluster =
-        context.isPresent() || kubeconfig.file().isPresent()
-            ? Optional.of(ClusterFacts.ask(kubeconfig.file(), context, storageClass))
-            : Optional.empty();
-    String sidecar = image.orElseGet(() -> "setkeeper/keeper:" + Dist.ofProcess().version());
-    return new ModernizeOptions(
-        sidecar,
-        image.isPresent(),
-        kubernetes.map(KubernetesVersion::parse).or(() -> cluster.map(ClusterFacts::version)),
-        storageClass,
-        namespace
-            .or(() -> cluster.map(ClusterFacts::namespace))
-            .orElse(Manifests.DEFAULT_NAMESPACE),
-        backup.map(
-            repository ->
-                new BackupWish(
-                    repository, newPassword(), Dist.ofProcess().version(), keep.value(), backupCa)),
-        snapshotClass,
-        backupImage,
-        network.wish(cluster));
-  }
-
-  private static String newPassword() {
-    byte[] random = new byte[PASSWORD_BYTES];
-    new SecureRandom().nextBytes(random);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+    rules.check();
   }
 }

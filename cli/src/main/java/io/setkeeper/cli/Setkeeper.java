@@ -38,6 +38,7 @@ final class Setkeeper {
           RestoreVerb.class,
           AtVerb.class,
           DownVerb.class,
+          CreateVerb.class,
           CheckVerb.class,
           ModernizeVerb.class,
           SimulateVerb.class,

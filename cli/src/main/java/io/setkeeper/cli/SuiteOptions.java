@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
@@ -133,9 +134,11 @@ final class SuiteOptions {
       Kube kube, SandboxPlace place, MongoSet set, String uri, Duration timeout, PrintWriter out)
       throws InterruptedException {
     port.await(set, place);
-    String usable = uri;
+    Optional<Credentials> application = ClientLogin.ofApplication(kube, set);
+    String plain = application.map(user -> ClientLogin.withDatabaseOf(user, uri)).orElse(uri);
+    String usable = plain;
     if (set.demandsLogin()) {
-      usable = UpLogin.await(kube, set, uri, timeout);
+      usable = UpLogin.await(kube, set, plain, timeout);
       out.printf(
           "%s requires a login. For a connection string with it: setkeeper uri statefulset/%s"
               + " --login%s%s%n",
@@ -145,7 +148,9 @@ final class SuiteOptions {
           place.options(set.namespace()));
     }
     seed.load(kube, set, usable, out);
-    return usable;
+    return application.isPresent()
+        ? UpLogin.awaitDeclared(set, plain, application.get(), timeout)
+        : usable;
   }
 
   /** The variables that give a command the connection string. */

@@ -92,6 +92,23 @@ final class UpLogin {
   }
 
   /**
+   * Returns the connection string with the login of a declared user, once the set accepts it.
+   *
+   * @throws Refusal if the sidecar does not create the user
+   */
+  static String awaitDeclared(MongoSet set, String uri, Credentials user, Duration timeout)
+      throws InterruptedException {
+    String withLogin = ClientUri.withLogin(uri, user);
+    if (!Poll.of(PAUSE, Collections.min(List.of(timeout, USER_CREATION)))
+        .until(() -> Databases.acceptLogin(withLogin))) {
+      throw Refusal.notHealthy(
+          "%s refuses the login of its declared user %s".formatted(set.setName(), user),
+          "setkeeper status says why the sidecar has not created it");
+    }
+    return withLogin;
+  }
+
+  /**
    * Returns the connection string of a healthy set with a login that it accepts. The sidecar may
    * still have to create its user.
    *

@@ -1,6 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.cli.manifest.Kustomization;
+import io.setkeeper.cli.manifest.SetFolder;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
@@ -161,6 +162,7 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       return List.of(Kustomization.render(kustomization.get(), Environment.ofProcess()));
     }
     Kustomization.refuse(files);
-    return SourceReader.read(files.isEmpty() ? List.of(dist.examples().toString()) : files);
+    return SourceReader.read(
+        files.isEmpty() ? List.of(dist.examples().toString()) : SetFolder.withSecrets(files));
   }
 }

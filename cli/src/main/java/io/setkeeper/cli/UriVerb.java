@@ -1,18 +1,15 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.proxy.ConnectionString;
 import io.setkeeper.proxy.MemberAddress;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.server.ClientUri;
 import io.setkeeper.server.SandboxPlace;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +43,8 @@ final class UriVerb implements Callable<Integer> {
       names = "--login",
       description =
           "Adds the user and the password, if the set requires them: those in MONGODB_USERNAME and"
-              + " MONGODB_PASSWORD, or else, in the sandbox, those of its Secrets.")
+              + " MONGODB_PASSWORD, or else its first declared user, or else, in the sandbox, the"
+              + " sidecar's.")
   private boolean login;
 
   @Override
@@ -58,19 +56,7 @@ final class UriVerb implements Callable<Integer> {
   private String uri(SetOption.Opened opened) {
     String members = members(opened);
     String uri = database.name().map(name -> ClientUri.withDatabase(members, name)).orElse(members);
-    if (!login) {
-      return uri;
-    }
-    Optional<Credentials> user =
-        Access.at(opened.place(), opened.set(), Environment.ofProcess())
-            .credentials()
-            .filter(it -> !it.isCertificate());
-    if (user.isEmpty() && opened.set().demandsLogin()) {
-      throw new Refusal(
-          "--login finds no password for " + opened.set().setName(),
-          "Set MONGODB_USERNAME and MONGODB_PASSWORD in this command's environment");
-    }
-    return user.map(it -> ClientUri.withLogin(uri, it)).orElse(uri);
+    return login ? ClientLogin.addTo(uri, opened) : uri;
   }
 
   private String members(SetOption.Opened opened) {
@@ -81,6 +67,14 @@ final class UriVerb implements Callable<Integer> {
     }
     if (!internal) {
       hint(set);
+      ClientLogin.firstSecret(opened.kube(), set)
+          .map(UserAnnotations::connectionOf)
+          .ifPresent(
+              secret ->
+                  streams
+                      .err()
+                      .println(
+                          "For a pod, the Secret %s has the complete string.".formatted(secret)));
     }
     return inside(set, pods);
   }

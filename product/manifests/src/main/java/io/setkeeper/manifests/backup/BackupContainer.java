@@ -153,6 +153,15 @@ public final class BackupContainer {
     return container;
   }
 
+  /** Removes the containers for backups from a StatefulSet, and their volumes. */
+  public static void removeFrom(ObjectNode statefulSet) {
+    ObjectNode pod = Json.with(statefulSet, "spec", "template", "spec");
+    Json.list(pod, "containers").removeIf(BackupContainer::makesBackups);
+    Json.list(pod, "initContainers").removeIf(BackupContainer::installsProgram);
+    Json.list(pod, "volumes")
+        .removeIf(volume -> List.of(PROGRAM, WORK, CA).contains(Json.text(volume, "name")));
+  }
+
   /** The volumes for the program and for its work. */
   public static List<ObjectNode> volumes() {
     return Stream.of(PROGRAM, WORK)

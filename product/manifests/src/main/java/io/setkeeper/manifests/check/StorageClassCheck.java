@@ -1,8 +1,10 @@
 package io.setkeeper.manifests.check;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.rule.ClaimClasses;
 import io.setkeeper.manifests.rule.RemovedProvisioners;
 import java.util.Map;
@@ -30,6 +32,11 @@ final class StorageClassCheck implements Check {
         .flatMap(claim -> ClaimClasses.of(claim).stream())
         .filter(name -> !name.isEmpty())
         .distinct()
+        .filter(
+            name ->
+                scope.complete().contains(KIND)
+                    || !name.equals(
+                        Meta.annotation(set.item().tree(), ToolAnnotations.STORAGE_CLASS)))
         .filter(name -> scope.objects().items(KIND).noneMatch(c -> c.name().equals(name)))
         .map(
             name ->

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The text of small parts of YAML. */
-final class Yaml {
+public final class Yaml {
   private Yaml() {}
 
   /** A map with one indented line for each entry. */
@@ -18,7 +18,7 @@ final class Yaml {
   }
 
   /** An object with its fields in lines of their own. */
-  static String block(JsonNode object) {
+  public static String block(JsonNode object) {
     return block(object, "");
   }
 

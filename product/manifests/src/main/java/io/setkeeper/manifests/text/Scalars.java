@@ -9,7 +9,7 @@ import tools.jackson.databind.node.StringNode;
 /** The writer of scalars. */
 public final class Scalars {
   /** A text that every reader of YAML 1.1 or 1.2 reads as a text. */
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z](?:[\\w./@-]|:(?=[\\w./@-]))*");
+  private static final Pattern PLAIN = Pattern.compile("[A-Za-z](?!.*::)[\\w./@:-]*(?<!:)");
 
   private static final Set<String> WORDS =
       Set.of("y", "n", "yes", "no", "on", "off", "true", "false", "null");

@@ -28,7 +28,7 @@ public final class SidecarSecrets {
     this.kube = kube;
   }
 
-  /** The Secrets and ConfigMaps that the caller may read. Each is read once. Used by one thread. */
+  /** The objects of a namespace that the caller may read. Each is read once. Used by one thread. */
   public static ContainerVariables.Sources readable(Kube kube, String namespace) {
     Map<Ref, Optional<ObjectNode>> read = new HashMap<>();
     return (kind, name) ->

@@ -1,18 +1,23 @@
 package io.setkeeper.server.manifest;
 
+import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.live.LiveObjects;
 import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.operations.certificate.CertificateAuthority;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +42,7 @@ public final class Manifests {
   private final Consumer<String> out;
   private final List<Manifest> taken = new ArrayList<>();
   private final List<String> leftOut = new ArrayList<>();
+  private Optional<CertificateAuthority> authority = Optional.empty();
 
   private Manifests(Predicate<Container> runs, Consumer<String> out) {
     this.runs = runs;
@@ -88,6 +94,12 @@ public final class Manifests {
       leftOut.add(item.toString()); // a volume of another cluster
       return;
     }
+    Optional<Manifest> issued = IssuedSecret.of(item, bundle, this::authority);
+    if (issued.isPresent()) {
+      out.accept("%s: the sandbox issues it, in place of cert-manager".formatted(item));
+      add(issued.get());
+      return;
+    }
     Ref.of(item.tree(), DEFAULT_NAMESPACE)
         .ifPresentOrElse(
             ref -> add(new Manifest(item.file(), ref, object(item))),
@@ -95,6 +107,12 @@ public final class Manifests {
               checkVersion(item);
               leftOut.add(item.toString());
             });
+  }
+
+  /** The one CA for all Certificates in the files. */
+  private CertificateAuthority authority() {
+    authority = authority.or(() -> Optional.of(CertificateAuthority.create(Instant.now())));
+    return authority.orElseThrow();
   }
 
   /** Checks that the sandbox does not have the object's kind in another version. */
@@ -115,6 +133,11 @@ public final class Manifests {
       Json.with(object, "spec").remove("volumeName");
     }
     PublicService.makeOrdinary(object).ifPresent(out);
+    if (Meta.annotation(object, ToolAnnotations.SANDBOX_BACKUPS).equals("false")
+        && BackupContainer.in(object).isPresent()) {
+      BackupContainer.removeFrom(object);
+      out.accept("%s runs without its backups. For local ones: --backup DIR".formatted(item));
+    }
     return object;
   }
 

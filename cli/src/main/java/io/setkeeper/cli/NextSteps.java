@@ -1,0 +1,121 @@
+package io.setkeeper.cli;
+
+import io.setkeeper.cli.manifest.SetFolder;
+import io.setkeeper.core.state.Plural;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.operations.certificate.CertificateAuthority;
+import io.setkeeper.operations.certificate.CertificateSource;
+import io.setkeeper.operations.create.NewSet;
+import io.setkeeper.operations.create.SetFiles;
+import io.setkeeper.remote.ShellWord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What {@code create} tells its user. Pure.
+ *
+ * @param cluster the options that name the cluster, with a space before each
+ */
+record NextSteps(NewSet set, SetFolder folder, String cluster) {
+  String text(SetFiles files) {
+    return String.join("\n", written(files), commands(), application())
+        + notes().stream().collect(Collectors.joining("\n- ", "\nBefore you go on:\n- ", "\n"));
+  }
+
+  private String written(SetFiles files) {
+    NewSet.Members members = set.members();
+    return "Wrote the replica set %s for the namespace %s: %s of %s, with a login and TLS.\n"
+            .formatted(
+                set.name(),
+                set.namespace(),
+                Plural.of(members.replicas(), "member"),
+                members.image())
+        + files.manifests().stream()
+            .map(file -> "  " + folder.path().resolve(file.name()) + "\n")
+            .collect(Collectors.joining())
+        + "  %s (passwords and keys; Git ignores it)\n".formatted(folder.secrets());
+  }
+
+  private String commands() {
+    String path = ShellWord.of(folder.path().toString());
+    List<String> commands = new ArrayList<>();
+    if (!set.namespace().equals("default")) {
+      commands.add("kubectl create namespace " + set.namespace());
+    }
+    commands.add("kubectl create -f " + ShellWord.of(folder.secrets().toString()));
+    commands.add("kubectl apply -f " + path);
+    commands.add(
+        "kubectl rollout status statefulset/%s -n %s".formatted(set.name(), set.namespace()));
+    commands.add("setkeeper status %s -n %s".formatted(set.name(), set.namespace()));
+    return "Try it on this machine:\n  setkeeper up -f %s\n\nRun it on the cluster:\n"
+            .formatted(path)
+        + commands.stream().map(it -> "  " + it + cluster + "\n").collect(Collectors.joining());
+  }
+
+  private String application() {
+    return """
+    Add this to your application's pod. It logs in as %1$s, to the database %2$s:
+      containers:
+      - name: app
+        env:
+        - name: MONGODB_URI
+          valueFrom: {secretKeyRef: {name: %3$s, key: uri}}
+        volumeMounts:
+        - {name: mongodb, mountPath: /bindings/mongodb, readOnly: true}
+      volumes:
+      - name: mongodb
+        secret: {secretName: %3$s}
+    """
+        .formatted(set.user().name(), set.user().database(), set.connectionSecret());
+  }
+
+  private List<String> notes() {
+    ModernizeOptions options = set.options();
+    String modernize = "setkeeper modernize --in-place " + ShellWord.of(folder.path().toString());
+    List<String> notes = new ArrayList<>();
+    if (!options.imageGiven()) {
+      notes.add(
+          "No registry has %s. Push it (docs/image.md#push), and name it:\n  %s --image IMAGE"
+              .formatted(options.image(), modernize));
+    }
+    if (set.members().replicas() < 3) {
+      notes.add("With fewer than three members, writes stop whenever a pod is away.");
+    }
+    options
+        .storageClass()
+        .ifPresent(
+            name ->
+                notes.add(
+                    "The cluster needs the class: kubectl get storageclass " + name + cluster));
+    notes.add(
+        switch (set.certificates()) {
+          case CertificateSource.OwnCa _ ->
+              "The certificate is valid for %d days. To renew it: setkeeper rotate certificates"
+                  .formatted(CertificateAuthority.CERTIFICATE_LIFE.toDays());
+          case CertificateSource.ManagedCa _ -> "The cluster needs cert-manager.";
+          case CertificateSource.Issuer(String kind, String name) ->
+              "The cluster needs cert-manager, and a private CA as the %s %s."
+                  .formatted(kind, name);
+        });
+    options
+        .network()
+        .external()
+        .filter(it -> it.pattern().isPresent())
+        .ifPresent(
+            it ->
+                notes.add(
+                    "%s must lead to the pods' Services. To test that: setkeeper uri --external"
+                        .formatted(it)));
+    if (options.backup().isPresent()) {
+      notes.add(
+          "Add the credentials of the storage to the Secret %s-backup in %s."
+              .formatted(set.name(), folder.secrets()));
+      notes.add(
+          "Keep a copy of that file outside the cluster. Nobody can read the backups without it.");
+    } else {
+      notes.add("The set has no backups. To add them: docs/create.md#backups");
+    }
+    return notes;
+  }
+}

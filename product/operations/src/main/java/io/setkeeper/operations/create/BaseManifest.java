@@ -1,0 +1,177 @@
+package io.setkeeper.operations.create;
+
+import io.setkeeper.manifests.model.Pods;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.model.ToolAnnotations;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.ImageUser;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.text.Edit;
+import io.setkeeper.manifests.text.ObjectText;
+import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.manifests.text.Scalars;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tools.jackson.core.JsonPointer;
+
+/**
+ * The part of a new set that no rule of {@code modernize} adds, because it would break a set that
+ * runs: login, TLS, mongod's user, and resources. Volumes and paths are those of the chart, which
+ * {@code tls} and {@code auth} expect.
+ */
+record BaseManifest(NewSet set) {
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
+  private static final JsonPointer ANNOTATIONS = JsonPointer.compile("/metadata/annotations");
+  private static final Optional<String> BEFORE_MOUNTS = Optional.of("volumeMounts");
+
+  private String securityContext() {
+    return """
+    # What the Pod Security Standard "restricted" demands.
+    securityContext:
+      runAsUser: %d
+      runAsNonRoot: true
+      allowPrivilegeEscalation: false
+      capabilities:
+        drop: [ALL]
+      seccompProfile:
+        type: RuntimeDefault
+    """
+        .formatted(uid());
+  }
+
+  /** The Service and the StatefulSet, for the rules. */
+  String text() {
+    Map<String, String> values = new HashMap<>();
+    values.put("name", set.name());
+    values.put("namespace", set.namespace());
+    values.put("domain", set.domain());
+    values.put("labels", "app.kubernetes.io/name=mongodb,app.kubernetes.io/instance=" + set.name());
+    values.put("image", set.members().image());
+    values.put("sidecar", set.options().image());
+    values.put("storage", set.members().storage().text());
+    values.put("authSecret", set.authSecret());
+    values.put("userSecret", set.userSecret());
+    values.put("tlsSecret", set.names().secret());
+    values.replaceAll((_, value) -> Scalars.text(value));
+    values.put("replicas", Integer.toString(set.members().replicas()));
+    values.put("uid", Integer.toString(uid()));
+    String text =
+        PLACEHOLDER
+            .matcher(template())
+            .replaceAll(
+                found ->
+                    Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
+    return edited(text, this::additions).text();
+  }
+
+  /** The volumes are new, so any user can own them. */
+  private int uid() {
+    return ImageUser.of(set.members().image()).id().or(ImageUser.OFFICIAL::id).orElseThrow();
+  }
+
+  private List<Edit.Within> additions(PodTemplate pod) {
+    List<Edit.Within> edits = new ArrayList<>();
+    for (Container container :
+        List.of(pod.initContainers().getFirst(), pod.containers().getFirst())) {
+      edits.add(new Edit.Put(container.at(), securityContext(), BEFORE_MOUNTS));
+    }
+    if (!set.pullSecrets().isEmpty()) {
+      String names =
+          set.pullSecrets().stream()
+              .map(name -> "\n- name: " + Scalars.text(name))
+              .collect(Collectors.joining());
+      edits.add(new Edit.Put(Pods.POD, "imagePullSecrets:" + names, Optional.of("initContainers")));
+    }
+    set.options()
+        .storageClass()
+        .ifPresent(
+            name ->
+                edits.add(
+                    annotation(
+                        ToolAnnotations.STORAGE_CLASS,
+                        name,
+                        "The cluster has this class, so setkeeper check does not look for it in"
+                            + " these files.")));
+    // Also without backups, because modernize may add them later.
+    edits.add(
+        annotation(
+            ToolAnnotations.SANDBOX_BACKUPS,
+            "false",
+            "setkeeper up leaves any backups out, so that no laptop writes to their"
+                + " repository."));
+    return edits;
+  }
+
+  private static Edit.Within annotation(String key, String value, String comment) {
+    return new Edit.Put(
+        ANNOTATIONS,
+        "# %s\n%s: %s\n".formatted(comment, key, Scalars.text(value)),
+        Optional.empty());
+  }
+
+  /** Gives each container requests and a limit, also those that the rules have added. */
+  ParsedFile withResources(String modernized) {
+    return edited(modernized, pod -> pod.allContainers().stream().map(this::resources).toList());
+  }
+
+  private Edit.Within resources(Container container) {
+    if (container.installsBackup()) {
+      return new Edit.Put(
+          container.at().appendProperty("resources"), "limits:\n  memory: 256Mi", Optional.empty());
+    }
+    String memory = Scalars.text(set.members().memory().text());
+    String entry =
+        switch (container.name()) {
+          case "mongo" ->
+              "# mongod sizes its cache by the memory limit. A CPU limit would delay heartbeats.\n"
+                  + resources(Scalars.text(set.members().cpu()), memory, memory);
+          case "backup" ->
+              "# A proof runs a second mongod. Only a very large write makes it reach the limit.\n"
+                  + resources("50m", "1Gi", "2560Mi");
+          default -> resources("50m", "160Mi", "256Mi");
+        };
+    return new Edit.Put(container.at(), entry, BEFORE_MOUNTS);
+  }
+
+  private static String resources(String cpu, String request, String limit) {
+    return """
+    resources:
+      requests:
+        cpu: %s
+        memory: %s
+      limits:
+        memory: %s
+    """
+        .formatted(cpu, request, limit);
+  }
+
+  /** Edits the StatefulSet. It is the last object, because the rules add theirs before it. */
+  private ParsedFile edited(String text, Function<PodTemplate, List<Edit.Within>> edits) {
+    ParsedFile file = ParsedFile.of(set.name(), text);
+    ObjectText object = file.objects().getLast();
+    PodTemplate pod = new StatefulSetObject(object.tree()).template(ConfigMaps.NONE);
+    return file.replace(object, file.edit(object, edits.apply(pod)));
+  }
+
+  private static String template() {
+    try (InputStream in =
+        Objects.requireNonNull(BaseManifest.class.getResourceAsStream("base.yaml"))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

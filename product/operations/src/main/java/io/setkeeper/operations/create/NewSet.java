@@ -1,0 +1,83 @@
+package io.setkeeper.operations.create;
+
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.operations.certificate.CertificateSource;
+import io.setkeeper.operations.certificate.SetNames;
+import java.util.List;
+
+/**
+ * What a user asks of a new replica set.
+ *
+ * @param name the name of the StatefulSet, of its Service and of the replica set
+ * @param domain the cluster's domain
+ * @param pullSecrets the Secrets with which the nodes pull the images
+ * @param options the namespace, and what the rules of {@code modernize} add
+ */
+public record NewSet(
+    String name,
+    String domain,
+    Members members,
+    User user,
+    CertificateSource certificates,
+    List<String> pullSecrets,
+    ModernizeOptions options) {
+  /** The release of a new set. The chart and deploy/mongodb-8.0 have the same. */
+  public static final String DEFAULT_IMAGE = "mongo:8.0.23";
+
+  public static final String DEFAULT_DOMAIN = "cluster.local";
+
+  /**
+   * The mongods.
+   *
+   * @param storage the size of each one's volume
+   * @param cpu its request
+   * @param memory its request and its limit
+   */
+  public record Members(
+      int replicas, String image, Quantity storage, String cpu, Quantity memory) {}
+
+  /**
+   * The application's user.
+   *
+   * @param roles as in {@code readWrite, read@other}
+   */
+  public record User(String name, String database, String roles) {}
+
+  public NewSet {
+    pullSecrets = List.copyOf(pullSecrets);
+  }
+
+  public String namespace() {
+    return options.namespace();
+  }
+
+  /** The Secret with the key file and the sidecar's user. */
+  public String authSecret() {
+    return name + "-auth";
+  }
+
+  /** The Secret that declares the application's user. */
+  public String userSecret() {
+    return name + "-app";
+  }
+
+  /** The Secret that the application mounts. */
+  public String connectionSecret() {
+    return UserAnnotations.connectionOf(userSecret());
+  }
+
+  SetNames names() {
+    return new SetNames(
+        namespace(),
+        name,
+        name,
+        domain,
+        options
+            .network()
+            .external()
+            .map(it -> it.certificateNames(0, members.replicas()))
+            .orElseGet(List::of));
+  }
+}

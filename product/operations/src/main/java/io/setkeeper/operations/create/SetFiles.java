@@ -1,0 +1,130 @@
+package io.setkeeper.operations.create;
+
+import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.modernize.Modernizer;
+import io.setkeeper.manifests.modernize.Result;
+import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.manifests.rule.Yaml;
+import io.setkeeper.manifests.text.ObjectText;
+import io.setkeeper.manifests.users.UserObjects;
+import io.setkeeper.operations.rotate.NewKey;
+import io.setkeeper.operations.rotate.NewPassword;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The files of a new replica set: the {@link BaseManifest} after the rules of {@code modernize},
+ * and new Secrets.
+ *
+ * @param manifests the files to commit. kubectl applies them by name, and the StatefulSet's is the
+ *     last
+ * @param secrets the objects with passwords and keys
+ * @param findings what {@code check} finds in both
+ */
+public record SetFiles(List<Source> manifests, String secrets, List<Finding> findings) {
+  /** The name of the sidecar's user. */
+  private static final String ADMINISTRATOR = "setkeeper";
+
+  private static final String DIVIDER = "---\n";
+
+  private static final String SECRETS_HEAD =
+      """
+      # Passwords and keys. Don't commit this file.
+      # Use it once, with kubectl create. After setkeeper rotate, kubectl apply would bring back values that the set refuses.
+
+      """;
+
+  public SetFiles {
+    manifests = List.copyOf(manifests);
+    findings = List.copyOf(findings);
+  }
+
+  /**
+   * Makes the files. The same request gives the same manifests, and other Secrets.
+   *
+   * @throws UnusableManifest if a rule can't fulfil the request
+   */
+  public static SetFiles of(NewSet set, Instant now) {
+    BaseManifest base = new BaseManifest(set);
+    Source logins = new Source("secrets.yaml", auth(set) + DIVIDER + user(set));
+    Result result =
+        Modernizer.modernize(
+            List.of(new Source("statefulset.yaml", base.text()), logins), set.options());
+    Comments comments = new Comments(result.changes());
+    Map<String, String> texts = new TreeMap<>(Map.of(logins.name(), SECRETS_HEAD + logins.text()));
+    BiConsumer<JsonNode, String> add =
+        (object, text) ->
+            texts.merge(
+                isPrivate(object) ? logins.name() : fileOf(object),
+                text,
+                (before, next) -> before + DIVIDER + next);
+    for (ObjectText object : base.withResources(result.files().getFirst().text()).objects()) {
+      add.accept(object.tree(), comments.addTo(object));
+    }
+    for (ObjectNode object : set.certificates().objects(set.names(), now)) {
+      String purpose =
+          Json.name(object).equals(set.names().secret())
+              ? "The members' certificate."
+              : "For the set's own CA. No pod has its key.";
+      add.accept(object, "# %s\n%s\n".formatted(purpose, Yaml.block(object)));
+    }
+    String secrets = Objects.requireNonNull(texts.remove(logins.name()));
+    return new SetFiles(
+        texts.entrySet().stream().map(it -> new Source(it.getKey(), it.getValue())).toList(),
+        secrets,
+        result.findings());
+  }
+
+  /** A connection Secret has no data until the sidecar writes them. */
+  private static boolean isPrivate(JsonNode object) {
+    return Json.text(object, "kind").equals("Secret")
+        && (object.has("data") || object.has("stringData"));
+  }
+
+  private static String fileOf(JsonNode object) {
+    return switch (Json.text(object, "kind")) {
+      case "ServiceAccount", "Role", "RoleBinding", "Secret" -> "access.yaml";
+      case "Issuer", "Certificate" -> "certificates.yaml";
+      case "Service", "NetworkPolicy" -> "network.yaml";
+      default -> "statefulset.yaml";
+    };
+  }
+
+  private static String auth(NewSet set) {
+    ObjectNode secret = Meta.create("v1", "Secret", set.namespace(), set.authSecret());
+    secret
+        .putObject("stringData")
+        .put("username", ADMINISTRATOR)
+        .put("password", NewPassword.random())
+        .put("key", NewKey.random());
+    return "# The sidecar's user, who has the role root, and the members' key.\n"
+        + Yaml.block(secret)
+        + "\n";
+  }
+
+  private static String user(NewSet set) {
+    NewSet.User user = set.user();
+    return "# The application's user.\n"
+        + UserObjects.userSecret(
+            set.namespace(),
+            set.userSecret(),
+            user.name(),
+            NewPassword.random(),
+            user.database(),
+            user.roles());
+  }
+
+  /** The names of the files, without the Secrets. */
+  @Override
+  public String toString() {
+    return manifests.stream().map(Source::name).toList().toString();
+  }
+}

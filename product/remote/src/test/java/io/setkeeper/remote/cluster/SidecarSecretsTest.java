@@ -1,0 +1,105 @@
+package io.setkeeper.remote.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.Credentials;
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.mongodb.TlsSettings;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.testkit.FakeApi;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SidecarSecretsTest {
+  private static final String SECRET = "GET /api/v1/namespaces/shop/secrets/all";
+  private static final String ANY_CLIENT = "--tlsAllowConnectionsWithoutCertificates";
+  private static final String SET =
+      """
+      {"metadata": {"name": "db", "namespace": "shop"}, "spec": {"serviceName": "db", "template": {"spec": {
+        "volumes": [{"name": "all", "secret": {"secretName": "all"}}],
+        "containers": [
+          {"name": "mongo", "image": "mongo:8.0", "volumeMounts": [{"name": "all", "mountPath": "/s"}],
+           "command": ["mongod", "--replSet=rs0", "--keyFile=/s/key", "--tlsMode=requireTLS",
+                       "--tlsCAFile=/s/ca", "--tlsCertificateKeyFile=/s/pem", "OPTION"]},
+          {"name": "setkeeper", "image": "setkeeper/keeper:1", "envFrom": [{"secretRef": {"name": "all"}}]}]}}}}
+      """;
+
+  private final FakeApi api;
+  @TempDir private Path folder = Path.of("");
+
+  SidecarSecretsTest() throws IOException {
+    api =
+        new FakeApi()
+            .with(
+                SECRET,
+                """
+                {"stringData": {"MONGODB_USERNAME": "keeper", "MONGODB_PASSWORD": "its", "key": "abcdefgh", "ca": "CA", "pem": "PEM"}}
+                """);
+  }
+
+  @AfterEach
+  void stop() {
+    api.close();
+  }
+
+  private MongodAccess complete(String option, MongodAccess given) throws IOException {
+    String set = SET.replace("OPTION", option);
+    api.with("GET /apis/apps/v1/namespaces/shop/statefulsets/db", set);
+    try (Kube kube = Kube.open(api.kubeconfig(folder))) {
+      return new SidecarSecrets(kube).complete(MongoSet.of(Json.parse(set)).orElseThrow(), given);
+    }
+  }
+
+  @Test
+  void aCallerWithoutVariablesGetsLoginAndCaInPrivateFiles() throws IOException {
+    MongodAccess access = complete(ANY_CLIENT, MongodAccess.OPEN);
+
+    assertThat(access.credentials()).contains(Credentials.of("keeper", "its"));
+    assertThat(access.tls().flatMap(TlsSettings::ca).orElseThrow()).hasContent("CA");
+    assertThat(access.tls().flatMap(TlsSettings::certificate)).isEmpty();
+    assertThat(Files.getPosixFilePermissions(access.keyFile().orElseThrow()))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+  }
+
+  @Test
+  void theMembersCertificateIsTakenIfClientsNeedOneUnlessItIsALogin() throws IOException {
+    assertThat(
+            complete("--quiet", MongodAccess.OPEN)
+                .tls()
+                .flatMap(TlsSettings::certificate)
+                .orElseThrow())
+        .hasContent("PEM");
+    assertThat(complete("--clusterAuthMode=x509", MongodAccess.OPEN).tls()).isEmpty();
+  }
+
+  @Test
+  void withVariablesForEverythingNothingIsRead() throws IOException {
+    MongodAccess own =
+        Access.of(
+            new Environment(
+                Map.of(
+                    "MONGODB_USERNAME",
+                    "ann",
+                    "MONGODB_PASSWORD",
+                    "hers",
+                    "MONGO_SSL_ENABLED",
+                    "true")));
+
+    assertThat(complete(ANY_CLIENT, own)).isEqualTo(own);
+    assertThat(api.requests()).isEmpty();
+  }
+
+  @Test
+  void aCallerWhoMayNotReadTheSecretGoesOnWithoutIt() throws IOException {
+    api.forbidding(SECRET, "ann cannot get secrets");
+
+    assertThat(complete(ANY_CLIENT, MongodAccess.OPEN)).isEqualTo(MongodAccess.OPEN);
+  }
+}
