@@ -10,6 +10,7 @@ import io.setkeeper.server.ClientUri;
 import io.setkeeper.server.SandboxPlace;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +38,19 @@ final class UriVerb implements Callable<Integer> {
               + " always so.")
   private boolean internal;
 
+  @Option(
+      names = "--external",
+      description =
+          "Uses the members' addresses for clients outside the cluster, and checks from this"
+              + " machine that each leads to its member. The exit code is 1 if one does not.")
+  private boolean external;
+
+  @Option(
+      names = "--horizon",
+      paramLabel = "NAME",
+      description = "The same as --external, for one of several horizons.")
+  private Optional<String> horizon = Optional.empty();
+
   @Mixin private DatabaseOption database = new DatabaseOption();
 
   @Option(
@@ -49,12 +63,25 @@ final class UriVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    streams.println(option.reading(ClusterRights.TO_NAME_MEMBERS, this::uri));
+    if (external || horizon.isPresent()) {
+      if (internal) {
+        throw new Refusal(
+            "--internal can't be combined with --external or --horizon", "Give one of them");
+      }
+      return option.reading(ClusterRights.TO_READ, this::printExternal);
+    }
+    streams.println(
+        option.reading(ClusterRights.TO_NAME_MEMBERS, opened -> uri(opened, members(opened))));
     return ExitCode.OK;
   }
 
-  private String uri(SetOption.Opened opened) {
-    String members = members(opened);
+  private int printExternal(SetOption.Opened opened) {
+    ExternalUri outside = ExternalUri.read(opened, horizon);
+    streams.println(uri(opened, outside.text()));
+    return outside.check(streams.err()) ? ExitCode.OK : ExitCode.NOT_HEALTHY;
+  }
+
+  private String uri(SetOption.Opened opened, String members) {
     String uri = database.name().map(name -> ClientUri.withDatabase(members, name)).orElse(members);
     return login ? ClientLogin.addTo(uri, opened) : uri;
   }

@@ -38,7 +38,9 @@ class ExternalIT {
   void aDriverOutsideFollowsAScaleUpAndAFailover() throws Exception {
     try (TestSet set = twoMembers("external");
         NodePorts _ = new NodePorts(set.target().node().orElseThrow(), folder, PORT, 3)) {
-      Cli setkeeper = Setkeeper.of(set);
+      Cli setkeeper =
+          Setkeeper.of(set)
+              .with(Map.of("MONGODB_USERNAME", Secured.USER, "MONGODB_PASSWORD", Secured.PASSWORD));
       open(set);
       set.awaitWhole(2, 2);
       String uri =
