@@ -42,6 +42,7 @@ final class ClusterRights {
           + "; for a new certificate also create on secrets, or get and create on"
           + " certificates.cert-manager.io and issuers.cert-manager.io";
 
+  static final String TO_SWITCH_LOGIN = "get and create on secrets, " + TO_UPGRADE;
   static final String TO_ROTATE = "get and patch on secrets, " + TO_UPGRADE;
 
   static final String TO_RESIZE =

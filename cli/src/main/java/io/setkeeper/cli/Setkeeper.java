@@ -26,6 +26,7 @@ final class Setkeeper {
           UpgradeVerb.class,
           ResizeVerb.class,
           ReplaceVerb.class,
+          AuthVerb.class,
           TlsVerb.class,
           RotateVerb.class,
           DeleteVerb.class,

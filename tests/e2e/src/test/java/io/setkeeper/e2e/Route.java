@@ -1,5 +1,6 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.testkit.CounterMain;
 import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -83,8 +84,23 @@ record Route(String uri, List<String> launcher, List<String> options, Optional<P
 
   /** Starts a client that writes on this route, and waits until it writes. */
   Writer startWriter(String collection) {
+    return start(Writer.command(options, uri, collection, Duration.ofMillis(100)));
+  }
+
+  /** The same for a client that notices a write that is applied twice. */
+  Writer startCounters(String collection) {
+    return start(
+        Writer.command(CounterMain.class, options, uri, collection, Duration.ofMillis(10)));
+  }
+
+  /** Returns the same with a login, {@code USER:PASSWORD}. */
+  Route as(String login) {
+    return new Route(uri.replace("://", "://" + login + "@"), launcher, options, proxies);
+  }
+
+  private Writer start(List<String> client) {
     List<String> command = new ArrayList<>(launcher);
-    command.addAll(Writer.command(options, uri, collection, Duration.ofMillis(100)));
+    command.addAll(client);
     return Writer.start(
         new ProcessBuilder(command), TestSet.TIMEOUT, () -> proxies.ifPresent(Process::destroy));
   }

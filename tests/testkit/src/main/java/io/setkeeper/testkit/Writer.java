@@ -71,6 +71,12 @@ public final class Writer implements AutoCloseable {
   /** The command line of {@link WriterMain}. The test's class path must have MongoDB's driver. */
   public static List<String> command(
       List<String> jvmOptions, String uri, String collection, Duration pause) {
+    return command(WriterMain.class, jvmOptions, uri, collection, pause);
+  }
+
+  /** The same for another program, such as {@link CounterMain}. */
+  public static List<String> command(
+      Class<?> program, List<String> jvmOptions, String uri, String collection, Duration pause) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmOptions);
@@ -85,7 +91,7 @@ public final class Writer implements AutoCloseable {
             // A replaced pod has another IP.
             "-Dsun.net.inetaddr.ttl=1",
             "-Dsun.net.inetaddr.negative.ttl=0",
-            WriterMain.class.getName(),
+            program.getName(),
             uri,
             collection,
             Long.toString(pause.toMillis())));

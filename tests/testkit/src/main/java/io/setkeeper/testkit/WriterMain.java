@@ -64,7 +64,7 @@ public final class WriterMain {
     return true;
   }
 
-  private static MongoClient client(String uri) {
+  static MongoClient client(String uri) {
     return MongoClients.create(
         MongoClientSettings.builder()
             .applyConnectionString(new ConnectionString(uri))
@@ -74,7 +74,7 @@ public final class WriterMain {
             .build());
   }
 
-  private static void awaitEndOfInput() {
+  static void awaitEndOfInput() {
     try {
       while (System.in.read() >= 0) {
         // The content does not matter.

@@ -1,0 +1,33 @@
+package io.setkeeper.cli;
+
+import io.setkeeper.operations.login.LoginRequest;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code setkeeper auth off}. */
+@Command(
+    name = "off",
+    description = {
+      "Returns to a set without login, from each step of \"on\". The users and the Secret stay.",
+      ClusterRights.WHICH_CLUSTER
+    },
+    mixinStandardHelpOptions = true)
+final class AuthOffVerb implements Callable<Integer> {
+  @Mixin private AuthOptions options = new AuthOptions();
+
+  @Option(
+      names = "--for-clients",
+      description = "Takes back only --require: clients need no login, and members keep their key.")
+  private boolean forClients;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return options.run(
+        forClients ? LoginRequest.Change.OFF_FOR_CLIENTS : LoginRequest.Change.OFF,
+        Optional.empty(),
+        false);
+  }
+}

@@ -1,0 +1,51 @@
+package io.setkeeper.cli;
+
+import io.setkeeper.operations.login.LoginRequest;
+import io.setkeeper.remote.Refusal;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code setkeeper auth on}. */
+@Command(
+    name = "on",
+    description = {
+      "Members and sidecars log in, and clients may. With --require, clients must.",
+      ClusterRights.WHICH_CLUSTER
+    },
+    mixinStandardHelpOptions = true)
+final class AuthOnVerb implements Callable<Integer> {
+  @Mixin private AuthOptions options = new AuthOptions();
+
+  @Option(
+      names = "--secret",
+      paramLabel = "NAME",
+      description =
+          "A Secret with the sidecars' username and password, and the members' key. By default the"
+              + " command creates STATEFULSET-auth.")
+  private Optional<String> secret = Optional.empty();
+
+  @Option(names = "--require", description = "Clients must log in, and their roles are checked.")
+  private boolean require;
+
+  @Option(
+      names = "--shut-out",
+      description = "With --require: also if clients are connected without a login.")
+  private boolean shutOut;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (shutOut && !require) {
+      throw new Refusal("--shut-out needs --require", "Add --require, or omit --shut-out");
+    }
+    if (secret.filter(name -> !name.matches("[a-z0-9]([a-z0-9.-]*[a-z0-9])?")).isPresent()) {
+      throw new Refusal(
+          "--secret: '%s' is not the name of a Secret".formatted(secret.get()),
+          "Give only its name, such as mongo-auth");
+    }
+    return options.run(
+        require ? LoginRequest.Change.REQUIRE : LoginRequest.Change.ON, secret, shutOut);
+  }
+}

@@ -1,0 +1,26 @@
+package io.setkeeper.cli;
+
+import io.setkeeper.operations.login.LoginRequest;
+import io.setkeeper.operations.login.LoginSwitch;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that {@code auth on} and {@code auth off} share. */
+final class AuthOptions {
+  @Mixin private StepOptions steps = new StepOptions();
+
+  @Option(
+      names = "--accept-double-writes",
+      description =
+          "Goes on even if a write that is under way at the hand-over can be applied twice, as"
+              + " before MongoDB 8.0.")
+  private boolean acceptsDoubles;
+
+  /** Runs the operation, and returns the exit code. */
+  int run(LoginRequest.Change change, Optional<String> secret, boolean shutOut)
+      throws InterruptedException {
+    LoginRequest request = new LoginRequest(change, secret, shutOut, acceptsDoubles);
+    return steps.run(ClusterRights.TO_SWITCH_LOGIN, target -> LoginSwitch.of(target, request));
+  }
+}

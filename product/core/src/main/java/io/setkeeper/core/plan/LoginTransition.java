@@ -1,0 +1,92 @@
+package io.setkeeper.core.plan;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The plan that switches the login on or off in a running set. Pods of two templates run side by
+ * side, and each mongod must accept each other mongod and each sidecar:
+ *
+ * <pre>
+ *                mongod accepts          mongod logs in          sidecar logs in
+ *   OFF          no login, a user        never                   never
+ *   TRANSITION   no login, a user, key   by key, or not at all   as its user
+ *   REQUIRED               a user, key   by key                  as its user
+ * </pre>
+ *
+ * <p>Only neighbours in this table accept each other, so no mode is left out, in either direction.
+ * A mongod without a key file refuses the key and an unknown user. So the user exists before the
+ * first sidecar logs in. Its password is in the Secret before that, so it can't be lost.
+ *
+ * @param template the mode of the StatefulSet's template
+ * @param pods the modes of its pods
+ * @param lacksSecret whether the Secret is still to be created
+ * @param lacksUser whether the primary is not known to have the sidecars' user
+ */
+public record LoginTransition(
+    LoginMode target,
+    LoginMode template,
+    List<LoginMode> pods,
+    boolean lacksSecret,
+    boolean lacksUser) {
+  /** The steps that are left from the present template. */
+  public List<LoginStep> steps() {
+    List<LoginStep> steps = new ArrayList<>();
+    if (isRising() && lacksSecret) {
+      steps.add(new LoginStep.CreateSecret());
+    }
+    if (isRising() && lacksUser) {
+      steps.add(new LoginStep.CreateUser());
+    }
+    modes().forEach(mode -> steps.add(new LoginStep.ReplacePods(mode)));
+    return List.copyOf(steps);
+  }
+
+  /** The modes of the templates that lead to the target. */
+  public List<LoginMode> modes() {
+    if (template == target) {
+      return List.of();
+    }
+    return template.mixesWith(target) ? List.of(target) : List.of(LoginMode.TRANSITION, target);
+  }
+
+  /** Whether the target asks for more than the template does. */
+  public boolean isRising() {
+    return target.compareTo(template) > 0;
+  }
+
+  /** Decides what to do next. */
+  public Next<LoginStep> next(SetState set, List<LoginStep> left) {
+    return correction(set)
+        .<Next<LoginStep>>map(mode -> new Next.Do<>(new LoginStep.ReplacePods(mode)))
+        .or(() -> Next.<LoginStep>replacing(set, StuckPod::isGivenUp))
+        .orElseGet(() -> Next.of(set, left));
+  }
+
+  /**
+   * Another template for a replacement of pods that is under way. It adds no mixture that fails:
+   *
+   * <ul>
+   *   <li>A step is taken back in its middle, to the mode of the pods that are left.
+   *   <li>An outdated manifest has taken the key from a set that requires it, so the first new pod
+   *       can't join. The transition mixes with every mode.
+   * </ul>
+   */
+  private Optional<LoginMode> correction(SetState set) {
+    if (set.rollOut().isEmpty() || target == template) {
+      return Optional.empty();
+    }
+    if (isRising()) {
+      boolean hasLostKey =
+          template == LoginMode.OFF && pods.contains(LoginMode.REQUIRED) && !lacksSecret;
+      return Optional.of(LoginMode.TRANSITION).filter(_ -> hasLostKey);
+    }
+    return pods.stream()
+        .filter(mode -> mode.compareTo(template) < 0)
+        .min(Comparator.naturalOrder())
+        .map(lowest -> Collections.max(List.of(lowest, target)));
+  }
+}

@@ -1,0 +1,105 @@
+package io.setkeeper.operations.login;
+
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.LoginTransition;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.manifests.rule.SidecarCredentials;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.operations.ShellClients;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What the objects and the config must be like before the first of the steps that are left. Pure.
+ */
+record LoginChecks(
+    ObservedSet set, PodTemplate template, LoginTransition plan, LoginRequest request) {
+  /** A login, or a command that needs none. */
+  private static final Pattern SHELL_THAT_WORKS =
+      Pattern.compile(
+          "\\s(-u|--username|--authenticationMechanism)|://[^/\\s]+@|\\.auth\\(|(?i)\\b(ping|hello|ismaster)\\b");
+
+  /**
+   * Checks that the operation can read the present mode, and write the others.
+   *
+   * @throws BlockedException if not
+   */
+  static void requirePossible(ObservedSet set, PodTemplate template, LoginMode target) {
+    if (set.status().mongodb().standIn() && target != LoginMode.OFF) {
+      throw new BlockedException(LoginReason.STAND_IN.with());
+    }
+    boolean isPossible =
+        template.member().filter(it -> it.showsAllOptions()).isPresent()
+            && (LoginPatch.modeOf(template) == target || LoginPatch.canEdit(template, target));
+    if (!isPossible) {
+      throw new BlockedException(LoginReason.OPTIONS_ELSEWHERE.with());
+    }
+  }
+
+  List<StepReason> obstacles() {
+    List<StepReason> found = new ArrayList<>(RollOutChecks.obstacles(set, template));
+    if (template.member().orElseThrow().has("--shardsvr", "--configsvr")
+        || set.versions().filter(Compatibility::sharded).isPresent()) {
+      found.add(LoginReason.SHARDED.with());
+    }
+    set.status().members().stream()
+        .filter(member -> member.pod().isEmpty())
+        .forEach(member -> found.add(LoginReason.MEMBER_WITHOUT_POD.with(member.host())));
+    if (plan.isRising()) {
+      found.addAll(toSwitchOn());
+    } else if (set.hasHorizons()) {
+      found.add(LoginReason.REACHED_FROM_OUTSIDE.with());
+    }
+    doubles()
+        .filter(_ -> !request.acceptsDoubles())
+        .ifPresent(it -> found.add(LoginReason.DOUBLES_NOT_ACCEPTED.with(it)));
+    return found;
+  }
+
+  /** What a person should know, although it blocks nothing. */
+  List<StepReason> notes() {
+    List<StepReason> found = new ArrayList<>();
+    if (changesSessions()) {
+      if (doubles().isEmpty()) {
+        found.add(LoginReason.WRITES_DRAINED.with());
+      }
+      doubles().filter(_ -> request.acceptsDoubles()).ifPresent(found::add);
+      found.add(LoginReason.SECONDARY_READS.with());
+      if (plan.isRising()) {
+        found.add(LoginReason.ROLES_COUNT.with());
+      }
+    }
+    return found;
+  }
+
+  private List<StepReason> toSwitchOn() {
+    List<StepReason> found = new ArrayList<>();
+    if (plan.template() == LoginMode.OFF) {
+      LoginFiles.takenNames(template).forEach(name -> found.add(LoginReason.NAME_TAKEN.with(name)));
+    } else {
+      LoginFiles.clients(template).stream()
+          .filter(client -> !SidecarCredentials.hasLogin(client))
+          .forEach(client -> found.add(LoginReason.CONTAINER_WITHOUT_LOGIN.with(client.name())));
+    }
+    if (plan.target() == LoginMode.REQUIRED && !request.shutOut()) {
+      found.addAll(ShellClients.without(SHELL_THAT_WORKS, template, LoginReason.ANONYMOUS_SHELL));
+    }
+    return found;
+  }
+
+  private boolean changesSessions() {
+    return !plan.template().sharesSessionsWith(plan.target());
+  }
+
+  private Optional<StepReason> doubles() {
+    return changesSessions()
+        ? HandOverRisk.of(set, template).map(LoginReason.DOUBLES::with)
+        : Optional.empty();
+  }
+}

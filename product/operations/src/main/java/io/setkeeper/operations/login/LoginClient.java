@@ -1,0 +1,152 @@
+package io.setkeeper.operations.login;
+
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.ClientConnection;
+import io.setkeeper.mongodb.Credentials;
+import io.setkeeper.mongodb.Logins;
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.SetClient;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.SetLogin;
+import io.setkeeper.status.problem.LoginProblem;
+import io.setkeeper.status.problem.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The client of members that change their login mode. It logs in only while a pod, or the template,
+ * requires that. All members have the key then. Used by one thread.
+ */
+final class LoginClient implements LoginMembers {
+  private final OperationTarget target;
+  private final MongodAccess given;
+  private MongodAccess access;
+  private SetClient client;
+
+  LoginClient(OperationTarget target) {
+    this.target = target;
+    this.given = target.access();
+    this.access = accessNow();
+    this.client = target.openAsUser(access);
+  }
+
+  /** Reads the template, and then the pods. */
+  static List<PodTemplate> templateAndPods(OperationTarget target) {
+    PodTemplate template = target.template();
+    return Stream.concat(
+            Stream.of(template),
+            target.set().pods(target.kube()).stream()
+                .map(pod -> new PodTemplate(pod.path("spec"), template.configMaps())))
+        .toList();
+  }
+
+  private MongodAccess accessNow() {
+    return templateAndPods(target).stream()
+        .filter(pod -> LoginPatch.modeOf(pod) == LoginMode.REQUIRED)
+        .findFirst()
+        .map(this::accessTo)
+        .orElseGet(() -> new MongodAccess(Optional.empty(), given.tls()));
+  }
+
+  private SetLogin logins(PodTemplate pod) {
+    return SetLogin.of(
+        pod, (kind, name) -> target.kube().find(Ref.to(kind, target.set().namespace(), name)));
+  }
+
+  @Override
+  public Optional<Credentials> sidecarUser(PodTemplate template) {
+    return logins(template).user().filter(Credentials::canBeCreated);
+  }
+
+  private MongodAccess accessTo(PodTemplate pod) {
+    SetLogin own = logins(pod);
+    return new MongodAccess(own.key().or(given::credentials).or(own::user), given.tls());
+  }
+
+  @Override
+  public ObservedSet read() {
+    MongodAccess wanted = accessNow();
+    if (!wanted.equals(access)) {
+      client.close();
+      client = target.openAsUser(wanted);
+      access = wanted;
+    }
+    ObservedSet seen = client.read();
+    // A pod may have begun to require the login during the read.
+    Problem login = LoginProblem.of(target.set());
+    if (seen.status().problems().contains(login) && accessNow().equals(access)) {
+      throw new BlockedException(
+          OperationReason.NO_ACCESS.with(login.object() + ": " + login.cause(), login.remedy()));
+    }
+    return seen;
+  }
+
+  @Override
+  public PodTemplate template(ObservedSet seen) {
+    return client.template(seen);
+  }
+
+  @Override
+  public List<StepReason> warnings(ObservedSet seen) {
+    return client.warnings(seen);
+  }
+
+  @Override
+  public Optional<Map<String, List<String>>> roles(ObservedSet seen) {
+    return askPrimary(client, seen, Logins::roles);
+  }
+
+  @Override
+  public Optional<Boolean> accepts(ObservedSet seen, Credentials login) {
+    try (SetClient asUser = target.openAsUser(new MongodAccess(Optional.of(login), given.tls()))) {
+      return askPrimary(asUser, seen, Logins::isAccepted);
+    }
+  }
+
+  @Override
+  public Optional<List<ClientConnection>> connections(ObservedSet seen) {
+    List<ClientConnection> all = new ArrayList<>();
+    for (Pod pod : seen.snapshot().pods()) {
+      Optional<List<ClientConnection>> found = ask(client, pod, Logins::connections);
+      if (found.isEmpty()) {
+        return Optional.empty();
+      }
+      all.addAll(found.get());
+    }
+    return Optional.of(all);
+  }
+
+  @Override
+  public Optional<Outcome> createUser(ObservedSet seen, Credentials user) {
+    return askPrimary(client, seen, logins -> Optional.of(logins.createRoot(user)));
+  }
+
+  private static <T> Optional<T> askPrimary(
+      SetClient client, ObservedSet seen, Function<Logins, Optional<T>> request) {
+    return seen.primary()
+        .flatMap(_ -> seen.snapshot().selfPod())
+        .flatMap(pod -> ask(client, pod, request));
+  }
+
+  private static <T> Optional<T> ask(
+      SetClient client, Pod pod, Function<Logins, Optional<T>> request) {
+    return client.observer().send(pod, (mongods, at) -> request.apply(mongods.logins(at)));
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,240 @@
+package io.setkeeper.operations.login;
+
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.LoginStep;
+import io.setkeeper.core.plan.LoginTransition;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.ReplacementTime;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The change of a set to another login mode, as {@link LoginTransition} decides it. */
+final class LoginProcedure implements Procedure {
+  private final LoginMembers members;
+  private final StatefulSetPatches patches;
+  private final LoginSecret secret;
+  private final LoginRequest request;
+  private final LoginMode target;
+  private boolean isFirstStep = true;
+
+  /** What is read for one decision. */
+  private record State(
+      ObservedSet set,
+      PodTemplate template,
+      List<PodTemplate> pods,
+      SidecarUser user,
+      LoginTransition plan) {}
+
+  /** What the members' answers mean for the next step. */
+  private record Findings(List<StepReason> obstacles, List<StepReason> notes) {}
+
+  LoginProcedure(
+      LoginMembers members,
+      StatefulSetPatches patches,
+      LoginSecret secret,
+      LoginRequest request,
+      LoginMode target) {
+    this.members = members;
+    this.patches = patches;
+    this.secret = secret;
+    this.request = request;
+    this.target = target;
+  }
+
+  @Override
+  public ObservedSet read() {
+    return members.read();
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet set) {
+    return checks(state(set)).notes();
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    State now = state(set);
+    List<StepReason> state =
+        List.of(LoginReason.STATE.with(LoginLines.options(now.plan().template())));
+    List<Plan.Step> steps =
+        now.plan().steps().stream().map(step -> new Plan.Step(described(now, step))).toList();
+    if (steps.isEmpty()) {
+      return new Plan(
+          state, steps, List.of(), List.of(), List.of(OperationReason.NOTHING_TO_DO.with()));
+    }
+    List<StepReason> obstacles = new ArrayList<>(checks(now).obstacles());
+    List<StepReason> notes = new ArrayList<>(checks(now).notes());
+    Findings found =
+        ask(now).orElseGet(() -> new Findings(List.of(), List.of(LoginReason.NO_ANSWER.with())));
+    obstacles.addAll(found.obstacles());
+    notes.addAll(found.notes());
+    notes.addAll(members.warnings(set));
+    return new Plan(
+        state, steps, obstacles, notes, List.of(LoginReason.STEPS_BEGIN_HEALTHY.with()));
+  }
+
+  private StepReason described(State now, LoginStep step) {
+    Duration time = ReplacementTime.time(now.set().podObjects()).multipliedBy(now.set().pods());
+    return switch (step) {
+      case LoginStep.CreateSecret _ -> LoginReason.CREATE_SECRET.with(secret.name());
+      case LoginStep.CreateUser _ -> LoginReason.CREATE_USER.with(now.user().name());
+      case LoginStep.ReplacePods(LoginMode mode) ->
+          LoginReason.REPLACE_PODS.with(LoginLines.options(mode), time, LoginLines.meaning(mode));
+    };
+  }
+
+  /** A new call gives a pod that has failed another try: the user may have fixed the Secret. */
+  @Override
+  public StepResult step(ObservedSet set) {
+    State now = state(set);
+    Next<LoginStep> next = now.plan().next(set.forPlan(), now.plan().steps());
+    if (isFirstStep && next instanceof Next.Halt<LoginStep>) {
+      next = Next.<LoginStep>retrying(set.forPlan()).orElse(next);
+    }
+    isFirstStep = false;
+    return carryOut(
+        next,
+        set,
+        patches,
+        step -> checkAndApply(now, step),
+        () -> LoginLines.summary(set, now.template()));
+  }
+
+  /** A step that is under way was checked when it began, and its way back needs no check. */
+  private StepResult checkAndApply(State now, LoginStep step) {
+    if (now.set().forPlan().rollOut().isPresent()) {
+      return apply(now, step, List.of());
+    }
+    Optional<Findings> found = ask(now);
+    List<StepReason> obstacles = new ArrayList<>(checks(now).obstacles());
+    found.map(Findings::obstacles).ifPresent(obstacles::addAll);
+    if (!obstacles.isEmpty()) {
+      return StepResult.Blocked.before(obstacles, LoginReason.CANT_BEGIN::with);
+    }
+    if (found.isEmpty()) {
+      return new StepResult.Waiting(LoginReason.NO_ANSWER.with());
+    }
+    return apply(
+        now,
+        step,
+        Stream.concat(found.get().notes().stream(), members.warnings(now.set()).stream()).toList());
+  }
+
+  private StepResult apply(State now, LoginStep step, List<StepReason> notes) {
+    return switch (step) {
+      case LoginStep.CreateSecret _ -> {
+        secret.create();
+        yield new StepResult.Applied(LoginReason.SECRET_CREATED.with(secret.name()));
+      }
+      case LoginStep.CreateUser _ -> createUser(now);
+      case LoginStep.ReplacePods(LoginMode mode) -> {
+        KeyDelivery delivery =
+            KeyDelivery.of(now.pods().stream().findFirst().orElse(now.template()));
+        patches.replacePods(
+            now.set(),
+            LoginPatch.of(now.template(), mode, new LoginFiles(secret.name(), delivery)),
+            Map.of());
+        yield new StepResult.Applied(LoginReason.REPLACING.with(LoginLines.options(mode)), notes);
+      }
+    };
+  }
+
+  private StepResult createUser(State now) {
+    String name = now.user().name();
+    return switch (members
+        .createUser(now.set(), now.user().login().orElseThrow())
+        .orElse(new Outcome.Unknown(""))) {
+      case Outcome.Done _ -> new StepResult.Applied(LoginReason.USER_CREATED.with(name));
+      case Outcome.Refused(String why) ->
+          StepResult.Blocked.refused(LoginReason.USER_REFUSED.with(name, why));
+      case Outcome.Stale _, Outcome.Unknown _ ->
+          new StepResult.Waiting(LoginReason.NO_ANSWER.with());
+    };
+  }
+
+  /** Asks the members about the sidecars' user and the clients; empty if one does not answer. */
+  private Optional<Findings> ask(State now) {
+    Optional<List<StepReason>> ofUser =
+        now.user().obstacles(login -> members.accepts(now.set(), login));
+    if (target != LoginMode.REQUIRED || ofUser.filter(List::isEmpty).isEmpty()) {
+      return ofUser.map(obstacles -> new Findings(obstacles, List.of()));
+    }
+    return members
+        .connections(now.set())
+        .map(all -> findings(new ConnectedClients(all, now.user().users().orElseThrow())));
+  }
+
+  private Findings findings(ConnectedClients clients) {
+    List<StepReason> notes = new ArrayList<>(clients.rights().stream().toList());
+    if (request.shutOut()) {
+      notes.addAll(clients.obstacles());
+      return new Findings(List.of(), notes);
+    }
+    return new Findings(
+        clients.obstacles().stream().map(LoginReason.WOULD_SHUT_OUT::with).toList(), notes);
+  }
+
+  private State state(ObservedSet set) {
+    PodTemplate template = members.template(set);
+    LoginMode mode = LoginPatch.modeOf(template);
+    LoginChecks.requirePossible(set, template, target);
+    List<PodTemplate> pods =
+        set.podObjects().stream()
+            .map(pod -> new PodTemplate(pod.path("spec"), template.configMaps()))
+            .toList();
+    SidecarUser user = SidecarUser.NONE;
+    if (target.compareTo(mode) > 0) {
+      boolean isNew = mode == LoginMode.OFF;
+      user =
+          new SidecarUser(
+              isNew ? secret.read() : members.sidecarUser(template), isNew, members.roles(set));
+    }
+    List<LoginMode> modes = pods.stream().map(LoginPatch::modeOf).toList();
+    return new State(
+        set,
+        template,
+        pods,
+        user,
+        new LoginTransition(target, mode, modes, user.lacksSecret(), user.isMissing()));
+  }
+
+  private LoginChecks checks(State now) {
+    return new LoginChecks(now.set(), now.template(), now.plan(), request);
+  }
+
+  @Override
+  public int progress(ObservedSet set) {
+    return -LoginPatch.modeOf(members.template(set)).distance(target);
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet set) {
+    return List.of(
+        switch (request.change()) {
+          case ON, REQUIRE ->
+              LoginReason.RUN_AGAIN_OR_RETURN.with(
+                  LoginPatch.modeOf(members.template(set)) == LoginMode.REQUIRED
+                      ? "off --for-clients"
+                      : "off");
+          case OFF, OFF_FOR_CLIENTS -> OperationReason.RUN_AGAIN.with();
+        });
+  }
+
+  @Override
+  public void close() {
+    members.close();
+  }
+}
