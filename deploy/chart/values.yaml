@@ -1,5 +1,5 @@
 # Each value is described here and validated by values.schema.json. The defaults render the same objects as
-# deploy/manifests, under the name of the release.
+# deploy/manifests, under the name of the release. values-production.yaml has the values for a new, secure set.
 
 # For a parent chart that names it as the `condition` of this dependency.
 enabled: true
@@ -77,13 +77,29 @@ storage:
 auth:
   # The name of a Secret with the keys `username`, `password` and `key`. The first two are the sidecars' user, which
   # they create with the role root in a set without users. `key` is the key file of the mongods. Empty: no
-  # authentication.
+  # authentication, unless `generate` is set.
   secret: ""
+  # Whether the chart makes that Secret, as RELEASE-auth, if `secret` is empty.
+  generate: false
+  # "required", or "transition" (--transitionToAuth): clients may log in, and need not. A running set gets and loses its login
+  # through the transition. `setkeeper auth` takes the steps by itself.
+  mode: required
 
 tls:
   # The name of a Secret with two files: a certificate together with its key, and the certificate of the CA. All members
-  # use the same certificate, so it must cover all their names: *.RELEASE.NAMESPACE.svc.cluster.local. Empty: no TLS.
+  # use the same certificate, so it must cover all their names: *.RELEASE.NAMESPACE.svc.cluster.local. Empty: no TLS,
+  # unless one of the next four values makes the Secret RELEASE-tls.
   secret: ""
+  # Whether the chart makes a CA and a certificate, if no other value names a source. `setkeeper rotate certificates` renews them.
+  generate: false
+  # cert-manager makes and renews the certificate: with a new CA, or with the Issuer or ClusterIssuer of this name.
+  certManager: false
+  issuer: ""
+  clusterIssuer: ""
+  # Further DNS names in such a certificate. With `generate`, they count only when the Secret is made.
+  extraNames: []
+  # Whether clients need no certificate of their own. Empty: false with `secret`, and true otherwise.
+  clientsWithoutCertificates:
   # The keys in that Secret. The defaults are those of cert-manager with `additionalOutputFormats: [{type:
   # CombinedPEM}]`.
   certificate: tls-combined.pem
@@ -92,6 +108,31 @@ tls:
   # complete: allowTLS (nobody uses TLS yet), preferTLS (members and sidecars do, clients may), requireTLS (clients
   # must). The way back has the same steps. `setkeeper tls` takes them by itself (docs/day-two.md).
   mode: requireTLS
+
+# The users of applications. KEY gets the Secret RELEASE-KEY with a generated password, and the Secret RELEASE-KEY-connection for
+# the application. `name` is the user's name, if that is not KEY. `secret` names a Secret of your own instead. false removes a key.
+#   app: {database: shop, roles: [readWrite, read@reports]}
+#   billing: {secret: billing-user}
+users: {}
+
+# Custom roles, in the same way. They may inherit `roles`.
+#   auditor: {database: shop, privileges: [{resource: {db: shop, collection: orders}, actions: [find]}]}
+roles: {}
+
+# What happens to generated keys and passwords where the chart can't read the cluster, as under `helm template` and Argo CD:
+# "refuse", "generate" (other ones each time), or "omit". See docs/deploy.md#generated-secrets.
+withoutCluster: refuse
+
+external:
+  # The members' addresses for clients outside the cluster, such as mongo-{ordinal}.db.example.org:27017 or
+  # db.example.org:{30000+ordinal}. Each pod gets a Service POD-external. It needs TLS and a login. "none" closes the set again.
+  pattern: ""
+  # LoadBalancer, NodePort, or ClusterIP for a gateway that passes TLS through. Empty: the type that fits the pattern.
+  serviceType: ""
+  # Annotations of these Services. {ordinal} stands for the pod's.
+  annotations: {}
+  # The CIDRs that may connect to the load balancers. Empty: all.
+  sourceRanges: []
 
 backup:
   # The name of a Secret with restic's variables: RESTIC_REPOSITORY, RESTIC_PASSWORD, and the credentials of the storage, such

@@ -15,7 +15,7 @@ works once, also with --reuse-values.
 {{- $token := printf "%s/%v" (.Live.set.metadata.uid | default $name | trunc 8) (.Live.set.metadata.generation | default 1) -}}
 {{- $risks := "" -}}
 {{- if ne (.Values.confirm | default "") $token -}}
-{{- range list "Replicas" "Image" "Tls" "Login" }}{{ $risks = print $risks (include (print "setkeeper.check" .) $) }}{{ end -}}
+{{- range list "Replicas" "Image" "Tls" "Issuer" "Login" "Users" "External" }}{{ $risks = print $risks (include (print "setkeeper.check" .) $) }}{{ end -}}
 {{- end -}}
 {{- with print $risks (include "setkeeper.checkStorage" .) | trim -}}
 {{- $message := printf "the values don't fit the StatefulSet %s/%s, so nothing was changed.\n" $.Release.Namespace $name -}}
@@ -82,13 +82,17 @@ mongod runs {{ $live }}, and the values say {{ $wanted }}{{ if $isOlder }}, whic
 {{- if or $isStale $skips -}}
 {{- $values := list -}}
 {{- range $field := list "secret" "mode" "certificate" "ca" -}}
-{{- if and $live.secret (ne (get $live $field) (get $.Values.tls $field | toString)) -}}
+{{- if and $live.secret (ne (get $live $field) (get $wanted $field | default (get $.Values.tls $field) | toString)) -}}
 {{- $values = append $values (printf "tls.%s=%s" $field (get $live $field)) -}}
 {{- end -}}
 {{- end -}}
 {{- if not $live.secret }}{{ $values = list `tls.secret=""` }}{{ end -}}
-{{- $hasOption := has "--tlsAllowConnectionsWithoutCertificates" (.Values.mongod.args | default list) -}}
-{{- if ne $hasOption ($live.anyClient | default false) -}}
+{{- $hasOption := not (empty (include "setkeeper.anyClient" .)) -}}
+{{- if and (not $live.secret) (include "setkeeper.certificateSource" .) -}}
+{{- $values = list "tls.generate=false" "and no value for cert-manager" -}}
+{{- else if and $hasOption (not $live.anyClient) (not (has "--tlsAllowConnectionsWithoutCertificates" (.Values.mongod.args | default list))) -}}
+{{- $values = append $values "tls.clientsWithoutCertificates=false" -}}
+{{- else if ne $hasOption ($live.anyClient | default false) -}}
 {{- $values = append $values (printf "mongod.args %s --tlsAllowConnectionsWithoutCertificates" (ternary "without" "with" $hasOption)) -}}
 {{- end -}}
 {{- if eq $live.mode $wanted.mode -}}
@@ -99,17 +103,6 @@ The mode of TLS is {{ $live.mode }}, and the values say {{ $wanted.mode }}.
 {{- end -}}
 |{{ join ", " $values }}
 {{ end -}}
-{{- end -}}
-{{- end }}
-
-{{/* Members with a key file refuse one without it, unless they run with --transitionToAuth. */}}
-{{- define "setkeeper.checkLogin" -}}
-{{- if not (or .Values.auth.secret (has "--transitionToAuth" (.Live.mongod.command | default list))) -}}
-{{- range .Live.set.spec.template.spec.volumes -}}
-{{- if and (eq .name "keeper-key") .secret -}}
-The set requires a login, and the values have none.|auth.secret={{ .secret.secretName }}
-{{ end -}}
-{{- end -}}
 {{- end -}}
 {{- end }}
 

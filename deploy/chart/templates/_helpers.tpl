@@ -40,7 +40,7 @@ older than the API server, whose version this is.
 
 {{/* The variables by which the sidecar and the backup process connect to the mongods, and the files that they name. */}}
 {{- define "setkeeper.access" -}}
-{{- with .Values.auth.secret -}}
+{{- with include "setkeeper.authSecret" . -}}
 - name: MONGODB_USERNAME
   valueFrom:
     secretKeyRef:
@@ -54,7 +54,7 @@ older than the API server, whose version this is.
 - name: SETKEEPER_KEY_FILE
   value: /etc/setkeeper/key/key
 {{- end }}
-{{- if and .Values.tls.secret (ne (include "setkeeper.tlsMode" .) "allowTLS") }}
+{{- if and (include "setkeeper.tlsSecret" .) (ne (include "setkeeper.tlsMode" .) "allowTLS") }}
 - name: MONGO_SSL_ENABLED
   value: "true"
 - name: MONGO_TLS_CA
@@ -64,12 +64,12 @@ older than the API server, whose version this is.
 {{- end }}
 {{- end }}
 {{- define "setkeeper.accessMounts" -}}
-{{- if .Values.auth.secret -}}
+{{- if include "setkeeper.authSecret" . -}}
 - name: keeper-key
   mountPath: /etc/setkeeper/key
   readOnly: true
 {{- end }}
-{{- if .Values.tls.secret }}
+{{- if include "setkeeper.tlsSecret" . }}
 - name: tls
   mountPath: /etc/setkeeper/tls
   readOnly: true

@@ -47,6 +47,7 @@ it, so that number counts as unchanged when it comes back.
 {{- if .Live.hasCluster -}}
 {{- $applied := dict "chart" .Chart.Name "image" (include "setkeeper.image" .) "tls" (include "setkeeper.wantedTls" . | fromJson) -}}
 {{- $_ := set $applied "replicas" (.Values.replicas | default .Live.applied.replicas | default (include "setkeeper.replicas" .) | int) -}}
+{{- $_ := merge $applied (include "setkeeper.appliedAccess" . | fromJson) -}}
 chart.setkeeper.io/applied-values: {{ toJson $applied | quote }}
 {{- end -}}
 {{- end }}
@@ -76,9 +77,9 @@ that runs a later one, so they have the image of deploy/manifests.
 {{/* The use of TLS that the values ask for, and the one that the StatefulSet has. Both have the same form, as JSON. */}}
 {{- define "setkeeper.wantedTls" -}}
 {{- $tls := dict "mode" "disabled" -}}
-{{- if .Values.tls.secret -}}
-{{- $tls = pick .Values.tls "secret" "certificate" "ca" | merge (dict "mode" (include "setkeeper.tlsMode" .)) -}}
-{{- $_ := set $tls "anyClient" (has "--tlsAllowConnectionsWithoutCertificates" (.Values.mongod.args | default list)) -}}
+{{- if include "setkeeper.tlsSecret" . -}}
+{{- $tls = pick .Values.tls "certificate" "ca" | merge (dict "secret" (include "setkeeper.tlsSecret" .) "mode" (include "setkeeper.tlsMode" .)) -}}
+{{- $_ := set $tls "anyClient" (not (empty (include "setkeeper.anyClient" .))) -}}
 {{- end -}}
 {{ toJson $tls }}
 {{- end }}

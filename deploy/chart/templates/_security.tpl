@@ -39,7 +39,7 @@ null leaves a default as it is.
 to root, and to the pod's fsGroup, which may always read them.
 */}}
 {{- define "setkeeper.keyCopy" -}}
-{{- if and .Values.auth.secret (or (include "setkeeper.podSecurity" .) (include "setkeeper.mongodSecurity" .)) -}}true{{- end -}}
+{{- if and (include "setkeeper.authSecret" .) (or (include "setkeeper.podSecurity" .) (include "setkeeper.mongodSecurity" .)) -}}true{{- end -}}
 {{- end }}
 
 {{/* What the init containers share. They use programs of mongod's image. */}}

@@ -58,7 +58,7 @@ resources:
     initialDelaySeconds: 300
     periodSeconds: 10
     timeoutSeconds: 5
-  {{- if or .Values.auth.secret .Values.tls.secret }}
+  {{- if or (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) }}
   volumeMounts:
   {{- include "setkeeper.accessMounts" . | trim | nindent 2 }}
   {{- end }}

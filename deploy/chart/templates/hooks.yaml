@@ -5,9 +5,10 @@
 {{- $selector := include "setkeeper.labels" . | fromYaml }}
 {{- $revision := dict "release" .Release.Name "replicas" (include "setkeeper.replicas" . | int) "image" (include "setkeeper.image" .) }}
 {{- $_ := set $revision "tlsMode" (include "setkeeper.wantedTls" . | fromJson).mode }}
-{{- $_ := set $revision "login" (not (empty .Values.auth.secret)) }}
+{{- $_ := set $revision "login" (not (empty (include "setkeeper.authSecret" .))) }}
 {{- $_ := set $revision "size" .Values.storage.size }}
 {{- $_ := set $revision "storageClass" (.Values.storage.className | default "") }}
+{{- $_ := merge $revision (include "setkeeper.appliedAccess" . | fromJson) }}
 {{- /* A rollback renders nothing, but runs the hooks of its revision. `helm test --logs` needs its pod after the end. */}}
 {{- range list
   (dict "name" "rollback" "event" "pre-rollback" "delete" "before-hook-creation,hook-succeeded" "detail" (toJson $revision))

@@ -4,7 +4,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ include "setkeeper.name" . }}
-  {{- $annotations := merge (include "setkeeper.appliedValues" . | fromYaml) ((.Values.statefulSet).annotations | default dict) }}
+  {{- $annotations := merge (include "setkeeper.appliedValues" . | fromYaml) (include "setkeeper.declarations" . | fromJson) ((.Values.statefulSet).annotations | default dict) }}
   {{- include "setkeeper.metadata" (dict "root" $ "annotations" $annotations) | nindent 2 }}
 spec:
   serviceName: {{ include "setkeeper.name" . }}
@@ -68,17 +68,23 @@ spec:
         {{- end }}
         {{- end }}
         {{- end }}
-        {{- if .Values.auth.secret }}
+        {{- if include "setkeeper.authSecret" . }}
         - "--keyFile"
         - /etc/mongod/key/key
+        {{- if and (eq (include "setkeeper.loginMode" .) "transition") (not (has "--transitionToAuth" (.Values.mongod.args | default list))) }}
+        - "--transitionToAuth"
         {{- end }}
-        {{- if .Values.tls.secret }}
+        {{- end }}
+        {{- if include "setkeeper.tlsSecret" . }}
         - "--tlsMode"
         - {{ include "setkeeper.tlsMode" . }}
         - "--tlsCertificateKeyFile"
         - {{ printf "/etc/mongod/tls/%s" .Values.tls.certificate | quote }}
         - "--tlsCAFile"
         - {{ printf "/etc/mongod/tls/%s" .Values.tls.ca | quote }}
+        {{- if and (include "setkeeper.anyClient" .) (not (has "--tlsAllowConnectionsWithoutCertificates" (.Values.mongod.args | default list))) }}
+        - "--tlsAllowConnectionsWithoutCertificates"
+        {{- end }}
         {{- end }}
         {{- if and (include "setkeeper.ipv6" .) (not (has "--ipv6" (.Values.mongod.args | default list))) }}
         - "--ipv6"
@@ -116,12 +122,12 @@ spec:
         volumeMounts:
         - name: mongo-persistent-storage
           mountPath: /data/db
-        {{- if .Values.auth.secret }}
+        {{- if include "setkeeper.authSecret" . }}
         - name: key
           mountPath: /etc/mongod/key
           readOnly: true
         {{- end }}
-        {{- if .Values.tls.secret }}
+        {{- if include "setkeeper.tlsSecret" . }}
         - name: tls
           mountPath: /etc/mongod/tls
           readOnly: true
@@ -133,9 +139,9 @@ spec:
       {{- if (.Values.backup).secret }}
       {{- include "setkeeper.backup" . | nindent 6 }}
       {{- end }}
-      {{- if or .Values.auth.secret .Values.tls.secret (.Values.backup).secret }}
+      {{- if or (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) (.Values.backup).secret }}
       volumes:
-      {{- with .Values.auth.secret }}
+      {{- with include "setkeeper.authSecret" . }}
       # mongod refuses a key file that others can read, so the sidecar has its own. 256 is 0400, and 292 is 0444.
       - name: key
         {{- if include "setkeeper.keyCopy" $ }}
@@ -157,7 +163,7 @@ spec:
           - key: key
             path: key
       {{- end }}
-      {{- with .Values.tls.secret }}
+      {{- with include "setkeeper.tlsSecret" . }}
       - name: tls
         secret:
           secretName: {{ . | quote }}

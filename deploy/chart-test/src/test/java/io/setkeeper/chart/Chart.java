@@ -62,7 +62,10 @@ final class Chart {
     return printed.substring(printed.lastIndexOf("NOTES:"));
   }
 
-  /** Copies the chart. The library prints only the notes, so these get the StatefulSet. */
+  /**
+   * Copies the chart. The library prints only the notes, so these get the StatefulSet and the
+   * generated Secrets.
+   */
   private static Path printingCopy() throws IOException {
     Path copy = Path.of("target/printing-chart");
     try (Stream<Path> files = Files.walk(FOLDER)) {
@@ -75,14 +78,16 @@ final class Chart {
     }
     Files.writeString(
         copy.resolve("templates/NOTES.txt"),
-        MANIFEST + "{{ include (print .Template.BasePath \"/statefulset.yaml\") . }}",
+        MANIFEST
+            + "{{ include (print .Template.BasePath \"/statefulset.yaml\") . }}\n"
+            + "{{ include (print .Template.BasePath \"/secrets.yaml\") . }}",
         StandardOpenOption.APPEND);
     return copy;
   }
 
   /**
    * Returns the notes of `helm upgrade` for the release of a cluster, then {@link #MANIFEST} and
-   * the StatefulSet.
+   * the objects of {@link #printingCopy}.
    */
   static String upgrade(Cluster cluster, String... values) throws IOException {
     UpgradeCommand command =

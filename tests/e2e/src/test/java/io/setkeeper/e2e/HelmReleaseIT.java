@@ -9,7 +9,6 @@ import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -33,7 +32,7 @@ class HelmReleaseIT {
     List<String> images = target.releaseImages().reversed();
     String name = program.program().getFileName().toString();
     try (TestSet set = TestSet.in(target, name, "mongo")) {
-      Release release = new Release(set, program);
+      HelmRelease release = new HelmRelease(set, program);
       release
           .chart(
               "install",
@@ -45,7 +44,7 @@ class HelmReleaseIT {
     }
   }
 
-  private static void life(Release release, String image) {
+  private static void life(HelmRelease release, String image) {
     TestSet set = release.set();
     release.kubectl("scale statefulset/mongo --replicas=4");
     TestSet.patiently("four members").until(() -> set.seen().isWhole(4));
@@ -119,29 +118,5 @@ class HelmReleaseIT {
             .withAllowVolumeExpansion(true);
     var _ = classes.resource(growing.build()).serverSideApply();
     return name;
-  }
-
-  /** The release {@code mongo} in the namespace of a set. */
-  private record Release(TestSet set, Need program) {
-    Cli helm() {
-      return new Cli(
-          () -> new ProcessBuilder(program.program().toString()),
-          List.of("--kubeconfig", set.target().kubeconfig().toString(), "-n", set.namespace()),
-          TestSet.TIMEOUT);
-    }
-
-    Run chart(String verb, String... options) {
-      String chart = set.target().checkout().resolve("deploy/chart").toString();
-      return helm()
-          .run(Stream.concat(Stream.of(verb, "mongo", chart), Stream.of(options)).toList());
-    }
-
-    Run upgrade(String values) {
-      return chart("upgrade", "--reuse-values", "--set=" + values);
-    }
-
-    void kubectl(String words) {
-      var _ = Kubectl.ok(set.target(), Map.of(), (words + " -n " + set.namespace()).split(" ", -1));
-    }
   }
 }

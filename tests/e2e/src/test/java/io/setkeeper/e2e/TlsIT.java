@@ -185,25 +185,46 @@ class TlsIT {
 
   @Test
   @Order(8)
-  void aSetGetsTlsInSpiteOfInterruptions() throws Exception {
-    writeSecret(SECRET, authority.memberPem(NAMES));
+  void aSetGetsACertificateAndTlsInSpiteOfInterruptions() throws Exception {
+    var secrets = set.client().secrets().inNamespace(set.namespace());
+    secrets.withName(SECRET).delete();
+    assertThat(setkeeper.ok("tls", "on", "--dry-run")).contains("1. Create the Secret mongo-ca");
+    assertThat(secrets.withName("mongo-ca").get()).isNull();
+    setkeeper.killAt("Created the Secret mongo-ca", "tls", "on");
 
     Story.underAWriter(
         set,
         "TLS on",
         () ->
-            assertThat(new Interruptions(set).survivedBy("tls", "on", "--secret", SECRET))
+            assertThat(new Interruptions(set).survivedBy("tls", "on"))
                 .contains("--tlsMode preferTLS", "--require"));
   }
 
   @Test
   @Order(9)
   void aRenewedCertificateIsLoadedWithoutARestart() throws Exception {
-    String[] rotate = renewal();
+    String[] rotate = {"rotate", "certificates"};
 
     withoutARestart(
         "a renewed certificate",
         () -> assertThat(setkeeper.ok(rotate)).contains("show the new certificate"));
+  }
+
+  @Test
+  @Tag("long")
+  @Order(10)
+  void aLostCaIsReplacedInTwoCalls() throws Exception {
+    set.client().secrets().inNamespace(set.namespace()).withName("mongo-ca").delete();
+    assertThat(setkeeper.run("rotate", "certificates").err()).contains("--new-ca");
+
+    Story.underAWriter(
+        set,
+        "a new CA",
+        () -> {
+          assertThat(setkeeper.ok("rotate", "certificates", "--new-ca")).contains("Give both CAs");
+          setkeeper.killAt("Wrote the new certificate", "rotate", "certificates");
+          assertThat(setkeeper.ok("rotate", "certificates")).contains("Removed the former CA");
+        });
   }
 
   private String[] renewal() throws IOException {

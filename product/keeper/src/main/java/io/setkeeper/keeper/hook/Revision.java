@@ -1,8 +1,16 @@
 package io.setkeeper.keeper.hook;
 
+import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -11,15 +19,17 @@ import tools.jackson.databind.JsonNode;
  * @param release the name of the Helm release
  * @param image mongod's image
  * @param storageClass empty for the cluster's default
+ * @param declared see {@link #declaredIn}
  */
 record Revision(
     String release,
     int replicas,
     String image,
     TlsMode tlsMode,
-    boolean login,
+    LoginMode login,
     String size,
-    String storageClass) {
+    String storageClass,
+    Set<String> declared) {
   /** Reads the JSON that the chart's hooks.yaml writes. */
   static Revision parse(String json) {
     JsonNode fields = Json.parse(json);
@@ -28,8 +38,34 @@ record Revision(
         Fields.number(fields, 0, "replicas"),
         Json.text(fields, "image"),
         TlsMode.parse(Json.text(fields, "tlsMode")).orElse(TlsMode.DISABLED),
-        Fields.flag(fields, "login"),
+        login(fields),
         Json.text(fields, "size"),
-        Json.text(fields, "storageClass"));
+        Json.text(fields, "storageClass"),
+        declaredIn(fields));
+  }
+
+  private static LoginMode login(JsonNode fields) {
+    if (!Fields.flag(fields, "login")) {
+      return LoginMode.OFF;
+    }
+    return Fields.flag(fields, "transition") ? LoginMode.TRANSITION : LoginMode.REQUIRED;
+  }
+
+  /**
+   * What clients rely on, in a revision or in the chart's applied values. Each has its name for a
+   * message.
+   */
+  static Set<String> declaredIn(JsonNode fields) {
+    Set<String> declared = new TreeSet<>();
+    new UserAnnotations(Map.of(UserAnnotations.USERS, Json.text(fields, UserAnnotations.USERS)))
+        .connections()
+        .forEach(it -> declared.add("the Secret " + it));
+    if (!List.of("", ExternalAccess.NONE).contains(Json.text(fields, Annotations.EXTERNAL))) {
+      declared.add("the Services for clients outside");
+    }
+    if (Json.has(fields, "issuer")) {
+      declared.add("the Certificate of the issuer " + Json.text(fields, "issuer", "name"));
+    }
+    return declared;
   }
 }

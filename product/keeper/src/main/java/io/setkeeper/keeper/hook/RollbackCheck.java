@@ -1,6 +1,7 @@
 package io.setkeeper.keeper.hook;
 
 import io.setkeeper.kubernetes.SetObjects;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -16,13 +17,15 @@ import tools.jackson.databind.JsonNode;
  * The reasons against a {@code helm rollback}. Pure.
  *
  * <p>A rollback writes a former manifest back, whoever has changed the set since. It must not
- * remove members, or change mongod's release, the mode of TLS or the login. But it must undo a
- * rollout that has stopped: that is what {@code helm upgrade --atomic} and Flux use it for. So a
- * setting may come back while a pod still has it. Such a pod shows that the data opens with the
- * former release, because the FCV rises only when all members run the new one. It also shows that
- * the former mode of TLS still works beside the others.
+ * remove members or what clients rely on, or change mongod's release, the mode of TLS or the login.
+ * But it must undo a rollout that has stopped: that is what {@code helm upgrade --atomic} and Flux
+ * use it for. So a setting may come back while a pod still has it. Such a pod shows that the data
+ * opens with the former release, because the FCV rises only when all members run the new one. It
+ * also shows that the former mode of TLS still works beside the others.
  */
 record RollbackCheck(SetObjects set, Revision revision) {
+  private static final String APPLIED_VALUES = "chart.setkeeper.io/applied-values";
+
   /** A sentence for each reason; empty if the rollback may go on. */
   List<String> objections() {
     List<String> objections = new ArrayList<>();
@@ -47,9 +50,20 @@ record RollbackCheck(SetObjects set, Revision revision) {
                 "It would change the mode of TLS from %s to %s."
                     .formatted(it.tlsMode(), revision.tlsMode()))
         .ifPresent(objections::add);
-    if (present.isPresent() && !isAnywhere(it -> it.demandsLogin() == revision.login())) {
-      objections.add("It would switch the login %s.".formatted(revision.login() ? "on" : "off"));
+    if (present.isPresent() && !isAnywhere(it -> it.loginMode() == revision.login())) {
+      objections.add(
+          "It would switch the login %s."
+              .formatted(
+                  switch (revision.login()) {
+                    case OFF -> "off";
+                    case TRANSITION -> "to the transition";
+                    case REQUIRED -> "on";
+                  }));
     }
+    Fields.optional(set.statefulSet().tree(), "metadata", "annotations", APPLIED_VALUES).stream()
+        .flatMap(applied -> Revision.declaredIn(Json.parse(applied)).stream())
+        .filter(it -> !revision.declared().contains(it))
+        .forEach(it -> objections.add("It would remove %s.".formatted(it)));
     set.statefulSet().claimTemplates().stream()
         .limit(1)
         .flatMap(claim -> volumes(claim).stream())

@@ -50,6 +50,7 @@ class RollbackCheckTest {
           :8.0.23    | @sha256:a | may change MongoDB's release
           requireTLS | disabled  | from requireTLS to disabled
           true       | false     | switch the login off
+          true       | true, "transition": true | switch the login to the transition
           1Ti        | 100Gi     | size of the volumes from 1Ti to 100Gi
           ssd        | disk      | class of the volumes from 'ssd' to 'disk'
           """)
@@ -81,5 +82,26 @@ class RollbackCheckTest {
             "A reason.",
             "kubectl delete secret -n shop -l owner=helm,name=orders,status=pending-rollback",
             "--no-hooks");
+  }
+
+  @Test
+  void aRollbackRemovesNoConnectionSecretAndNoRouteFromOutside() {
+    RollbackCheck check = check(Json.parse(REVISION).put("setkeeper.io/users", "ann").toString());
+    String applied =
+        Json.object()
+            .put("setkeeper.io/users", "ann,bob")
+            .put("setkeeper.io/external", "db-{ordinal}.example.org")
+            .toString();
+    check
+        .set()
+        .statefulSet()
+        .tree()
+        .withObject("/metadata/annotations")
+        .put("chart.setkeeper.io/applied-values", applied);
+
+    assertThat(check.objections())
+        .containsExactly(
+            "It would remove the Secret bob-connection.",
+            "It would remove the Services for clients outside.");
   }
 }

@@ -20,6 +20,7 @@ import io.setkeeper.testkit.FakeApi;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ final class ObedientObjects implements Members {
   private Map<String, String> readByMongod;
   private boolean isHealthy = true;
   private int handled;
+  private final Map<String, ObjectNode> others = new HashMap<>();
 
   ObedientObjects(FakeApi api, Map<String, String> texts) {
     this.api = api;
@@ -73,11 +75,23 @@ final class ObedientObjects implements Members {
     Json.with(secret, "metadata", "labels").put(name, value);
   }
 
+  void annotateSecret(String name, String value) {
+    Json.with(secret, "metadata", "annotations").put(name, value);
+  }
+
+  /** Adds another object that follows its patches. */
+  void add(String path, ObjectNode object) {
+    others.put(path, object);
+    serve();
+  }
+
   private static String base64(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private void serve() {
+    others.forEach(
+        (path, it) -> api.with("GET " + path, it.toString()).with("PATCH " + path, "{}"));
     api.with("GET " + SECRET, secret.toString()).with("PATCH " + SECRET, "{}");
   }
 
@@ -104,7 +118,10 @@ final class ObedientObjects implements Members {
         api.requests().stream().filter(request -> request.startsWith("PATCH")).toList();
     for (; handled < patches.size(); handled++) {
       ObjectNode patch = Json.parse(patches.get(handled).replaceFirst("^[^{]*", ""));
-      if (patches.get(handled).startsWith("PATCH " + Trial.SET)) {
+      ObjectNode other = others.get(patches.get(handled).split(" ", 3)[1]);
+      if (other != null) {
+        merge(other, patch);
+      } else if (patches.get(handled).startsWith("PATCH " + Trial.SET)) {
         merge(Json.with(statefulSet, "spec", "template"), Json.at(patch, "spec", "template"));
         history.add("pods");
         readByMongod = texts();

@@ -1,0 +1,59 @@
+{{/* The Secret with the sidecars' user and the key file; empty for a set without a login. */}}
+{{- define "setkeeper.authSecret" -}}
+{{- if .Values.auth.secret }}{{ .Values.auth.secret }}{{ else if .Values.auth.generate }}{{ include "setkeeper.name" . }}-auth{{ end -}}
+{{- end }}
+
+{{/* The login that the values ask for: "off", "transition" or "required". */}}
+{{- define "setkeeper.loginMode" -}}
+{{- if not (include "setkeeper.authSecret" .) }}off
+{{- else if has "--transitionToAuth" (.Values.mongod.args | default list) }}transition
+{{- else }}{{ .Values.auth.mode | default "required" }}
+{{- end -}}
+{{- end }}
+
+{{/*
+The declared users, or roles, by the names of their Secrets, as JSON. Takes the root, and "users" or "roles". Each has the entries
+of its Secret except the password, or none if the Secret is not the chart's.
+*/}}
+{{- define "setkeeper.declared" -}}
+{{- $root := first . -}}
+{{- $kind := last . -}}
+{{- $declared := dict -}}
+{{- range $key, $value := get $root.Values $kind | default dict -}}
+{{- if not (kindIs "map" $value) -}}
+{{- else if $value.secret -}}
+{{- $_ := set $declared $value.secret dict -}}
+{{- else -}}
+{{- range list "database" (eq $kind "users" | ternary "roles" "privileges") -}}
+{{- if not (hasKey $value .) }}{{ fail (printf "%s.%s has no %s. Set that, or name a Secret of your own in %[1]s.%[2]s.secret" $kind $key .) }}{{ end -}}
+{{- end -}}
+{{- $entries := dict "database" $value.database "roles" (join ", " $value.roles) -}}
+{{- if eq $kind "roles" -}}
+{{- $_ := merge $entries (dict "role" ($value.name | default $key) "privileges" (toJson $value.privileges)) -}}
+{{- $_ := set $declared (printf "%s-role-%s" (include "setkeeper.name" $root) $key) $entries -}}
+{{- else if regexMatch "^(auth|tls|ca|backup|role-.*|.*-connection)$" $key -}}
+{{- fail (printf "the Secret of users.%s would have the name of another one of this set. Choose another key, and give it name: %[1]s" $key) -}}
+{{- else -}}
+{{- $_ := set $declared (printf "%s-%s" (include "setkeeper.name" $root) $key) (set $entries "username" ($value.name | default $key)) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $declared -}}
+{{- end }}
+
+{{/* The annotations of the StatefulSet that declare users, roles and horizons, as JSON. */}}
+{{- define "setkeeper.declarations" -}}
+{{- $annotations := dict -}}
+{{- range $kind := list "users" "roles" -}}
+{{- with include "setkeeper.declared" (list $ $kind) | fromJson -}}
+{{- $_ := set $annotations (print "setkeeper.io/" $kind) (keys . | sortAlpha | join ",") -}}
+{{- end -}}
+{{- end -}}
+{{- with (.Values.external).pattern }}{{ $_ := set $annotations "setkeeper.io/external" . }}{{ end -}}
+{{- range list "users" "roles" "external" -}}
+{{- if hasKey (merge dict (($.Values.statefulSet).annotations | default dict) ($.Values.commonAnnotations | default dict)) (print "setkeeper.io/" .) -}}
+{{- fail (printf "the annotation setkeeper.io/%s needs further objects. Remove it from the values, and set the value %[1]s instead" .) -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $annotations -}}
+{{- end }}

@@ -1,0 +1,53 @@
+{{/* The issuer of cert-manager that signs the members' certificate, as JSON; an empty object without cert-manager. */}}
+{{- define "setkeeper.issuer" -}}
+{{- $issuer := dict -}}
+{{- if and .Values.tls.issuer .Values.tls.clusterIssuer -}}
+{{- fail "tls.issuer and tls.clusterIssuer name two issuers for one certificate. Remove one of them" -}}
+{{- end -}}
+{{- if .Values.tls.certManager }}{{ $issuer = dict "kind" "Issuer" "name" (print (include "setkeeper.name" .) "-ca") }}{{ end -}}
+{{- with .Values.tls.issuer }}{{ $issuer = dict "kind" "Issuer" "name" . }}{{ end -}}
+{{- with .Values.tls.clusterIssuer }}{{ $issuer = dict "kind" "ClusterIssuer" "name" . }}{{ end -}}
+{{- if and $issuer .Values.tls.secret -}}
+{{- fail "tls.secret names a certificate that exists, and the value for cert-manager asks for a new one. Remove one of them" -}}
+{{- end -}}
+{{- toJson $issuer -}}
+{{- end }}
+
+{{/* Who makes the members' certificate: "cert-manager" or "chart". Empty if the user does, or without TLS. */}}
+{{- define "setkeeper.certificateSource" -}}
+{{- if include "setkeeper.issuer" . | fromJson }}cert-manager{{ else if and .Values.tls.generate (not .Values.tls.secret) }}chart{{ end -}}
+{{- end }}
+
+{{/* The Secret with the members' certificate; empty for a set without TLS. */}}
+{{- define "setkeeper.tlsSecret" -}}
+{{- if include "setkeeper.certificateSource" . -}}
+{{- if or (ne .Values.tls.certificate "tls-combined.pem") (ne .Values.tls.ca "ca.crt") -}}
+{{- fail "tls.certificate and tls.ca name the keys in a Secret of your own. Remove them, or set tls.secret" -}}
+{{- end -}}
+{{- include "setkeeper.name" . }}-tls
+{{- else if .Values.tls.secret }}{{ .Values.tls.secret }}
+{{- end -}}
+{{- end }}
+
+{{/* "true" if clients need no certificate of their own. */}}
+{{- define "setkeeper.anyClient" -}}
+{{- $value := .Values.tls.clientsWithoutCertificates -}}
+{{- $isWanted := kindIs "bool" $value | ternary $value (include "setkeeper.certificateSource" .) -}}
+{{- if or $isWanted (has "--tlsAllowConnectionsWithoutCertificates" (.Values.mongod.args | default list)) }}true{{ end -}}
+{{- end }}
+
+{{/* The names in the members' certificate, as JSON. They are those of `setkeeper create`. */}}
+{{- define "setkeeper.certificateNames" -}}
+{{- $name := include "setkeeper.name" . -}}
+{{- $names := list -}}
+{{- range list (print "*." $name) $name (print $name "-primary") -}}
+{{- $qualified := print . "." $.Release.Namespace -}}
+{{- $names = concat $names (list (print $qualified ".svc." $.Values.clusterDomain) (print $qualified ".svc") $qualified .) -}}
+{{- end -}}
+{{- /* OpenSSL ignores a wildcard with fewer than two labels after it. */ -}}
+{{- $names = append (without $names (print "*." $name)) "localhost" -}}
+{{- range include "setkeeper.horizons" . | fromJsonArray -}}
+{{- range .addresses }}{{ $names = append $names .certificateName }}{{ end -}}
+{{- end -}}
+{{- concat $names (.Values.tls.extraNames | default list) | uniq | toJson -}}
+{{- end }}

@@ -1,0 +1,29 @@
+# A new set like that of `setkeeper create`: with a login, TLS, a user for the application, and requests and limits. Copy this file,
+# and change it. values.yaml describes each value.
+mongod:
+  # mongod sizes its cache by the memory limit. A CPU limit would delay heartbeats.
+  resources:
+    requests: {cpu: 500m, memory: 2Gi}
+    limits: {memory: 2Gi}
+
+keeper:
+  resources:
+    requests: {cpu: 50m, memory: 160Mi}
+    limits: {memory: 256Mi}
+
+auth:
+  generate: true
+
+tls:
+  # To let cert-manager make it, add `certManager: true`, `issuer` or `clusterIssuer`.
+  generate: true
+
+users:
+  # The application mounts the Secret RELEASE-app-connection.
+  app: {database: app, roles: [readWrite]}
+
+backup:
+  # Add `secret` to switch the backups on. A proof runs a second mongod.
+  resources:
+    requests: {cpu: 50m, memory: 1Gi}
+    limits: {memory: 2560Mi}

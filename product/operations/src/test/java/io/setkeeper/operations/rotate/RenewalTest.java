@@ -1,0 +1,238 @@
+package io.setkeeper.operations.rotate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.keeper.CertificateCheck;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.mongodb.CertificateText;
+import io.setkeeper.mongodb.MemberCertificate;
+import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.certificate.CertificateAuthority;
+import io.setkeeper.operations.certificate.CertificateSecrets;
+import io.setkeeper.operations.certificate.SetNames;
+import io.setkeeper.remote.cluster.ClusterPlace;
+import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.status.problem.Commands;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Renewals of a certificate that Setkeeper has made, in a set that follows each change at once. */
+class RenewalTest {
+  private static final String CA = "/api/v1/namespaces/shop/secrets/db-ca";
+  private static final SetNames NAMES =
+      new SetNames("shop", "db", "db", "cluster.local", List.of("*.db.example.org"));
+  private static final ObjectNode SET =
+      Json.parse(
+          """
+          {"metadata": {"name": "db", "namespace": "shop"}, "spec": {"template": {"spec": {"containers": [
+            {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"]},
+            {"name": "keeper", "image": "setkeeper/keeper", "readinessProbe": {"httpGet": {"port": 1}}}]}}}}
+          """);
+
+  private final Instant now = Instant.now();
+  private final CertificateText clientsCa = CertificateAuthority.create(now).certificate();
+  private final Trial trial = new Trial();
+  private final OperationTarget target;
+  private final CertificateEntries files;
+
+  RenewalTest(@TempDir Path folder) throws IOException {
+    Place place =
+        new ClusterPlace(
+            KubeContext.read(Optional.of(trial.api().kubeconfig(folder)), Optional.empty()));
+    target =
+        new OperationTarget(
+            trial.patches(folder).kube(),
+            place,
+            MongoSet.of(SET).orElseThrow(),
+            () -> MongodAccess.OPEN,
+            InstantSource.fixed(now));
+    files =
+        new CertificateEntries(
+            target.kube(),
+            "shop",
+            new SecretEntry("access", "tls.pem"),
+            new SecretEntry("access", "ca.crt"),
+            false);
+  }
+
+  @AfterEach
+  void close() {
+    trial.close();
+  }
+
+  /** A set whose CA and certificate are this many days old. */
+  private ObedientObjects aged(int caDays, int certificateDays) {
+    CertificateAuthority ca = CertificateAuthority.create(now.minus(Duration.ofDays(caDays)));
+    CertificateText certificate =
+        ca.issue(
+            "CN=db,O=shop",
+            List.of("old.example.org", "192.0.2.1"),
+            now.minus(Duration.ofDays(certificateDays)));
+    Map<String, String> texts = new HashMap<>(CertificateSecrets.apart(certificate));
+    texts.put("tls.pem", certificate.text());
+    texts.put("ca.crt", ca.certificate().with(clientsCa).text());
+    ObedientObjects objects = new ObedientObjects(trial.api(), texts);
+    objects.annotateSecret(CertificateSecrets.CA_SECRET, "db-ca");
+    objects.add(CA, CertificateSecrets.ofCa(NAMES, ca));
+    return objects;
+  }
+
+  private CaSecret stored() {
+    return CaSecret.of(files.read().certificateSecret(), NAMES);
+  }
+
+  private Procedure call(ObedientObjects objects, boolean newCa) {
+    objects.read();
+    Renewal renewal = Renewal.of(files.read(), stored(), newCa, now);
+    Procedure rotation =
+        new RotationProcedure<>(
+            target,
+            MongoSet.template(target.kube(), SET),
+            objects,
+            new CertificateRotator(
+                files,
+                renewal.trusted(),
+                renewal.certificate(),
+                objects,
+                target.patches(),
+                target.clock()));
+    return new RenewalProcedure(
+        renewal, stored(), files, rotation, new Commands(target.place(), "shop"));
+  }
+
+  private void run(ObedientObjects objects) {
+    assertThat(Trial.results(call(objects, false))).last().isInstanceOf(StepResult.Done.class);
+    objects.read();
+  }
+
+  /** Each call is killed after one change. */
+  private void runInPieces(ObedientObjects objects, boolean newCa) {
+    Stream<StepResult> results =
+        Stream.generate(
+            () -> {
+              try (Operation operation = new Operation(() -> call(objects, newCa))) {
+                assertThat(operation.step()).isInstanceOf(StepResult.Begun.class);
+                return operation.step();
+              }
+            });
+    assertThat(results.limit(10).anyMatch(StepResult.Done.class::isInstance)).isTrue();
+    objects.read();
+  }
+
+  private void assertUsable() {
+    CertificateEntries.Read read = files.read();
+    assertThat(
+            MemberCertificate.faults(
+                read.certificate(),
+                read.ca(),
+                List.of("old.example.org", "db-4.db.example.org"),
+                now))
+        .isEmpty();
+    assertThat(read.ca().certificates())
+        .containsExactlyInAnyOrderElementsOf(
+            clientsCa.with(stored().authority().certificate()).certificates());
+    assertThat(stored().former()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 700})
+  void aRenewalAddsOutsideNamesAndTheSidecarsLoadIt(int days) {
+    ObedientObjects objects = aged(days, days);
+    CertificateEntries.Read before = files.read();
+
+    run(objects);
+
+    CertificateText renewed = files.read().certificate();
+    assertUsable();
+    assertThat(
+            CertificateCheck.of(
+                before.certificate().view(before.ca()),
+                Optional.of(renewed.view(before.ca())),
+                now))
+        .isInstanceOf(CertificateCheck.Renewed.class);
+    assertThat(objects.texts()).containsAllEntriesOf(CertificateSecrets.apart(renewed));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, false", "10, true"})
+  void anotherCaPausesForTheClientsHoweverOftenTheCommandIsKilled(int days, boolean newCa) {
+    ObedientObjects objects = aged(days, 10);
+    CertificateEntries.Read before = files.read();
+
+    runInPieces(objects, newCa);
+    assertThat(files.read().certificate()).isEqualTo(before.certificate());
+    assertThat(files.read().ca().certificates()).hasSize(3);
+
+    runInPieces(objects, false);
+    assertUsable();
+    assertThat(objects.history()).filteredOn("pods"::equals).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, true", "3700, false"})
+  void anExpiredCertificateIsReplacedAlthoughTheSetIsDown(int days, boolean keepsCa) {
+    ObedientObjects objects = aged(days, 731);
+    CertificateAuthority before = stored().authority();
+    objects.fallIll();
+
+    run(objects);
+
+    assertUsable();
+    assertThat(before.hasIssued(files.read().certificate())).isEqualTo(keepsCa);
+    assertThat(files.read().certificate().view(clientsCa).until())
+        .isBeforeOrEqualTo(stored().authority().until());
+  }
+
+  @Test
+  void neitherAPlanNorASetThatIsNotHealthyGetsANewCa() {
+    ObedientObjects objects = aged(3000, 10);
+    assertThat(call(objects, false).plan(objects.read()).steps()).hasSize(3);
+    objects.fallIll();
+
+    assertThat(Trial.results(call(objects, false))).last().isInstanceOf(StepResult.Blocked.class);
+    assertThat(trial.api().requests()).allMatch(it -> it.startsWith("GET"));
+  }
+
+  @Test
+  void aCertificateThatTheCaCantRenewIsRefusedWithTheCause() {
+    ObedientObjects objects = aged(10, 10);
+    objects.add(CA, CertificateSecrets.ofCa(NAMES, CertificateAuthority.create(now)));
+    assertRefused(objects, RenewalReason.OTHER_CA.with("access", "db-ca"));
+    objects.annotateSecret(CertificateSecrets.CA_SECRET, "gone");
+    assertRefused(objects, RenewalReason.NO_CA.with("gone"));
+    objects.annotateSecret("cert-manager.io/certificate-name", "db");
+    assertRefused(objects, RenewalReason.BY_CERT_MANAGER.with("access", "db"));
+  }
+
+  private void assertRefused(ObedientObjects objects, StepReason why) {
+    assertThatThrownBy(() -> call(objects, false))
+        .isInstanceOfSatisfying(
+            BlockedException.class, e -> assertThat(e.blocked().why()).isEqualTo(why));
+  }
+}
