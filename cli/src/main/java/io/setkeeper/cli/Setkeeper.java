@@ -22,6 +22,7 @@ final class Setkeeper {
           UpVerb.class,
           StatusVerb.class,
           ExplainVerb.class,
+          HistoryVerb.class,
           ScaleVerb.class,
           UpgradeVerb.class,
           ResizeVerb.class,
