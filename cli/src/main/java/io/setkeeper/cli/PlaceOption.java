@@ -11,7 +11,9 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.SidecarSecrets;
+import io.setkeeper.remote.kubeconfig.Kubeconfig;
 import io.setkeeper.server.SandboxPlace;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -118,6 +120,17 @@ final class PlaceOption {
   /** The namespace, if the user gives one. */
   Optional<String> givenNamespace() {
     return Optional.of(namespace.orElse("")).filter(name -> !name.isEmpty());
+  }
+
+  /** The kubeconfig, if the user names one. */
+  Optional<Path> kubeconfig() {
+    return kubeconfig.file();
+  }
+
+  /** The named context, or else all of the kubeconfig, with the current one first. */
+  List<String> contexts() {
+    Kubeconfig all = Kubeconfig.read(kubeconfig.file(), Environment.ofProcess());
+    return context.isPresent() ? List.of(all.context(context).name()) : all.contextNames();
   }
 
   /** Whether a cluster is meant, and not the sandbox. */

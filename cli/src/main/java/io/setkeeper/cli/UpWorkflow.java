@@ -71,6 +71,12 @@ record UpWorkflow(
     }
   }
 
+  private void mentionPage(PrintWriter to) {
+    to.println(
+        "To watch it in a browser and try a failover: setkeeper ui"
+            + server.state().option(Environment.ofProcess()));
+  }
+
   private void sayThatItRuns() {
     out.println(
         "The sandbox keeps running. To stop it: setkeeper down"
@@ -90,6 +96,7 @@ record UpWorkflow(
         try (StatusWatch show = show(kube, set)) {
           untilHealthy(kube, show);
           if (set.equals(sets.getLast())) {
+            mentionPage(out);
             out.println(HOW_TO_END);
             stay(kube, show);
           }

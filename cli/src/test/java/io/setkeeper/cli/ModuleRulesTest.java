@@ -151,6 +151,7 @@ class ModuleRulesTest {
               Map.entry(
                   "status",
                   List.of(
+                      "io.setkeeper.proxy.",
                       "io.setkeeper.core.",
                       "io.setkeeper.manifests.",
                       "io.setkeeper.mongodb.",

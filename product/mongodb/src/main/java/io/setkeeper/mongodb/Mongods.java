@@ -81,6 +81,11 @@ public final class Mongods implements AutoCloseable {
     return CompatibilityCommands.version(connection(address));
   }
 
+  /** Asks a mongod for the {@code _id} of each member's sync source, by the member's own. */
+  public Optional<Map<Integer, Integer>> syncSources(HostPort address) {
+    return SyncSource.all(connection(address));
+  }
+
   /** Asks a mongod for the size of its data; empty if it does not report it. */
   public Optional<StoredData> storedData(HostPort address) {
     return StoredDataProbe.ask(connection(address));

@@ -3,13 +3,31 @@ package io.setkeeper.mongodb;
 import com.mongodb.MongoException;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.HostPort;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
 
 /** The member whose oplog a secondary reads. */
 final class SyncSource {
   private SyncSource() {}
+
+  /** The sync sources that a mongod knows from heartbeats; empty if it does not answer. */
+  static Optional<Map<Integer, Integer>> all(Commands mongod) {
+    try {
+      return Optional.of(
+          Replies.documents(mongod.ask("replSetGetStatus"), "members")
+              .filter(member -> sourceId(member) >= 0)
+              .collect(Collectors.toMap(Replies::memberId, SyncSource::sourceId)));
+    } catch (MongoException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static int sourceId(BsonDocument member) {
+    return (int) Replies.integer(member, "syncSourceId", -1);
+  }
 
   /**
    * Makes a secondary that syncs from one member sync from another.
@@ -20,7 +38,7 @@ final class SyncSource {
   static Optional<Outcome> change(Commands secondary, int from, HostPort to) {
     try {
       BsonDocument status = secondary.ask("replSetGetStatus");
-      if (Replies.integer(status, "syncSourceId", -1) != from) {
+      if (sourceId(status) != from) {
         return Optional.empty();
       }
       BsonDocument ignored =

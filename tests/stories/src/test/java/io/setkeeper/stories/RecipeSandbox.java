@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A sandbox with the recipe's set, which runs while the tests of one class run. */
-final class RecipeSandbox implements BeforeAllCallback, AfterAllCallback {
+public final class RecipeSandbox implements BeforeAllCallback, AfterAllCallback {
   private final TempFolder home = TempFolder.create("story-");
   private final Cli setkeeper = Cli.sandbox(home.path(), home.path().resolve("state"));
 
@@ -31,19 +31,19 @@ final class RecipeSandbox implements BeforeAllCallback, AfterAllCallback {
     }
   }
 
-  Cli setkeeper() {
+  public Cli setkeeper() {
     return setkeeper;
   }
 
   /** A new client of the sandbox's API server. */
-  KubernetesClient client() {
+  public KubernetesClient client() {
     return new KubernetesClientBuilder()
         .withConfig(Config.fromKubeconfig(Path.of(setkeeper.ok("kubeconfig")).toFile()))
         .build();
   }
 
   /** Sets an annotation of the StatefulSet. */
-  void annotate(String name, String value) {
+  public void annotate(String name, String value) {
     Map<String, ?> patch = Map.of("metadata", Map.of("annotations", Map.of(name, value)));
     try (KubernetesClient client = client()) {
       client

@@ -104,9 +104,13 @@ public record ReportText(Instant now, ZoneId zone) {
             .formatted(report.snapshotFault());
   }
 
+  /** Whether the archive of the oplog has stopped at the end of its latest window. */
+  public static boolean hasStopped(Window latest, Instant now) {
+    return Instant.ofEpochSecond(latest.to()).plus(SILENCE).isBefore(now);
+  }
+
   private String seconds(Window window) {
-    Instant to = Instant.ofEpochSecond(window.to());
-    return to.plus(SILENCE).isBefore(now)
+    return hasStopped(window, now)
         ? words(window) + "; the archive of the oplog has stopped there"
         : "since " + words(Instant.ofEpochSecond(window.from()));
   }

@@ -126,7 +126,7 @@ public record SavedStatefulSet(Kube kube, Ref statefulSet) {
   }
 
   /** The refusal for a StatefulSet that is missing because a command was interrupted. */
-  static Optional<Refusal> interrupted(Kube kube, String namespace, Optional<String> named) {
+  public static Optional<Refusal> interrupted(Kube kube, String namespace, Optional<String> named) {
     try {
       return missing(kube, namespace, named).stream()
           .findFirst()

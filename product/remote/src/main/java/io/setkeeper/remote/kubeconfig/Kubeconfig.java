@@ -148,12 +148,31 @@ public final class Kubeconfig {
   }
 
   private String contexts() {
+    return String.join(", ", sortedNames());
+  }
+
+  /**
+   * The names of all contexts, with the current one first.
+   *
+   * @throws Refusal if there is none
+   */
+  public List<String> contextNames() {
+    List<String> names = sortedNames();
+    if (names.isEmpty()) {
+      throw noCurrent();
+    }
+    return Stream.concat(current().filter(names::contains).stream(), names.stream())
+        .distinct()
+        .toList();
+  }
+
+  private List<String> sortedNames() {
     return sources.stream()
         .flatMap(source -> source.list("contexts").stream())
         .flatMap(context -> context.text("name").stream())
         .distinct()
         .sorted()
-        .collect(Collectors.joining(", "));
+        .toList();
   }
 
   private Optional<Section> find(String kind, String name) {

@@ -21,7 +21,7 @@ public final class OverviewJson {
     return json;
   }
 
-  private static void put(ObjectNode json, SetSummary summary) {
+  static void put(ObjectNode json, SetSummary summary) {
     json.put("namespace", summary.set().namespace());
     json.put("statefulSet", summary.set().name());
     json.put("set", summary.set().setName());

@@ -12,10 +12,10 @@ import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusReader;
+import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.Problem;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -30,6 +30,8 @@ final class SummaryReader implements Runnable {
   /** Empty as long as nothing shows that the StatefulSet is a replica set. */
   private volatile Optional<SetSummary> known;
 
+  private Optional<StatusSnapshot> state = Optional.empty();
+
   SummaryReader(Overview all, JsonNode statefulSet) {
     this.all = all;
     this.statefulSet = statefulSet;
@@ -38,6 +40,12 @@ final class SummaryReader implements Runnable {
 
   @Override
   public void run() {
+    try (RowReader connections = new RowReader(all)) {
+      readWith(connections);
+    }
+  }
+
+  void readWith(RowReader connections) {
     PodTemplate template = MongoSet.template(all.kube(), statefulSet);
     Optional<SetSummary> found =
         MongoSet.of(statefulSet, template).map(set -> SetSummary.of(set, statefulSet));
@@ -50,7 +58,9 @@ final class SummaryReader implements Runnable {
       summary = summary.with(SetBackups.report(summary.set().pods(all.kube()).stream()));
       known = Optional.of(summary);
     }
-    known = Optional.of(askMembers(summary, access(summary.set(), template)));
+    MongoSet set = summary.set();
+    MongodAccess access = connections.access(set, () -> access(set, template));
+    known = Optional.of(askMembers(summary, access, connections));
   }
 
   /** The sets of a cluster differ, and a mongod refuses a login or TLS that it does not have. */
@@ -64,26 +74,25 @@ final class SummaryReader implements Runnable {
         given.keyFile().filter(_ -> mongod.demandsLogin()));
   }
 
-  private SetSummary askMembers(SetSummary summary, MongodAccess access) {
+  private SetSummary askMembers(SetSummary summary, MongodAccess access, RowReader connections) {
     MongoSet set = summary.set();
     if (set.demandsTls() && access.tls().isEmpty()) {
       return summary.unknown(
           "its mongods require TLS",
           "Set MONGO_SSL_ENABLED=true and MONGO_TLS_CA=FILE in this command's environment");
     }
-    try (StatusReader reader =
-        new StatusReader(all.kube(), all.place(), set, access, InstantSource.system())) {
-      SetStatus status = reader.read().status();
-      SetSummary read = summary.with(status);
-      Problem login = LoginProblem.of(set);
-      if (status.problems().contains(login)) {
-        return read.unknown("its mongods require a login", login.remedy());
-      }
-      if (reader.snapshot().statefulSet() instanceof StatefulSetView.Unknown(String why)) {
-        return read.unknown(why, "This verb needs " + all.rights());
-      }
-      return silence(read, reader.snapshot()).map(why -> read.unknown(why, alone())).orElse(read);
+    StatusReader reader = connections.open(set, access);
+    state = Optional.of(reader.read());
+    SetStatus status = state.get().status();
+    SetSummary read = summary.with(status);
+    Problem login = LoginProblem.of(set);
+    if (status.problems().contains(login)) {
+      return read.unknown("its mongods require a login", login.remedy());
     }
+    if (reader.snapshot().statefulSet() instanceof StatefulSetView.Unknown(String why)) {
+      return read.unknown(why, "This verb needs " + all.rights());
+    }
+    return silence(read, reader.snapshot()).map(why -> read.unknown(why, alone())).orElse(read);
   }
 
   /** Why no mongod answers. With all pods ready, the fault may be on the way to them. */
@@ -107,6 +116,12 @@ final class SummaryReader implements Runnable {
    */
   Optional<SetSummary> summary(Optional<Throwable> failure) {
     return known.map(summary -> failure.map(e -> failed(summary, e)).orElse(summary));
+  }
+
+  /** The same, with the state of a set whose health is known. */
+  Optional<SetRow> row(Optional<Throwable> failure) {
+    return summary(failure)
+        .map(it -> new SetRow(it, state.filter(_ -> it.health() != SetSummary.Health.UNKNOWN)));
   }
 
   private SetSummary failed(SetSummary summary, Throwable failure) {

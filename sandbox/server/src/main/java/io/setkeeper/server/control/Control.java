@@ -2,23 +2,18 @@ package io.setkeeper.server.control;
 
 import static java.util.stream.Collectors.joining;
 
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.server.StateFolder;
 import io.setkeeper.server.mongod.MongodMemory;
 import io.setkeeper.server.seed.TestData;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.system.Poll;
-import io.setkeeper.system.Signals;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -29,13 +24,12 @@ public final class Control {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  private final Kube kube;
   private final MongoSet set;
   private final StatusReader observer;
   private final String uri;
   private final TestData data;
   private final StateFolder state;
-  private final Set<String> frozen = new TreeSet<>();
+  private final Faults faults;
 
   /**
    * Opens the control of a set.
@@ -49,7 +43,7 @@ public final class Control {
       String uri,
       TestData data,
       StateFolder state) {
-    this.kube = kube;
+    this.faults = new Faults(() -> kube, set);
     this.set = set;
     this.observer = observer;
     this.uri = uri;
@@ -71,7 +65,7 @@ public final class Control {
         return uri;
       }
       case "members" -> {
-        return members(" ");
+        return observer.read().pods().stream().map(PodInfo::name).collect(joining(" "));
       }
       case "primary" -> {
         return await("no member is primary", now -> now.status().primary().isPresent())
@@ -79,19 +73,10 @@ public final class Control {
             .primary()
             .orElseThrow();
       }
-      case "kill" -> {
-        kube.deleteNow(ref(pod));
-        frozen.remove(pod);
-      }
-      case "restart" -> {
-        thaw(pod);
-        kube.delete(ref(pod));
-      }
-      case "freeze" -> {
-        signal("STOP", pod);
-        frozen.add(pod);
-      }
-      case "thaw" -> thaw(pod);
+      case "kill" -> faults.kill(pod);
+      case "restart" -> faults.restart(pod);
+      case "freeze" -> faults.freeze(pod);
+      case "thaw" -> faults.thaw(pod);
       case "healthy" -> awaitHealthy();
       case "clean" -> {
         awaitHealthy();
@@ -107,39 +92,8 @@ public final class Control {
     return "";
   }
 
-  private Ref ref(String pod) {
-    Ref ref = Ref.to(Kind.POD, set.namespace(), pod);
-    if (!set.owns(pod) || kube.find(ref).isEmpty()) {
-      throw new Refusal(
-          "The replica set has no member '%s'".formatted(pod), "It has: " + members(", "));
-    }
-    return ref;
-  }
-
-  private String members(String separator) {
-    return observer.read().pods().stream().map(PodInfo::name).collect(joining(separator));
-  }
-
-  /** Sends a signal to every process of a pod. */
-  private void signal(String name, String pod) throws InterruptedException {
-    var _ = ref(pod);
-    observer.read().pods().stream()
-        .filter(info -> info.name().equals(pod))
-        .flatMap(info -> info.containers().stream())
-        .flatMapToLong(container -> container.pid().stream())
-        .forEach(pid -> Signals.send(name, pid));
-  }
-
-  private void thaw(String pod) throws InterruptedException {
-    if (frozen.remove(pod)) {
-      signal("CONT", pod);
-    }
-  }
-
   private void awaitHealthy() throws InterruptedException {
-    for (String pod : Set.copyOf(frozen)) {
-      thaw(pod);
-    }
+    faults.thawAll();
     var _ = await("it is not healthy", now -> now.status().healthy());
   }
 

@@ -1,0 +1,40 @@
+package io.setkeeper.cli.ui;
+
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.detail.DetailJson;
+import io.setkeeper.status.detail.DetailReader;
+import io.setkeeper.status.overview.Overview;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The readings of a set that is open in the page. */
+final class DetailSource implements Feeds.Source<ObjectNode> {
+  private record Open(Overview at, DetailReader reader) {}
+
+  private final Site site;
+  private final Ref statefulSet;
+  private Optional<Open> open = Optional.empty();
+
+  DetailSource(Site site, Ref statefulSet) {
+    this.site = site;
+    this.statefulSet = statefulSet;
+  }
+
+  @Override
+  public ObjectNode read() {
+    return site.with(at -> DetailJson.of(reader(at).read()));
+  }
+
+  private DetailReader reader(Overview at) {
+    if (open.filter(it -> it.at().equals(at)).isEmpty()) {
+      close();
+      open = Optional.of(new Open(at, new DetailReader(at, statefulSet)));
+    }
+    return open.orElseThrow().reader();
+  }
+
+  @Override
+  public void close() {
+    open.ifPresent(it -> it.reader().close());
+  }
+}

@@ -1,0 +1,95 @@
+package io.setkeeper.cli.ui;
+
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.status.detail.Redaction;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import tools.jackson.databind.JsonNode;
+
+/** The answers to the page's requests. All data leaves through here, without its credentials. */
+final class PageHandler extends Handler.Abstract {
+  private record Answer(int status, String type, String body) {}
+
+  private final Guard guard;
+  private final Map<String, Function<Query, JsonNode>> routes;
+
+  PageHandler(Guard guard, Map<String, Function<Query, JsonNode>> routes) {
+    this.guard = guard;
+    this.routes = routes;
+  }
+
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) {
+    Answer answer = answer(request, response);
+    response.setStatus(answer.status());
+    Guard.HEADERS.forEach(response.getHeaders()::put);
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, answer.type() + "; charset=utf-8");
+    response.write(true, StandardCharsets.UTF_8.encode(answer.body()), callback);
+    return true;
+  }
+
+  private Answer answer(Request request, Response response) {
+    if (!Guard.isOwn(
+        header(request, HttpHeader.HOST).orElse(""), header(request, HttpHeader.ORIGIN))) {
+      return text(
+          HttpStatus.FORBIDDEN_403,
+          "The page answers only its own requests to 127.0.0.1 or localhost.");
+    }
+    String path = request.getHttpURI().getPath().replaceFirst("^/", "");
+    String[] parts = path.split("/", 2);
+    if (!guard.accepts(parts[0])) {
+      // The refusal needs the style sheets, too.
+      return parts[0].equals("styles")
+          ? file(HttpStatus.OK_200, path)
+          : file(HttpStatus.FORBIDDEN_403, "refused.html");
+    }
+    if (parts.length == 1) {
+      response.getHeaders().put(HttpHeader.LOCATION, "/" + guard.token() + "/");
+      return text(HttpStatus.FOUND_302, "");
+    }
+    Function<Query, JsonNode> route = routes.get(request.getMethod() + " " + parts[1]);
+    return route == null
+        ? file(HttpStatus.OK_200, parts[1].isEmpty() ? "index.html" : parts[1])
+        : call(route, request);
+  }
+
+  private static Optional<String> header(Request request, HttpHeader name) {
+    return Optional.ofNullable(request.getHeaders().get(name));
+  }
+
+  private static Answer call(Function<Query, JsonNode> route, Request request) {
+    Map<String, String> parameters = new HashMap<>();
+    Request.extractQueryParameters(request)
+        .forEach(it -> parameters.put(it.getName(), it.getValue()));
+    try {
+      return json(HttpStatus.OK_200, route.apply(new Query(parameters)));
+    } catch (RuntimeException e) {
+      return json(
+          e instanceof Refusal ? HttpStatus.BAD_REQUEST_400 : HttpStatus.INTERNAL_SERVER_ERROR_500,
+          Failures.json(Failures.explained(e)));
+    }
+  }
+
+  private static Answer file(int status, String name) {
+    return PageFiles.read(name)
+        .map(body -> new Answer(status, PageFiles.type(name), body))
+        .orElseGet(() -> text(HttpStatus.NOT_FOUND_404, "The page has no such path."));
+  }
+
+  private static Answer json(int status, JsonNode body) {
+    return new Answer(status, "application/json", Redaction.of(body).toString());
+  }
+
+  private static Answer text(int status, String body) {
+    return new Answer(status, "text/plain", body);
+  }
+}

@@ -1,0 +1,75 @@
+package io.setkeeper.cli.ui;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.control.LatencyWriter;
+import io.setkeeper.status.detail.RemedyStep;
+import io.setkeeper.status.overview.SetRow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The answers that the page draws. Pure. */
+public record PageJson(Instant now, boolean isSandbox) {
+  /**
+   * The list of sets.
+   *
+   * @param contexts all that the user can choose
+   * @param places the chosen ones
+   */
+  public ObjectNode sets(List<String> contexts, List<SetList.Known> places) {
+    ObjectNode json = answer();
+    contexts.stream().sorted().forEach(json.putArray("contexts")::add);
+    json.putArray("places").addAll(places.stream().map(PageJson::place).toList());
+    json.putArray("sets")
+        .addAll(
+            places.stream()
+                .flatMap(known -> known.rows().stream().map(row -> Map.entry(known.place(), row)))
+                .sorted(Map.Entry.comparingByValue(SetRow.neediestFirst(now)))
+                .map(it -> it.getValue().json(now).put("place", it.getKey()))
+                .toList());
+    return json;
+  }
+
+  private static ObjectNode place(SetList.Known known) {
+    ObjectNode json = Json.object().put("name", known.place()).put("isReading", known.isReading());
+    known.failure().ifPresent(it -> json.set("failure", Failures.json(it)));
+    return json.set("note", RemedyStep.json(RemedyStep.of(known.note())));
+  }
+
+  /** One set: its last reading, and why there is no newer one. */
+  public ObjectNode set(Optional<ObjectNode> detail, Optional<Refusal> failure) {
+    ObjectNode json = answer();
+    detail.ifPresent(it -> json.set("detail", it));
+    failure.ifPresent(it -> json.set("failure", Failures.json(it)));
+    return json;
+  }
+
+  /** The playground of a set. */
+  public ObjectNode playground(List<String> cutOff, Optional<LatencyWriter.Report> writer) {
+    ObjectNode json =
+        answer().put("collection", LatencyWriter.DATABASE + "." + LatencyWriter.COLLECTION);
+    cutOff.forEach(json.putArray("cutOff")::add);
+    writer.ifPresent(report -> put(json.putObject("writer"), report));
+    return json;
+  }
+
+  private void put(ObjectNode json, LatencyWriter.Report report) {
+    json.put("acknowledged", report.acknowledged()).put("error", report.error());
+    json.put("waitingMillis", report.waiting().toMillis());
+    ArrayNode ages = json.putArray("ages");
+    ArrayNode millis = json.putArray("millis");
+    for (LatencyWriter.Write write : report.writes()) {
+      ages.add(Duration.between(write.ended(), now).toMillis() / 1e3);
+      millis.add(write.took().toNanos() / 1e6);
+    }
+  }
+
+  private ObjectNode answer() {
+    return Json.object().put("now", now.getEpochSecond()).put("isSandbox", isSandbox);
+  }
+}

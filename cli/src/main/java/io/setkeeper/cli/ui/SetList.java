@@ -1,0 +1,129 @@
+package io.setkeeper.cli.ui;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.ClusterPlace;
+import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.overview.Overview;
+import io.setkeeper.status.overview.RowReader;
+import io.setkeeper.status.overview.SetRow;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+
+/** The sets of one site. Each is read by itself, and has a row before it has answered. */
+public final class SetList implements AutoCloseable {
+  /** Each reading opens a port-forward to each member. */
+  private static final int AT_ONCE = 8;
+
+  /** A reading that takes longer goes on, but leaves its slot to the next set. */
+  private static final long SLOT_SECONDS = 2;
+
+  /**
+   * What is known of a site now.
+   *
+   * @param note why the list may lack sets; empty if it has all
+   */
+  public record Known(
+      String place, boolean isReading, Optional<Refusal> failure, String note, List<SetRow> rows) {}
+
+  private record Listing(List<JsonNode> statefulSets, String note) {}
+
+  private final Site site;
+  private final Semaphore slots = new Semaphore(AT_ONCE, true);
+  private final Feeds<Site, Listing> listings;
+  private final Feeds<Ref, Optional<SetRow>> rows;
+
+  SetList(Site site, Pace pace) {
+    this.site = site;
+    this.listings = new Feeds<>(pace.list(), Pace.IDLE, _ -> () -> site.with(this::list));
+    this.rows = new Feeds<>(pace.row(), Pace.IDLE, ref -> () -> read(ref));
+  }
+
+  Known look() {
+    Feeds.Latest<Listing> latest = listings.look(site);
+    Listing listing =
+        latest.value().filter(_ -> latest.failure().isEmpty()).orElse(new Listing(List.of(), ""));
+    return new Known(
+        site.name(),
+        latest.value().isEmpty() && latest.failure().isEmpty(),
+        latest.failure(),
+        listing.note(),
+        listing.statefulSets().stream().flatMap(it -> row(it).stream()).toList());
+  }
+
+  private Optional<SetRow> row(JsonNode statefulSet) {
+    Feeds.Latest<Optional<SetRow>> latest = rows.look(ref(statefulSet));
+    return latest
+        .value()
+        .filter(_ -> latest.failure().isEmpty())
+        .orElseGet(() -> SetRow.unread(statefulSet));
+  }
+
+  private static Ref ref(JsonNode statefulSet) {
+    return Ref.to(Kind.STATEFUL_SET, Json.namespace(statefulSet), Json.name(statefulSet));
+  }
+
+  private Listing list(Overview at) {
+    try {
+      return new Listing(
+          at.kube().list(Kind.STATEFUL_SET, site.namespace().orElse("")),
+          site.namespace().map("This list has only the namespace %s."::formatted).orElse(""));
+    } catch (ApiRefusal e) {
+      if (e.code() != HttpURLConnection.HTTP_FORBIDDEN
+          || site.namespace().isPresent()
+          || !(at.place() instanceof ClusterPlace cluster)) {
+        throw e;
+      }
+      return listOwn(at, cluster.context());
+    }
+  }
+
+  private static Listing listOwn(Overview at, KubeContext context) {
+    String other = "setkeeper ui -n NAMESPACE" + context.options();
+    try {
+      return new Listing(
+          at.kube().list(Kind.STATEFUL_SET, context.namespace()),
+          "You may not list all namespaces, so this list has only %s. For another one: %s"
+              .formatted(context.namespace(), other));
+    } catch (ApiRefusal e) {
+      throw new Refusal(
+          at.place().refusal(e, at.rights()).what(),
+          "Name a namespace whose StatefulSets you may list: " + other);
+    }
+  }
+
+  private Optional<SetRow> read(Ref ref) throws InterruptedException {
+    slots.acquire();
+    CompletableFuture<Boolean> slot = new CompletableFuture<>();
+    var _ = slot.completeOnTimeout(false, SLOT_SECONDS, TimeUnit.SECONDS).thenRun(slots::release);
+    try {
+      return listings.look(site).value().stream()
+          .flatMap(it -> it.statefulSets().stream())
+          .filter(it -> ref(it).equals(ref))
+          .findFirst()
+          .flatMap(statefulSet -> site.with(at -> read(at, statefulSet)));
+    } finally {
+      slot.complete(true);
+    }
+  }
+
+  private static Optional<SetRow> read(Overview at, JsonNode statefulSet) {
+    try (RowReader reader = new RowReader(at)) {
+      return reader.read(statefulSet);
+    }
+  }
+
+  @Override
+  public void close() {
+    rows.close();
+    listings.close();
+  }
+}

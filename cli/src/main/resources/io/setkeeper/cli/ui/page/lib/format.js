@@ -1,0 +1,27 @@
+// Texts for numbers and times. Times are seconds since 1970, and appear in the browser's zone.
+
+function formatter(options) {
+  const format = new Intl.DateTimeFormat('en-GB', options);
+  return seconds => format.format(seconds * 1000);
+}
+
+export const day = formatter({ day: 'numeric', month: 'short' });
+export const minute = formatter({ timeStyle: 'short' });
+export const second = formatter({ timeStyle: 'medium' });
+export const moment = seconds => `${day(seconds)} ${second(seconds)}`;
+export const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+export function duration(seconds) {
+  if (seconds < 10) return `${Number(seconds.toFixed(1))} s`;
+  if (seconds < 120) return `${Math.round(seconds)} s`;
+  if (seconds < 7200) return `${Math.round(seconds / 60)} min`;
+  if (seconds < 172_800) return `${Math.round(seconds / 3600)} h`;
+  return `${Math.round(seconds / 86_400)} days`;
+}
+
+export const ago = (seconds, now) => `${duration(Math.max(0, Math.round(now - seconds)))} ago`;
+export const latency = millis => (millis < 1000 ? `${Math.round(millis)} ms` : duration(millis / 1000));
+export const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : 's'}`;
+
+/** Capitalizes the first word, unless it looks like a name. */
+export const sentence = text => text.replace(/^(?!mongod )[a-z](?=[a-z]*( |$))/, letter => letter.toUpperCase());

@@ -1,0 +1,58 @@
+// Follows the address, asks the server for what it names, and draws the answers.
+import { poll } from './lib/api.js';
+import { mount, redraw } from './lib/dom.js';
+import { currentRoute, linkToSet } from './lib/route.js';
+import { frame } from './views/frame.js';
+import { setView } from './views/set.js';
+import { setsView } from './views/sets.js';
+
+/** The route, the server's last answers, and the user's choices. Each route begins a new one. */
+let state;
+let polls;
+
+function follow() {
+  polls?.abort();
+  polls = new AbortController();
+  state = { route: currentRoute(), connection: 'live', choices: {} };
+  const { view, query } = state.route;
+  poll(view, query, 700, polls.signal, view === 'set' ? receiveSet : receiveSets, lose);
+  redraw();
+}
+
+function receiveSets(answer) {
+  if (!location.hash && answer.isSandbox && answer.sets.length === 1) {
+    location.replace(linkToSet(answer.sets[0]));
+  } else {
+    receive(answer);
+  }
+}
+
+function receiveSet(answer) {
+  if (answer.isSandbox && !state.answer) {
+    poll('playground', state.route.query, 300, polls.signal, playground => update({ playground }), () => {});
+  }
+  receive(answer);
+}
+
+const receive = answer => update({ answer, connection: 'live', failure: null });
+
+function lose(failure) {
+  const connection = { 0: 'lost', 403: 'refused' }[failure.status];
+  update(connection ? { connection } : { connection: 'live', failure });
+}
+
+function update(changes) {
+  Object.assign(state, changes);
+  redraw();
+}
+
+mount(document.getElementById('page'), () => frame(state, state.route.view === 'set' ? setView : setsView));
+addEventListener('resize', redraw);
+addEventListener('hashchange', event => {
+  follow();
+  if (currentRoute(new URL(event.oldURL)).view !== state.route.view) {
+    scrollTo(0, 0);
+    document.querySelector('main').focus({ preventScroll: true });
+  }
+});
+follow();

@@ -1,0 +1,45 @@
+// What surrounds each view: the bar at the top, and the state of the connection.
+import { h } from '../lib/dom.js';
+import { duration, second } from '../lib/format.js';
+import { icon } from '../lib/icons.js';
+import { linkToSets } from '../lib/route.js';
+import { isDark, switchTheme } from '../lib/theme.js';
+import { blank, failureNotice, notice } from './parts.js';
+
+/** A reading of this age, in seconds, is no longer called live. */
+const OLD = 8;
+
+export function frame(state, view) {
+  const { answer, connection, failure, route } = state;
+  const isLive = connection === 'live' && !failure;
+  const otherTheme = `Use the ${isDark() ? 'light' : 'dark'} theme`;
+  document.title = `${route.query.name ?? 'Replica sets'} · Setkeeper`;
+  return [
+    h('header.bar', h('div',
+      h('a.brand', { href: linkToSets({}) }, h('img', { src: 'styles/logo.svg', alt: '' }), 'Setkeeper'),
+      route.view === 'set' && h('nav', { 'aria-label': 'Breadcrumb' },
+        h('a', { href: linkToSets({ place: route.query.place }) }, 'All sets'),
+        h('span', { 'aria-current': 'page' }, route.query.name)),
+      freshness(isLive, answer),
+      h('button.quiet', { onclick: switchTheme, 'aria-label': otherTheme, title: otherTheme }, icon('theme')))),
+    h('main', { tabindex: -1 },
+      connection !== 'live' && disconnected(connection, answer),
+      failure && failureNotice('This can’t be shown', failure),
+      answer ? h('div.stack', { class: !isLive && 'stale' }, view(state)) : isLive && blank('waiting', 'Reading…')),
+  ];
+}
+
+function freshness(isLive, answer) {
+  if (!isLive || answer?.failure) return h('span.freshness.bad', 'Not live');
+  const age = answer?.detail ? answer.now - answer.detail.at : 0;
+  return age > OLD ? h('span.freshness.warning', `Read ${duration(age)} ago`) : h('span.freshness.good', 'Live');
+}
+
+function disconnected(connection, answer) {
+  return notice('bad',
+    connection === 'lost' ? 'The connection to setkeeper ui is lost' : 'This address is no longer valid',
+    h('p', answer && `The page shows the state of ${second(answer.now)}. `,
+      connection === 'lost'
+        ? 'It keeps trying. If the command has ended, start it again and open the new address.'
+        : 'setkeeper ui was started again: open the address that it printed.'));
+}

@@ -1,0 +1,55 @@
+// The sandbox's playground: faults and scaling, and a writer that shows what a client notices of them.
+import { request } from '../lib/api.js';
+import { choose, h } from '../lib/dom.js';
+import { count, latency } from '../lib/format.js';
+import { icon } from '../lib/icons.js';
+import { button, panel } from './parts.js';
+import { drawLatency } from './plot.js';
+
+const FAULTS = [
+  { action: 'kill', shape: 'bolt', label: 'Kill', title: 'Ends the pod’s processes at once, as a crash does' },
+  { action: 'cut-off', shape: 'pause', label: 'Cut off', title: 'Freezes the pod’s processes, so that they answer nobody' },
+  { action: 'delete', shape: 'trash', label: 'Delete pod', title: 'Ends the pod gracefully, as a drain does' },
+];
+
+export function playgroundPanel({ answer: { detail }, playground, choices, route, connection }) {
+  const { writer, cutOff = [], collection } = playground ?? {};
+  const pods = detail.members.filter(member => member.hasPod).map(member => member.name);
+  const chosen = pods.includes(choices.target) ? choices.target : '';
+  const pod = chosen || detail.primary;
+  const isReady = Boolean(playground) && connection === 'live' && !choices.isActing;
+  const act = (query, { isUsable = true, ...attributes }, ...content) =>
+    button(attributes, isReady && isUsable, () => send({ ...route.query, ...query }, choices), content);
+  const scale = (replicas, label, sign) => act({ action: 'scale', replicas }, { isUsable: replicas > 0, 'aria-label': label }, sign);
+  return panel('playground', 'Playground',
+    h('div.stepper', scale(detail.replicas - 1, 'Remove a pod', '−'), count(detail.replicas, 'pod'), scale(detail.replicas + 1, 'Add a pod', '+')),
+    h('div.controls',
+      h('select', { 'aria-label': 'Member', value: chosen, onchange: event => choose(choices, { target: event.target.value }) },
+        h('option', { value: '' }, 'Primary'), pods.map(name => h('option', { key: name, value: name }, name))),
+      FAULTS.map(({ action, shape, label, title }) => act({ action, pod }, { title, isUsable: Boolean(pod) }, icon(shape), label)),
+      cutOff.map(name => act({ action: 'reconnect', pod: name }, { key: name, class: 'chief' }, `Reconnect ${name}`))),
+    h('p.outcome', { role: 'status' }, choices.outcome ?? 'Start the writer, then kill the primary.'),
+    writer
+      ? h('div.writer', figures(writer), h('div.plot', {
+        role: 'img', 'aria-label': 'The latency of each write in the last minute', draw: element => drawLatency(element, writer),
+      }))
+      : h('div.writer.idle', act({ action: 'start-writer' }, { class: 'chief' }, icon('play'), 'Start the writer')),
+    collection && h('p.caption',
+      'The writer updates one document in ', h('code', collection), ' ten times a second, with w: majority. ',
+      writer && act({ action: 'stop-writer' }, { class: 'link' }, 'Stop it')),
+    writer?.error && h('p.caption', writer.error));
+}
+
+async function send(query, choices) {
+  choose(choices, { isActing: true });
+  const outcome = await request('POST', 'playground', query).then(answer => answer.outcome, failure => failure.cause);
+  choose(choices, { isActing: false, outcome });
+}
+
+function figures({ millis, waitingMillis, acknowledged }) {
+  const figure = (name, value, tone) => h('div', { class: tone }, h('dt.caption', name), h('dd', value));
+  return h('dl.figures',
+    waitingMillis > 500 ? figure('Waiting for', latency(waitingMillis), 'bad') : figure('Last write', latency(millis.at(-1) ?? 0)),
+    figure('Slowest', latency(Math.max(0, ...millis))),
+    figure('Acknowledged', acknowledged.toLocaleString('en')));
+}

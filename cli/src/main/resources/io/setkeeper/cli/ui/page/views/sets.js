@@ -1,0 +1,83 @@
+// The list of all sets, in the server's order: what needs a person comes first.
+import { choose, h } from '../lib/dom.js';
+import { ago, count, duration, sentence } from '../lib/format.js';
+import { icon } from '../lib/icons.js';
+import { linkToSet, linkToSets } from '../lib/route.js';
+import { badge, blank, copyable, failureNotice, notice, remedy } from './parts.js';
+
+const COLUMNS = ['Set', 'Health', 'Ready', 'Primary', 'Lag', 'Version', 'Last proof'];
+
+export function setsView({ answer, choices }) {
+  const { places, sets } = answer;
+  const filter = (choices.filter ?? '').trim().toLowerCase();
+  const shown = sets.filter(set => `${set.place} ${set.namespace}/${set.statefulSet}`.toLowerCase().includes(filter));
+  return [
+    h('div.heading',
+      h('div', h('h1', 'Replica sets'), h('p.muted', { role: 'status' }, summary(answer))),
+      h('div.controls',
+        (sets.length > 5 || filter) && h('input', {
+          type: 'search', placeholder: 'Filter by name', 'aria-label': 'Filter by name',
+          oninput: event => choose(choices, { filter: event.target.value }),
+        }),
+        answer.contexts.length > 1 && contextChoice(answer))),
+    places.map(place => [
+      place.failure && failureNotice(`${place.name} can’t be read`, place.failure),
+      place.isReading && notice('waiting', `Reading ${place.name}…`),
+      place.note.length > 0 && notice('unknown', place.name, remedy(place.note)),
+    ]),
+    shown.length > 0 ? table(shown, answer) : nothing(answer),
+  ];
+}
+
+function summary({ places, sets }) {
+  const where = places.length === 1 ? places[0].name : count(places.length, 'context');
+  if (sets.length === 0) return where;
+  const needy = sets.filter(set => set.needsAttention).length;
+  const areHealthy = sets.every(set => set.condition === 'healthy') && places.every(isRead);
+  const verdict = needy > 0 ? `${needy} ${needy === 1 ? 'needs' : 'need'} attention` : areHealthy && 'all healthy';
+  return [`${count(sets.length, 'set')} in ${where}`, verdict].filter(Boolean).join(' · ');
+}
+
+const isRead = place => !place.failure && !place.isReading;
+
+function contextChoice({ contexts, places }) {
+  const onchange = ({ target }) => location.assign(linkToSets(target.value ? { place: target.value } : { all: true }));
+  return h('select', { 'aria-label': 'Context', value: places.length === 1 ? places[0].name : '', onchange },
+    h('option', { value: '' }, 'All contexts'),
+    contexts.map(name => h('option', { value: name }, name)));
+}
+
+function nothing({ places, sets, isSandbox }) {
+  if (sets.length > 0) return blank('database', 'No set has this name');
+  return places.every(isRead) && blank('database', 'No replica set yet',
+    h('p', 'No StatefulSet here runs mongod with --replSet. A new one appears on this page by itself.'),
+    copyable(isSandbox ? 'setkeeper up' : 'setkeeper create --help'));
+}
+
+const table = (sets, answer) =>
+  h('div.panel.flush', h('table.sets',
+    h('thead', h('tr', COLUMNS.map(name => h('th', { scope: 'col' }, name)))),
+    h('tbody', sets.map(set => row(set, answer)))));
+
+function row(set, { places, now }) {
+  const facts = [
+    `${set.readyReplicas} of ${set.replicas}`,
+    set.primary,
+    set.lagSeconds != null && duration(set.lagSeconds),
+    set.versions.join(', '),
+    proof(set, now),
+  ];
+  return h('tr', { key: linkToSet(set) },
+    h('th', { scope: 'row' },
+      h('a', { href: linkToSet(set) }, set.statefulSet),
+      h('small', places.length > 1 && `${set.place} · `, set.namespace)),
+    h('td.health', badge(set.condition), set.reason && h('small', sentence(set.reason))),
+    facts.map((fact, index) => h('td', { 'data-label': COLUMNS[index + 2] }, fact || h('span.muted', '–'))));
+}
+
+function proof({ hasBackups, hasReport, proof: last }, now) {
+  if (!hasBackups) return h('span.muted', 'No backups');
+  if (!last) return hasReport && h('span.muted', 'None yet');
+  return h('span.labelled', { class: last.identical ? 'good' : 'bad' },
+    icon(last.identical ? 'proof' : 'bad'), `${last.identical ? 'Passed' : 'Failed'} ${ago(last.ended, now)}`);
+}

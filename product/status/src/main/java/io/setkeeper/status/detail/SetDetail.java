@@ -1,0 +1,57 @@
+package io.setkeeper.status.detail;
+
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.explain.SetExplanation;
+import io.setkeeper.status.history.SetHistory;
+import io.setkeeper.status.overview.SetRow;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * One reading of a set.
+ *
+ * @param members empty if the set's health is not known
+ * @param password the reader's own, which no line of a log may show
+ */
+public record SetDetail(
+    Place place,
+    Instant at,
+    JsonNode statefulSet,
+    SetRow row,
+    Optional<Members> members,
+    SetHistory history,
+    Optional<String> password) {
+  /**
+   * What the members have answered.
+   *
+   * @param explanation its pods have their zones
+   * @param syncSources the {@code _id} of each member's sync source, by its own
+   */
+  public record Members(
+      StatusSnapshot state, SetExplanation explanation, Map<Integer, Integer> syncSources) {}
+
+  public MongoSet set() {
+    return row.summary().set();
+  }
+
+  /** A call of a verb for this set. */
+  String command(String verb) {
+    return "setkeeper %s statefulset/%s%s"
+        .formatted(verb, set().name(), place.options(set().namespace()));
+  }
+
+  /** A call of kubectl in the set's namespace. */
+  String kubectl(String words) {
+    return "kubectl %s -n %s%s".formatted(words, set().namespace(), place.kubectlOptions());
+  }
+
+  /** The reading without the password. */
+  @Override
+  public String toString() {
+    return "%s at %s".formatted(set().ref(), at);
+  }
+}

@@ -1,0 +1,90 @@
+package io.setkeeper.server.control;
+
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.system.Signals;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * The faults that a test or a person gives the pods of a set in a sandbox. Each throws a {@link
+ * Refusal} if the set has no such pod.
+ */
+public final class Faults {
+  private final Supplier<Kube> kube;
+  private final MongoSet set;
+
+  /** A handle knows when its process has ended, so no other process with its id gets a signal. */
+  private final Map<String, List<ProcessHandle>> frozen = new ConcurrentHashMap<>();
+
+  public Faults(Supplier<Kube> kube, MongoSet set) {
+    this.kube = kube;
+    this.set = set;
+  }
+
+  /** Ends a pod's processes at once. */
+  public void kill(String pod) {
+    kube.get().deleteNow(ref(pod));
+    frozen.remove(pod);
+  }
+
+  /** Deletes a pod with its grace period. */
+  public void restart(String pod) {
+    thaw(pod);
+    kube.get().delete(ref(pod));
+  }
+
+  /** Stops every process of a pod. Its connections stay open, and get no answer. */
+  public void freeze(String pod) {
+    List<ProcessHandle> processes =
+        require(pod).containers().stream()
+            .flatMap(container -> container.pid().stream().boxed())
+            .flatMap(pid -> ProcessHandle.of(pid).stream())
+            .toList();
+    frozen.put(pod, processes);
+    signal("STOP", processes);
+  }
+
+  /** Lets a frozen pod go on. */
+  public void thaw(String pod) {
+    signal("CONT", Objects.requireNonNullElse(frozen.remove(pod), List.of()));
+  }
+
+  public void thawAll() {
+    frozen.keySet().forEach(this::thaw);
+  }
+
+  /** The pods that still have a frozen process. */
+  public List<String> frozen() {
+    frozen.values().removeIf(processes -> processes.stream().noneMatch(ProcessHandle::isAlive));
+    return frozen.keySet().stream().sorted().toList();
+  }
+
+  private static void signal(String name, List<ProcessHandle> processes) {
+    processes.stream().filter(ProcessHandle::isAlive).forEach(it -> Signals.send(name, it.pid()));
+  }
+
+  private Ref ref(String pod) {
+    return Ref.to(Kind.POD, set.namespace(), require(pod).name());
+  }
+
+  private PodInfo require(String pod) {
+    List<PodInfo> pods =
+        set.pods(kube.get()).stream().map(PodInfo::of).sorted(PodInfo.BY_ORDINAL).toList();
+    return pods.stream()
+        .filter(it -> it.name().equals(pod))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    "The replica set has no member '%s'".formatted(pod),
+                    "It has: " + String.join(", ", pods.stream().map(PodInfo::name).toList())));
+  }
+}
