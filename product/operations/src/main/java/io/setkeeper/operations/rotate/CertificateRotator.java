@@ -37,7 +37,7 @@ record CertificateRotator(
     InstantSource clock)
     implements Rotator<CertificateRotator.Read, CertificateStep> {
   /** The annotation of the pods with the hashes of the CA's file and of the certificate. */
-  private static final String MARK = "rotate.setkeeper.io/certificates";
+  static final String MARK = "rotate.setkeeper.io/certificates";
 
   /**
    * The files and the mongods as they are now.

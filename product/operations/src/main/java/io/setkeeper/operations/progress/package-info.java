@@ -1,0 +1,5 @@
+/** Which operations are under way on a set, as its state shows. Nothing here changes the set. */
+@NullMarked
+package io.setkeeper.operations.progress;
+
+import org.jspecify.annotations.NullMarked;
