@@ -20,10 +20,15 @@ import io.setkeeper.keeper.prestop.ExitPreparation;
 import io.setkeeper.keeper.prestop.PodTermination;
 import io.setkeeper.keeper.prestop.PreStopHook;
 import io.setkeeper.keeper.settings.SidecarSettings;
+import io.setkeeper.keeper.users.SidecarUserAccess;
+import io.setkeeper.keeper.users.UserReporter;
+import io.setkeeper.keeper.users.UserTask;
+import io.setkeeper.keeper.users.UserWorker;
 import io.setkeeper.kubernetes.Events;
 import io.setkeeper.kubernetes.HistoryStore;
 import io.setkeeper.kubernetes.InformerCache;
 import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.kubernetes.SecretCache;
 import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.StateWriter;
 import io.setkeeper.mongodb.Mongods;
@@ -82,6 +87,10 @@ record ControllerWiring(
       hook.beforeItEnds(new ExitPreparation(mongods, settings.ownMongod())::run);
       arbiterRule.learn(() -> mongods.isArbiter(settings.ownMongod()));
       copyOrder.readWith(() -> cluster.annotation(CopyOrder.ANNOTATION));
+      Events events = new Events(client, scope.namespace(), settings.pod(), clock);
+      EventRecorder setEvents = setEvents(events);
+      UserWorker users = userWorker(mongods, ownPod, setEvents, shutdown);
+      shutdown.onHalt(users::stop);
       SidecarClusterAccess clusterAccess =
           new SidecarClusterAccess(
               new SidecarClusterAccess.Own(
@@ -89,13 +98,13 @@ record ControllerWiring(
               cluster,
               new StateWriter(client, scope, cluster, settings.pod(), clock),
               mongods,
+              users,
               names,
               hook::in,
               outcome -> set.service().explain(outcome, self, settings));
       TerminationHandler terminationHandler =
           new TerminationHandler(podTermination, shutdown::stay);
       List<ControlLoop.Listener> listeners = new ArrayList<>();
-      Events events = new Events(client, scope.namespace(), settings.pod(), clock);
       listeners.add((_, _) -> shutdown.checkpoint()); // some listeners send commands
       listeners.add(health);
       listeners.add(readinessReporter(health));
@@ -106,7 +115,6 @@ record ControllerWiring(
         listeners.add(renewal);
         shutdown.onHalt(renewal.start()::interrupt);
       }
-      EventRecorder setEvents = setEvents(events);
       shutdown.onHalt(setEvents.start()::interrupt);
       listeners.add(decisionReporter(setEvents, ownPod, meters, shutdown));
       listeners.add(meters);
@@ -224,6 +232,26 @@ record ControllerWiring(
         new PodStatusPublisher(ownPod, () -> meters.refused("pod-metadata"));
     shutdown.onHalt(publisher.start()::interrupt);
     return new DecisionReporter(publisher, recorder);
+  }
+
+  private UserWorker userWorker(
+      Mongods mongods, OwnPod ownPod, EventRecorder events, Shutdown shutdown) {
+    SetScope scope = set.scope();
+    return new UserWorker(
+        snapshot -> UserTask.of(snapshot, scope, settings.access().tls().isPresent()),
+        onChange ->
+            new SidecarUserAccess(
+                new SecretCache(client, scope.namespace(), onChange),
+                scope.statefulSet(),
+                mongods,
+                settings.ownMongod(),
+                settings.access(),
+                steady),
+        new UserReporter(
+            ownPod::publishUsers,
+            text -> events.record(new EventRecorder.Note(true, "users", text))),
+        wakeup::ring,
+        shutdown::checkpoint);
   }
 
   private UserCreation userCreation(Mongods mongods) {

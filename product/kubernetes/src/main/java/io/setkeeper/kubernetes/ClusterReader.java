@@ -49,7 +49,8 @@ public final class ClusterReader {
           Containers.ends(pods),
           statefulSet.map(StatefulSetObject::new).map(this::claims).orElse(List.of()),
           record(),
-          lease());
+          lease(),
+          UserReport.ofPods(pods));
     } catch (ApiFailure e) {
       return unknown(e.words());
     }
@@ -104,6 +105,7 @@ public final class ClusterReader {
         Map.of(),
         List.of(),
         new SetRecord.Unknown(why),
-        new LeaseView.Unknown(why));
+        new LeaseView.Unknown(why),
+        Map.of());
   }
 }

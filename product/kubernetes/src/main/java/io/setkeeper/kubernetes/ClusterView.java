@@ -16,6 +16,7 @@ import java.util.Map;
  *     certain
  * @param ends the failures of the pods' mongods, by pod name
  * @param claims a {@link Claim#unlisted} if they can't be listed
+ * @param users the sidecars' reports by pod name. A cache leaves them out: only commands read them
  */
 public record ClusterView(
     StatefulSetView statefulSet,
@@ -23,15 +24,17 @@ public record ClusterView(
     Map<String, MongodEnd> ends,
     List<Claim> claims,
     SetRecord record,
-    LeaseView lease) {
+    LeaseView lease,
+    Map<String, UserReport> users) {
 
   public ClusterView {
     pods = List.copyOf(pods);
     ends = Map.copyOf(ends);
     claims = List.copyOf(claims);
+    users = Map.copyOf(users);
   }
 
   ClusterView with(LeaseView other) {
-    return new ClusterView(statefulSet, pods, ends, claims, record, other);
+    return new ClusterView(statefulSet, pods, ends, claims, record, other, users);
   }
 }

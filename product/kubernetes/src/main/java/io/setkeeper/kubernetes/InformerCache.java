@@ -123,7 +123,8 @@ public final class InformerCache implements AutoCloseable {
         watched.ends(),
         claims,
         record(),
-        lease);
+        lease,
+        Map.of());
   }
 
   /** The last failure of a pod's mongod, as the watch shows it. */

@@ -75,6 +75,11 @@ public final class OwnPod {
     return merge(Map.of("annotations", Map.of(BACKUP, report)));
   }
 
+  /** Writes the state of the declared users on the pod. */
+  public Outcome publishUsers(UserReport report) {
+    return merge(Map.of("annotations", Map.of(UserReport.ANNOTATION, report.text())));
+  }
+
   private Outcome merge(Map<String, ?> metadata) {
     try {
       api.merge(Kind.POD, name, Map.of("metadata", metadata));

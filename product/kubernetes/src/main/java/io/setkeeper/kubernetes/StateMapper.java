@@ -5,6 +5,7 @@ import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -47,7 +48,8 @@ final class StateMapper {
         Json.terminating(object) && !Meta.finalizers(object).contains(ORPHAN),
         fresh,
         AnnotationReader.read(annotations),
-        UnfinishedPlans.of(annotations.keySet(), keyFile));
+        UnfinishedPlans.of(annotations.keySet(), keyFile),
+        UserAnnotations.of(annotations));
   }
 
   /**

@@ -7,13 +7,17 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Protection;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.users.Declaration;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -287,6 +291,35 @@ public final class Mongods implements AutoCloseable {
   /** Reads the certificate in the file of the TLS settings; empty if there is none. */
   public Optional<CertificateView> certificateInFile() {
     return tls.flatMap(context -> CertificateReader.inFile(context.settings()));
+  }
+
+  /**
+   * Reads the certificates in the CA's file of the TLS settings, without any key that it has.
+   *
+   * @throws IOException if the file can't be read
+   */
+  public Optional<String> trustedCertificates() throws IOException {
+    try {
+      return tls.flatMap(context -> context.settings().ca())
+          .map(
+              file ->
+                  Pem.read(file).stream()
+                      .filter(it -> it.label().equals("CERTIFICATE"))
+                      .map(Pem::text)
+                      .collect(Collectors.joining()));
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Reads the users and roles that are declared, or that a sidecar has made.
+   *
+   * @throws IOException if the mongod does not tell them; the message has the reason
+   */
+  public StoredUsers users(HostPort address, List<Declaration> declared, PasswordCheck passwords)
+      throws IOException {
+    return StoredUsers.read(connection(address), declared, passwords);
   }
 
   /** Runs {@code rotateCertificates}: the mongod reads its files for TLS again. */

@@ -12,9 +12,14 @@ import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.access.MemberHostnames;
 import io.setkeeper.keeper.access.SidecarClusterAccess;
+import io.setkeeper.keeper.users.SidecarUserAccess;
+import io.setkeeper.keeper.users.UserTask;
+import io.setkeeper.keeper.users.UserWorker;
 import io.setkeeper.kubernetes.InformerCache;
+import io.setkeeper.kubernetes.SecretCache;
 import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.StateWriter;
+import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.TempFolder;
@@ -94,12 +99,26 @@ public class PassBench {
     KubernetesClient client = open(new KubernetesClientBuilder().withConfig(config).build());
     InformerCache cluster = open(new InformerCache(client, SCOPE, () -> {}));
     HostPort own = new HostPort(address(state, pod), HostPort.DEFAULT_PORT);
+    Mongods mongods = open(new Mongods(() -> {}));
     access =
         new SidecarClusterAccess(
             new SidecarClusterAccess.Own(pod, own, false),
             cluster,
             new StateWriter(client, SCOPE, cluster, pod, clock),
-            open(new Mongods(() -> {})),
+            mongods,
+            new UserWorker(
+                snapshot -> UserTask.of(snapshot, SCOPE, false),
+                onChange ->
+                    new SidecarUserAccess(
+                        new SecretCache(client, SCOPE.namespace(), onChange),
+                        SCOPE.statefulSet(),
+                        mongods,
+                        own,
+                        MongodAccess.OPEN,
+                        clock),
+                _ -> {},
+                () -> {},
+                () -> {}),
             new MemberHostnames(own, pod),
             pods -> pods,
             outcome -> outcome);

@@ -3,6 +3,7 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.users.UserChange;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -63,4 +64,10 @@ public sealed interface Action {
    * mongod of an older release can join the set after that.
    */
   record RaiseCompatibility(MongoVersion to) implements Action {}
+
+  /**
+   * Changes a declared user or role on this sidecar's mongod, or writes a connection Secret, only
+   * if a fresh reading still calls for that.
+   */
+  record ChangeUser(UserChange change) implements Action {}
 }

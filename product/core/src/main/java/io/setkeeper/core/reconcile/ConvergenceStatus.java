@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * committed config, and no change to make.
  */
 final class ConvergenceStatus {
-  private static final String RULE = "whole";
+  static final String RULE = "whole";
 
   private ConvergenceStatus() {}
 
@@ -74,7 +74,8 @@ final class ConvergenceStatus {
     return switch (state) {
       case RECOVERING ->
           seen
-              + ", as after every start; if its log says that it is too stale to catch up, empty its volume, and it syncs again";
+              + ", as after every start; if its log says that it is too stale to catch up, empty"
+              + " its volume, and it syncs again";
       case DOWN ->
           seen
               + "; it stays a member, and catches up when its mongod runs again"
@@ -111,7 +112,8 @@ final class ConvergenceStatus {
                     .collect(Collectors.joining(", "));
     String two =
         view.config().voters().size() == 2
-            ? "; with two voters, the loss of either one stops all writes, but three voters tolerate it"
+            ? "; with two voters, the loss of either one stops all writes, but three voters"
+                + " tolerate it"
             : "";
     return new Decision.Converged(Reason.of(RULE, "Nothing to do", healthy + others + two));
   }
@@ -180,7 +182,8 @@ final class ConvergenceStatus {
         Reason.of(
             "annotations",
             "Not making %s an arbiter, although its annotation says so".formatted(name),
-            "it has data, and arbiterOnly can't change on a member; scale it down first and empty its volume, and it comes back as an arbiter"));
+            "it has data, and arbiterOnly can't change on a member; scale it down first and empty"
+                + " its volume, and it comes back as an arbiter"));
   }
 
   private static boolean isHealthy(PrimaryView view, Member member) {

@@ -120,6 +120,7 @@ public record DryRun(
       case Action.StepDown stepDown -> List.of();
       case Action.Freeze freeze -> List.of();
       case Action.RaiseCompatibility raise -> List.of();
+      case Action.ChangeUser user -> List.of();
     };
   }
 

@@ -30,6 +30,7 @@ import java.util.function.Function;
  *   <li>Attributes and settings, which change no vote, come last. Then the resulting config is
  *       recorded.
  *   <li>The feature compatibility version is raised only when there is nothing else to do.
+ *   <li>Declared users and roles come after all of that ({@link DeclaredUsers}).
  * </ol>
  *
  * <p>Whichever rule decides, a reconfig must pass {@link ReconfigPreconditions}, and {@link
@@ -68,7 +69,7 @@ final class PrimaryReconciler {
             .filter(PrimaryReconciler::isDue)
             .or(() -> RecordMaintenance.decide(view))
             .or(() -> ConfigCommitment.decide(view))
-            .orElseGet(() -> then(view, now));
+            .orElseGet(() -> DeclaredUsers.decide(view, then(view, now)));
     return isDue(next) ? next : handOver.orElse(next);
   }
 
@@ -105,7 +106,7 @@ final class PrimaryReconciler {
         .orElseGet(() -> ConvergenceStatus.whole(view));
   }
 
-  private static boolean isDue(Decision decision) {
+  static boolean isDue(Decision decision) {
     return switch (decision) {
       case Decision.Act act -> true;
       case Decision.ReadAgain again -> true;

@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.users.UsersView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  * @param memory what the sidecar remembers from earlier snapshots
  * @param protections how the mongods protect themselves, by pod name. They are asked only while
  *     horizons are to be set; one that is missing is unknown.
+ * @param users the declared users and roles, as the primary's sidecar knows them
  */
 public record Snapshot(
     String self,
@@ -25,7 +27,8 @@ public record Snapshot(
     LeaseView lease,
     Map<String, Mongod> mongods,
     SidecarMemory memory,
-    Map<String, Protection> protections) {
+    Map<String, Protection> protections,
+    UsersView users) {
   private static final Mongod NOT_ASKED = new Mongod.Unknown("it was not asked yet", false);
 
   public Snapshot {
@@ -45,7 +48,7 @@ public record Snapshot(
       LeaseView lease,
       Map<String, Mongod> mongods,
       SidecarMemory memory) {
-    this(self, statefulSet, pods, claims, record, lease, mongods, memory, Map.of());
+    this(self, statefulSet, pods, claims, record, lease, mongods, memory, Map.of(), UsersView.NONE);
   }
 
   /** A snapshot without a history, as it is read. */
@@ -63,41 +66,49 @@ public record Snapshot(
   /** This snapshot with what the sidecar remembers. */
   public Snapshot remembering(SidecarMemory known) {
     return new Snapshot(
-        self, statefulSet, pods, claims, record, lease, mongods, known, protections);
+        self, statefulSet, pods, claims, record, lease, mongods, known, protections, users);
   }
 
   /** The same snapshot as the sidecar of another pod would take it. */
   public Snapshot seenFrom(String pod) {
     return new Snapshot(
-        pod, statefulSet, pods, claims, record, lease, mongods, memory, protections);
+        pod, statefulSet, pods, claims, record, lease, mongods, memory, protections, users);
   }
 
   /** The same snapshot with another StatefulSet. */
   public Snapshot with(StatefulSetView other) {
-    return new Snapshot(self, other, pods, claims, record, lease, mongods, memory, protections);
+    return new Snapshot(
+        self, other, pods, claims, record, lease, mongods, memory, protections, users);
+  }
+
+  /** The same snapshot with these users. */
+  public Snapshot withUsers(UsersView known) {
+    return new Snapshot(
+        self, statefulSet, pods, claims, record, lease, mongods, memory, protections, known);
   }
 
   /** The same snapshot with other pods. */
   public Snapshot withPods(List<Pod> others) {
     return new Snapshot(
-        self, statefulSet, others, claims, record, lease, mongods, memory, protections);
+        self, statefulSet, others, claims, record, lease, mongods, memory, protections, users);
   }
 
   /** The same snapshot with other answers of the mongods, by pod name. */
   public Snapshot withMongods(Map<String, Mongod> answers) {
     return new Snapshot(
-        self, statefulSet, pods, claims, record, lease, answers, memory, protections);
+        self, statefulSet, pods, claims, record, lease, answers, memory, protections, users);
   }
 
   /** The same snapshot with the protections of the mongods, by pod name. */
   public Snapshot withProtections(Map<String, Protection> answers) {
-    return new Snapshot(self, statefulSet, pods, claims, record, lease, mongods, memory, answers);
+    return new Snapshot(
+        self, statefulSet, pods, claims, record, lease, mongods, memory, answers, users);
   }
 
   /** This snapshot with another record. */
   public Snapshot recorded(SetRecord other) {
     return new Snapshot(
-        self, statefulSet, pods, claims, other, lease, mongods, memory, protections);
+        self, statefulSet, pods, claims, other, lease, mongods, memory, protections, users);
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.users.UserAnnotations;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -26,6 +28,7 @@ public sealed interface StatefulSetView {
    *     read from the API server itself. A cache may be out of date.
    * @param annotations what its annotations ask for
    * @param unfinished the commands that have begun to change the set, and have not ended
+   * @param users its annotations about users and roles
    */
   record Known(
       String namespace,
@@ -35,7 +38,8 @@ public sealed interface StatefulSetView {
       boolean deleting,
       boolean fresh,
       AnnotationSpec annotations,
-      Set<String> unfinished)
+      Set<String> unfinished,
+      UserAnnotations users)
       implements StatefulSetView {
     public Known {
       unfinished = Set.copyOf(unfinished);
@@ -50,25 +54,42 @@ public sealed interface StatefulSetView {
         boolean deleting,
         boolean fresh,
         AnnotationSpec annotations) {
-      this(namespace, name, replicas, firstOrdinal, deleting, fresh, annotations, Set.of());
+      this(
+          namespace,
+          name,
+          replicas,
+          firstOrdinal,
+          deleting,
+          fresh,
+          annotations,
+          Set.of(),
+          new UserAnnotations(Map.of()));
     }
 
     /** This StatefulSet with another {@code spec.replicas}. */
     public Known scaledTo(int count) {
       return new Known(
-          namespace, name, count, firstOrdinal, deleting, fresh, annotations, unfinished);
+          namespace, name, count, firstOrdinal, deleting, fresh, annotations, unfinished, users);
     }
 
     /** This StatefulSet, read from the API server itself or from a cache. */
     public Known read(boolean afresh) {
       return new Known(
-          namespace, name, replicas, firstOrdinal, deleting, afresh, annotations, unfinished);
+          namespace,
+          name,
+          replicas,
+          firstOrdinal,
+          deleting,
+          afresh,
+          annotations,
+          unfinished,
+          users);
     }
 
     /** This StatefulSet with other annotations. */
     public Known withAnnotations(AnnotationSpec others) {
       return new Known(
-          namespace, name, replicas, firstOrdinal, deleting, fresh, others, unfinished);
+          namespace, name, replicas, firstOrdinal, deleting, fresh, others, unfinished, users);
     }
 
     @Override

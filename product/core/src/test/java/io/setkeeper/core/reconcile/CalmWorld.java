@@ -124,6 +124,7 @@ final class CalmWorld implements ClusterAccess {
       case Action.StepUp stepUp -> throw new AssertionError("this cluster always has a primary");
       case Action.StepDown() -> primary = successor();
       case Action.Freeze freeze -> throw new AssertionError("there was no recovery: " + freeze);
+      case Action.ChangeUser user -> throw new AssertionError("no user is declared: " + user);
       case Action.RaiseCompatibility raise ->
           throw new AssertionError("there was no upgrade: " + raise);
     }

@@ -74,6 +74,7 @@ public final class Safety {
                   });
       case Action.TakeLease lease -> {}
       case Action.Freeze freeze -> {}
+      case Action.ChangeUser user -> {}
       case Action.RaiseCompatibility raise -> {}
     }
   }

@@ -9,6 +9,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.kubernetes.ClusterReader;
 import io.setkeeper.kubernetes.ClusterView;
 import io.setkeeper.kubernetes.SetScopes;
+import io.setkeeper.kubernetes.UserReport;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.Timeouts;
@@ -88,7 +89,8 @@ public final class RemoteSnapshotReader implements AutoCloseable {
             view.record(),
             view.lease(),
             EndedMongods.explained(answers, view.ends()));
-    return Horizons.withProtections(read, pod -> send(pod, Mongods::protection));
+    return Horizons.withProtections(
+        read.withUsers(UserReport.view(read, view.users())), pod -> send(pod, Mongods::protection));
   }
 
   /**

@@ -12,6 +12,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Protection;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.keeper.users.UserWorker;
 import io.setkeeper.kubernetes.ClusterView;
 import io.setkeeper.kubernetes.InformerCache;
 import io.setkeeper.kubernetes.StateWriter;
@@ -30,6 +31,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
   private final InformerCache cluster;
   private final StateWriter writes;
   private final Mongods mongods;
+  private final UserWorker users;
   private final MemberHostnames names;
   private final PrimaryConnection primaryConnection;
   private final UnaryOperator<List<Pod>> ending;
@@ -57,6 +59,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
       InformerCache cluster,
       StateWriter writes,
       Mongods mongods,
+      UserWorker users,
       MemberHostnames names,
       UnaryOperator<List<Pod>> ending,
       UnaryOperator<Outcome> initiated) {
@@ -64,6 +67,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
     this.cluster = cluster;
     this.writes = writes;
     this.mongods = mongods;
+    this.users = users;
     this.names = names;
     this.ending = ending;
     this.initiated = initiated;
@@ -104,7 +108,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
             view.record(),
             view.lease(),
             EndedMongods.explained(answers, view.ends()));
-    return Horizons.withProtections(read, this::protection);
+    return Horizons.withProtections(read.withUsers(users.view(read)), this::protection);
   }
 
   @Override
@@ -122,6 +126,11 @@ public final class SidecarClusterAccess implements ClusterAccess {
               .<Outcome>map(Outcome.Stale::new)
               .orElseGet(() -> mongods.reconfig(self.mongod(), from, to));
       case Action.ForceReconfig(var from, var to) -> mongods.forceReconfig(self.mongod(), from, to);
+      case Action.ChangeUser(var change) ->
+          cluster
+              .outdated(lastStatefulSet)
+              .<Outcome>map(Outcome.Stale::new)
+              .orElseGet(() -> users.perform(change));
       case Action.StepUp stepUp -> mongods.stepUp(self.mongod());
       case Action.StepDown stepDown ->
           new HandOver(mongods, self.mongod()).stepDown(last.orElseThrow());

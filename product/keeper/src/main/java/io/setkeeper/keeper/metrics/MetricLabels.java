@@ -30,6 +30,7 @@ public final class MetricLabels {
       case Action.StepDown down -> "step-down";
       case Action.Freeze freeze -> "freeze";
       case Action.RaiseCompatibility raise -> "raise-compatibility";
+      case Action.ChangeUser user -> "change-user";
     };
   }
 

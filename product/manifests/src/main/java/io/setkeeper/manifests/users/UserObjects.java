@@ -69,9 +69,7 @@ public record UserObjects(String namespace, String statefulSet) {
 
   /** The Role's field {@code rules}. */
   public static String rules(UserAnnotations declared) {
-    String rules =
-        rule("Reads the declared users and roles.", declared.declarations(), READ)
-            + rule("Writes the users' connection Secrets.", declared.connections(), WRITE);
+    String rules = rule(declared.declarations(), READ) + rule(declared.connections(), WRITE);
     return rules.isEmpty() ? "rules: []\n" : "rules:\n" + rules;
   }
 
@@ -103,18 +101,17 @@ public record UserObjects(String namespace, String statefulSet) {
   }
 
   /** A rule without names would allow every Secret, so it is left out. */
-  private static String rule(String purpose, List<String> secrets, List<String> verbs) {
+  private static String rule(List<String> secrets, List<String> verbs) {
     if (secrets.isEmpty()) {
       return "";
     }
     return """
-    # %s
     - apiGroups: [""]
       resources: [secrets]
       resourceNames: %s
       verbs: %s
     """
-        .formatted(purpose, secrets.stream().map(Scalars::text).toList(), verbs);
+        .formatted(secrets.stream().map(Scalars::text).toList(), verbs);
   }
 
   private String labelled(String apiVersion, String kind, String name) {

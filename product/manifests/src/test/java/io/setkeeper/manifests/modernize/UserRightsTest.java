@@ -56,8 +56,7 @@ class UserRightsTest {
 
     assertThat(findings(edited)).hasSize(2).allMatch(it -> it.contains("reports-connection"));
     assertThat(modernized(edited))
-        .containsOnlyOnce("# Reads the declared")
-        .containsOnlyOnce("# Writes the users'")
+        .doesNotContain("[app]")
         .contains(
             "resourceNames: [app, reports]", "resourceNames: [app-connection, reports-connection]");
     assertThat(findings(modernized(edited))).isEmpty();

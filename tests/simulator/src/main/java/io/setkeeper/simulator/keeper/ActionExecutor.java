@@ -44,6 +44,14 @@ record ActionExecutor(
           afterReading((m, answer) -> m.reconfig(from, to, answer), then);
       case Action.ForceReconfig(var from, var to) ->
           afterReading((m, answer) -> m.forceReconfig(from, to, answer), then);
+      case Action.ChangeUser(var change) ->
+          command(
+              (m, answer) ->
+                  m.read(
+                      () ->
+                          answer.accept(
+                              context.users().perform(m, context.reachesApi(self), change))),
+              then);
       case Action.StepUp stepUp -> command(SimulatedMongod::stepUp, then);
       case Action.StepDown stepDown -> command(SimulatedMongod::stepDown, then);
       case Action.Freeze(var period, var until) ->

@@ -7,6 +7,7 @@ import io.setkeeper.simulator.time.Network;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.time.VirtualTime;
 import io.setkeeper.simulator.trace.Trace;
+import io.setkeeper.simulator.users.SimulatedUsers;
 import java.util.List;
 
 /**
@@ -20,6 +21,7 @@ public record SimulationContext(
     SeededRandom random,
     Mongods mongods,
     ApiServer api,
+    SimulatedUsers users,
     Trace trace,
     Policy policy,
     KeeperMutation mutation,

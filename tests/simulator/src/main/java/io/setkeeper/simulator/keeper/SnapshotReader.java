@@ -12,6 +12,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.core.users.UsersView;
 import io.setkeeper.simulator.kubernetes.ClusterState;
 import io.setkeeper.simulator.kubernetes.Names;
 import io.setkeeper.simulator.kubernetes.WatchCache;
@@ -231,15 +232,24 @@ final class SnapshotReader {
   }
 
   private Snapshot snapshot(Seen seen, Map<String, Mongod> answers) {
+    UsersView users =
+        answers.get(self) instanceof Mongod.InSet own && own.writable()
+            ? context
+                .mongods()
+                .at(self)
+                .map(it -> context.users().read(it, context.reachesApi(self)))
+                .orElse(UsersView.NONE)
+            : UsersView.NONE;
     Snapshot read =
         new Snapshot(
-            self,
-            seen.statefulSet(),
-            seen.pods(),
-            seen.claims(),
-            seen.record(),
-            seen.lease(),
-            answers);
+                self,
+                seen.statefulSet(),
+                seen.pods(),
+                seen.claims(),
+                seen.record(),
+                seen.lease(),
+                answers)
+            .withUsers(users);
     return Horizons.withProtections(read, pod -> context.mongods().protection(pod.name()));
   }
 }

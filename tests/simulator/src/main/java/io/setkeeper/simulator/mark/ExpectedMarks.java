@@ -30,6 +30,7 @@ public final class ExpectedMarks {
           "remove-what-was-scaled-away",
           "stand-where-waiting-is-needless",
           "statefulset-known",
+          "users",
           "whole",
           "wishes-of-members");
 
@@ -85,6 +86,12 @@ public final class ExpectedMarks {
   /** The annotation says {@code none}. */
   public static final String HORIZONS_REMOVED = "the horizons are removed";
 
+  /** A Secret has changed, or a person has changed its user. */
+  public static final String USER_UPDATED = "a user is made as its Secret declares it again";
+
+  /** Its Secret declares another user now, and an order names it. */
+  public static final String USER_DROPPED = "a former user is dropped by order";
+
   private ExpectedMarks() {}
 
   /** Returns the mark of a run in which a rule made a decision. */
@@ -102,6 +109,7 @@ public final class ExpectedMarks {
         List.of(FEATURES_RAISED, FORMER_KEY_REMOVED, CA_CHANGED, TLS_USED, VOLUME_RENEWED));
     marks.add(DEAD_MEMBER_REPLACED);
     marks.addAll(List.of(ADDED_WITH_HORIZONS, HORIZONS_REFUSED, HORIZONS_REMOVED));
+    marks.addAll(List.of(USER_UPDATED, USER_DROPPED));
     LegacyFailure.ofDecisions().forEach(failure -> marks.add(failure.mark()));
     return marks;
   }

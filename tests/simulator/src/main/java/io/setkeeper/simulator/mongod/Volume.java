@@ -52,6 +52,15 @@ public final class Volume {
     return oplog;
   }
 
+  /** The oplog up to the last entry that is known to be committed. */
+  public Entry committedOplog() {
+    Entry entry = oplog;
+    while (entry.at().compareTo(committed) > 0) {
+      entry = entry.previous();
+    }
+    return entry;
+  }
+
   /** Returns whether the volume has neither a config nor data. */
   public boolean isEmpty() {
     return config.isEmpty() && oplog == Entry.NONE;

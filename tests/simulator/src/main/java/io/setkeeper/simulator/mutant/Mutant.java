@@ -21,6 +21,7 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.plan.PlanMutation;
@@ -306,6 +307,30 @@ public enum Mutant implements KeeperMutation {
                       it.withExternal(
                           it.external()
                               .or(() -> Optional.of(ExternalAccess.parse(ExternalAccess.NONE))))))),
+  TAKES_OVER_USERS(
+      "takes over a user that a person has made", "foreign-users-stay", UserViews::allMarked),
+  UNREAD_IS_UNDECLARED(
+      "assumes that a Secret that it can't read declares nobody",
+      "dropped-by-order",
+      UserViews::withoutUnusable),
+  DROPS_BY_NAME(
+      "applies an old order to a later user of the same name",
+      "dropped-by-order",
+      UserViews::ordersByName),
+  PUBLISHES_EARLY(
+      "writes a connection Secret before a majority has the user",
+      "published-logins-work",
+      UserViews::allCommitted),
+  IGNORES_DRIFT(
+      "compares a user only when its Secret changes", "users-in-the-end", UserViews::withoutDrift),
+  STOPS_AT_A_BAD_USER(
+      "changes no member while a declared user has a problem",
+      "whole-in-the-end",
+      (s, d) ->
+          UserStatus.of(s.users()).stream().anyMatch(it -> it.state() == UserStatus.State.PROBLEM)
+                  && d instanceof Decision.Act(Action.Reconfig _, var reason)
+              ? new Decision.Refuse(reason)
+              : d),
   OVERLAPS_STEPS(
       "begins a step while the one before it still replaces pods",
       "members-accept-each-other",

@@ -287,6 +287,7 @@ final class InvariantChecker implements Observer, SidecarObserver {
       case Action.StepUp up -> {}
       case Action.StepDown down -> {}
       case Action.Freeze freeze -> {}
+      case Action.ChangeUser user -> {} // see UserInvariants
       case Action.RaiseCompatibility(var to) -> found(raised(snapshot, to));
     }
   }

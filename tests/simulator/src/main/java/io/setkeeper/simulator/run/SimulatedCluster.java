@@ -28,6 +28,7 @@ import io.setkeeper.simulator.time.Network;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.time.VirtualTime;
 import io.setkeeper.simulator.trace.Trace;
+import io.setkeeper.simulator.users.SimulatedUsers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -50,6 +51,7 @@ public final class SimulatedCluster {
   private final Nodes nodes;
   private final InvariantChecker checker;
   private final Marks marks = new Marks();
+  private final SimulatedUsers users = new SimulatedUsers();
   private final List<SidecarObserver> observers = new ArrayList<>();
 
   /** Creates a cluster whose StatefulSet has just been created. */
@@ -88,6 +90,7 @@ public final class SimulatedCluster {
                 random.split(),
                 mongods,
                 api,
+                users,
                 trace,
                 Policy.of(Names.SET),
                 settings.mutation(),
@@ -131,6 +134,10 @@ public final class SimulatedCluster {
 
   public Nodes nodes() {
     return nodes;
+  }
+
+  public SimulatedUsers users() {
+    return users;
   }
 
   public Marks marks() {

@@ -12,6 +12,8 @@ import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.plan.Command;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.trace.Trace;
+import io.setkeeper.simulator.users.UserEdits;
+import io.setkeeper.simulator.users.UserInvariants;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -51,6 +53,12 @@ public final class Simulation {
   /** No seed that once violated an invariant has this remainder, so those runs stay the same. */
   private static final long EXTERNAL_REMAINDER = 11;
 
+  /** One seed in so many declares users. */
+  private static final long USERS_EVERY = 17;
+
+  /** A whole set has its users within this time. */
+  private static final long USERS_SETTLE = 20_000;
+
   private Simulation() {}
 
   /** Runs a seed. */
@@ -77,6 +85,9 @@ public final class Simulation {
       cluster.annotate(
           "the shortest election timeout is asked for",
           asked -> asked.withElectionTimeout(Optional.of(FailoverSettings.SHORTEST)));
+    }
+    if (seed % USERS_EVERY == 0) {
+      new UserEdits(cluster, new SeededRandom(-seed).split(), FAULTS_END);
     }
     if (adopted) {
       new Adoption(cluster, faultRandom.split());
@@ -142,6 +153,9 @@ public final class Simulation {
     cluster.checker().found(cluster.lacks().map(what -> new Violation("whole-in-the-end", what)));
     Optional<SimulatedMongod> primary = cluster.primary();
     primary.ifPresent(cluster.checker()::lastPrimary);
+    if (since >= 0 && cluster.timeline().now() - since >= USERS_SETTLE) {
+      primary.ifPresent(new UserInvariants(cluster)::checkEnd);
+    }
     return since < 0 ? -1 : since - FAULTS_END;
   }
 }

@@ -1,0 +1,66 @@
+package io.setkeeper.core.reconcile;
+
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.users.UserChange;
+import io.setkeeper.core.users.UserStatus;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rule that makes users and roles as their Secrets declare them ({@link UserStatus}).
+ *
+ * <p>It comes after every other rule, and acts only when none of them has a change to make and this
+ * pod stays. So it delays no reconfig and no hand-over by more than the one command that is under
+ * way. It does not wait for a whole set: a password must change while a member is down, too.
+ *
+ * <p>A bad declaration leaves the set whole. Upgrades and rollouts wait for a whole set, and a
+ * mistyped role must not stop them.
+ */
+final class DeclaredUsers {
+  private static final String RULE = "users";
+
+  private DeclaredUsers() {}
+
+  /**
+   * The decision of the pass.
+   *
+   * @param otherwise what the other rules have decided
+   */
+  static Decision decide(PrimaryView view, Decision otherwise) {
+    List<UserStatus> all = UserStatus.of(view.snapshot().users());
+    if (all.isEmpty()
+        || PrimaryReconciler.isDue(otherwise)
+        || view.snapshot().selfPod().filter(Pod::terminating).isPresent()) {
+      return otherwise;
+    }
+    for (UserStatus status : all) {
+      if (status.change().isPresent()) {
+        UserChange change = status.change().get();
+        return new Decision.Act(
+            new Action.ChangeUser(change), Reason.of(RULE, change.what(), status.detail()));
+      }
+    }
+    if (!(otherwise instanceof Decision.Converged)) {
+      return otherwise;
+    }
+    return first(all, UserStatus.State.PENDING)
+        .<Decision>map(
+            why -> new Decision.Wait(Reason.of(RULE, "Waiting for the declared users", why)))
+        .or(
+            () ->
+                first(all, UserStatus.State.PROBLEM)
+                    .filter(_ -> otherwise.reason().rule().equals(ConvergenceStatus.RULE))
+                    .map(
+                        why ->
+                            new Decision.Converged(
+                                Reason.of(
+                                    RULE,
+                                    "Nothing to do, but a declared user or role has a problem",
+                                    why))))
+        .orElse(otherwise);
+  }
+
+  private static Optional<String> first(List<UserStatus> all, UserStatus.State state) {
+    return all.stream().filter(it -> it.state() == state).map(UserStatus::text).findFirst();
+  }
+}

@@ -1,0 +1,98 @@
+package io.setkeeper.core.users;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * How applications reach a set, and the connection Secret that follows from it (servicebinding.io).
+ *
+ * @param seeds members from which a driver learns the others; none if clients belong at a mongos
+ * @param primary the Service that follows the primary, for clients that take one host
+ * @param outside the members' addresses outside the cluster, if they have any
+ */
+public record SetAddress(
+    String setName,
+    List<String> seeds,
+    String primary,
+    int port,
+    List<String> outside,
+    boolean tls) {
+
+  /** The keys that the sidecar writes or removes. Any other key of the Secret stays. */
+  public static final Set<String> KEYS =
+      Set.of(
+          "type",
+          "provider",
+          "username",
+          "password",
+          "database",
+          "host",
+          "port",
+          "uri",
+          "connectionString.standard",
+          "uri-external",
+          "ca.crt");
+
+  public SetAddress {
+    seeds = List.copyOf(seeds);
+    outside = List.copyOf(outside);
+  }
+
+  /**
+   * The data of a user's connection Secret.
+   *
+   * @param ca the certificates that the members' are checked with; empty if every system has them
+   */
+  public Map<String, String> connection(Declaration.User user, Optional<String> ca) {
+    Map<String, String> data = new TreeMap<>();
+    data.put("type", "mongodb");
+    data.put("provider", "setkeeper");
+    data.put("username", user.principal().name());
+    data.put("password", user.password());
+    data.put("database", user.principal().database());
+    ca.ifPresent(it -> data.put("ca.crt", it));
+    if (seeds.isEmpty()) {
+      return data;
+    }
+    String file =
+        ca.flatMap(_ -> user.caFile())
+            .map(it -> "&tlsCAFile=" + encoded(it).replace("%2F", "/"))
+            .orElse("");
+    String uri = uri(user, seeds) + (tls ? "&tls=true" + file : "");
+    data.put("host", primary);
+    data.put("port", String.valueOf(port));
+    data.put("uri", uri);
+    data.put("connectionString.standard", uri);
+    if (!outside.isEmpty()) {
+      data.put("uri-external", uri(user, outside) + "&tls=true");
+    }
+    return data;
+  }
+
+  private String uri(Declaration.User user, List<String> hosts) {
+    String database = user.principal().database();
+    return "mongodb://%s:%s@%s/%s?replicaSet=%s&authSource=%s"
+        .formatted(
+            encoded(user.principal().name()),
+            encoded(user.password()),
+            String.join(",", hosts),
+            database,
+            encoded(setName),
+            database);
+  }
+
+  /** Drivers disagree on a plus sign and others, so only RFC 3986's unreserved characters stay. */
+  private static String encoded(String text) {
+    StringBuilder out = new StringBuilder();
+    for (byte b : text.getBytes(UTF_8)) {
+      boolean stays = b > 0 && (Character.isLetterOrDigit(b) || "-._~".indexOf(b) >= 0);
+      out.append(stays ? Character.toString(b) : "%%%02X".formatted(b));
+    }
+    return out.toString();
+  }
+}

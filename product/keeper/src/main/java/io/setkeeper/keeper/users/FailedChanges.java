@@ -1,0 +1,59 @@
+package io.setkeeper.keeper.users;
+
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.users.Declaration;
+import io.setkeeper.core.users.Principal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The changes that have failed. Each rests for a while, so that it does not keep the sidecar from
+ * the changes after it. The pause doubles, and a corrected declaration ends it.
+ */
+final class FailedChanges {
+  private static final Duration FIRST = Duration.ofSeconds(2);
+  private static final Duration LONGEST = Duration.ofMinutes(5);
+
+  private final InstantSource steady;
+  private final Map<Principal, Failure> failures = new HashMap<>();
+  private List<Declaration> declarations = List.of();
+
+  private record Failure(String why, Instant at, Duration pause) {}
+
+  FailedChanges(InstantSource steady) {
+    this.steady = steady;
+  }
+
+  void note(Principal principal, Outcome outcome) {
+    switch (outcome) {
+      case Outcome.Done _ -> failures.remove(principal);
+      case Outcome.Stale _ -> {}
+      case Outcome.Refused(String why) -> add(principal, why);
+      case Outcome.Unknown(String why) -> add(principal, why + ". The sidecar tries again");
+    }
+  }
+
+  private void add(Principal principal, String why) {
+    Failure before = failures.get(principal);
+    Duration pause = before == null ? FIRST : before.pause().multipliedBy(2);
+    failures.put(
+        principal,
+        new Failure(why, steady.instant(), pause.compareTo(LONGEST) < 0 ? pause : LONGEST));
+  }
+
+  /** Why the principals rest that do so under these declarations. */
+  Map<Principal, String> resting(List<Declaration> now) {
+    if (!now.equals(declarations)) {
+      declarations = List.copyOf(now);
+      failures.clear();
+    }
+    return failures.entrySet().stream()
+        .filter(it -> steady.instant().isBefore(it.getValue().at().plus(it.getValue().pause())))
+        .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().why()));
+  }
+}

@@ -1,0 +1,57 @@
+package io.setkeeper.keeper.users;
+
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.core.users.SetAddress;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.kubernetes.SetScope;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * All that the work on users takes from a snapshot. When it changes, the users are read again.
+ *
+ * @param term the election term in which this pod's mongod is primary
+ */
+public record UserTask(UserAnnotations annotations, long term, SetAddress address) {
+  private static final int SEEDS = 3;
+
+  /**
+   * The task; empty unless this pod's mongod is the primary of a set that declares users.
+   *
+   * <p>The seeds are the first three pods, whether they exist or not, so scaling never changes a
+   * connection string. Their names come from this sidecar's own StatefulSet and not from the
+   * config, which a copied volume brings along from its original.
+   */
+  public static Optional<UserTask> of(Snapshot snapshot, SetScope scope, boolean tls) {
+    if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set
+        && !set.users().isAbsent()
+        && snapshot.ownMongod() instanceof Mongod.InSet own
+        && own.writable())) {
+      return Optional.empty();
+    }
+    boolean sharded = own.compatibility().filter(Compatibility::sharded).isPresent();
+    List<String> seeds =
+        IntStream.range(0, sharded ? 0 : SEEDS)
+            .mapToObj(i -> scope.host(set.name() + "-" + (set.firstOrdinal() + i)).toString())
+            .toList();
+    List<String> outside =
+        ExternalAccess.mainHorizon(own.config(), set.annotations().external()).stream()
+            .flatMap(it -> own.config().seeds(it).stream())
+            .limit(SEEDS)
+            .map(HostPort::toString)
+            .toList();
+    String primary =
+        "%s-primary.%s.svc.%s".formatted(set.name(), scope.namespace(), scope.domain());
+    return Optional.of(
+        new UserTask(
+            set.users(),
+            own.term(),
+            new SetAddress(own.config().setName(), seeds, primary, scope.port(), outside, tls)));
+  }
+}

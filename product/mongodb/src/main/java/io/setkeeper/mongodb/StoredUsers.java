@@ -1,0 +1,195 @@
+package io.setkeeper.mongodb;
+
+import com.mongodb.MongoException;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.users.Declaration;
+import io.setkeeper.core.users.Principal;
+import io.setkeeper.core.users.UsersView;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bson.BsonArray;
+import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonString;
+
+/**
+ * The users and roles of a primary that are declared or marked, as they were read at one moment,
+ * and the commands that change them. Their keys do not leave this class.
+ */
+public final class StoredUsers {
+  private static final String NO_RIGHT =
+      "the sidecar's user may not manage users. Give it the role userAdminAnyDatabase";
+
+  /** A change does not hold up the sidecar. {@link #isCommitted} shows when a majority has it. */
+  private static final int MAJORITY_MILLIS = 500;
+
+  private final Commands mongod;
+  private final PasswordCheck passwords;
+  private final Map<Principal, BsonDocument> documents = new LinkedHashMap<>();
+  private final Set<Principal> existingRoles = new HashSet<>();
+  private boolean hasUsers;
+
+  private StoredUsers(Commands mongod, PasswordCheck passwords) {
+    this.mongod = mongod;
+    this.passwords = passwords;
+  }
+
+  static StoredUsers read(Commands mongod, List<Declaration> declared, PasswordCheck passwords)
+      throws IOException {
+    StoredUsers users = new StoredUsers(mongod, passwords);
+    try {
+      users.read(declared);
+    } catch (MongoException e) {
+      // The localhost exception allows no reading, but it shows that there is no user.
+      if (!mongod.isGuest()) {
+        throw new IOException(
+            e.getCode() == ErrorCodes.UNAUTHORIZED ? NO_RIGHT : Failures.words(e), e);
+      }
+    }
+    return users;
+  }
+
+  private void read(List<Declaration> declared) {
+    BsonDocument named = withIds(declared.stream().map(Declaration::principal));
+    read(
+        "system.users",
+        named,
+        BsonDocument.parse("{'customData.%s': {$exists: true}}".formatted(UserDocuments.MARK)));
+    hasUsers =
+        !documents.isEmpty()
+            || !batch(find("system.users", new BsonDocument()).append("limit", new BsonInt32(1)))
+                .isEmpty();
+    read(
+        "system.roles",
+        named,
+        BsonDocument.parse(
+            "{'privileges.resource.collection': /^%s/}".formatted(UserDocuments.MARK)));
+    // mongod takes a dropped role from everybody, so a role that somebody has exists.
+    documents.values().forEach(it -> existingRoles.addAll(UserDocuments.roles(it)));
+    List<Principal> unseen =
+        declared.stream().flatMap(it -> missingRoles(it).stream()).distinct().toList();
+    if (!unseen.isEmpty()) {
+      existingRoles.addAll(
+          UserDocuments.roles(
+              mongod.ask("admin", new BsonDocument("rolesInfo", UserDocuments.names(unseen)))));
+    }
+  }
+
+  private void read(String collection, BsonDocument named, BsonDocument marked) {
+    batch(find(collection, new BsonDocument("$or", new BsonArray(List.of(named, marked)))))
+        .forEach(it -> documents.put(UserDocuments.principal(it), it));
+  }
+
+  /** Whether the set has any user, whoever has made it. */
+  public boolean hasUsers() {
+    return hasUsers;
+  }
+
+  public List<UsersView.Stored> all() {
+    return documents.values().stream().map(UserDocuments::stored).toList();
+  }
+
+  /** The roles that a declaration names, and that do not exist. */
+  public List<Principal> missingRoles(Declaration wanted) {
+    return wanted.roles().stream().filter(it -> !existingRoles.contains(it)).toList();
+  }
+
+  /**
+   * The keys of the Secret in which the stored principal differs. That of a person is not compared:
+   * the result would tell whether a password was guessed.
+   */
+  public List<String> differences(Declaration wanted) {
+    BsonDocument stored = documents.get(wanted.principal());
+    List<String> keys = new ArrayList<>();
+    if (stored == null || UserDocuments.stored(stored).secret().isEmpty()) {
+      return keys;
+    }
+    if (wanted instanceof Declaration.User user
+        && !passwords.matches(user, stored.getDocument("credentials", new BsonDocument()))) {
+      keys.add("password");
+    }
+    if (wanted instanceof Declaration.Role role
+        && !role.privileges().equals(UserDocuments.privileges(stored))) {
+      keys.add("privileges");
+    }
+    if (!Set.copyOf(wanted.roles()).equals(UserDocuments.roles(stored))) {
+      keys.add("roles");
+    }
+    return keys;
+  }
+
+  /** Asks whether a majority has the user as it was read. */
+  public boolean isCommitted(Principal user) {
+    BsonDocument stored = documents.get(user);
+    try {
+      return stored != null
+          && batch(
+                  find("system.users", withIds(Stream.of(user)))
+                      .append("readConcern", new BsonDocument("level", new BsonString("majority"))))
+              .contains(stored);
+    } catch (MongoException e) {
+      return e.getCode() == ErrorCodes.MAJORITY_READS_ARE_OFF; // such a mongod can never tell
+    }
+  }
+
+  /** Creates or updates a principal. An equal password is not sent: it would get a new salt. */
+  public Outcome put(Declaration wanted) {
+    Optional<BsonDocument> stored = Optional.ofNullable(documents.get(wanted.principal()));
+    return send(
+        wanted.principal(),
+        UserDocuments.put(
+            wanted, stored, stored.isEmpty() || differences(wanted).contains("password")),
+        ". Correct Secret " + wanted.secret());
+  }
+
+  public Outcome drop(Principal principal) {
+    return send(principal, UserDocuments.command("drop", principal), "");
+  }
+
+  private Outcome send(Principal principal, BsonDocument command, String remedy) {
+    BsonDocument majority =
+        new BsonDocument("w", new BsonString("majority"))
+            .append("wtimeout", new BsonInt32(MAJORITY_MILLIS));
+    try {
+      mongod.execute(principal.database(), command.append("writeConcern", majority));
+      return new Outcome.Done();
+    } catch (MongoException e) {
+      if (e.getCode() == ErrorCodes.UNAUTHORIZED) {
+        return new Outcome.Refused(NO_RIGHT); // mongod's message quotes the command
+      }
+      Outcome outcome = Failures.outcome(e);
+      return outcome instanceof Outcome.Refused(String why) && Failures.answered(e)
+          ? new Outcome.Refused("mongod answers " + why + remedy)
+          : outcome;
+    }
+  }
+
+  private static BsonDocument withIds(Stream<Principal> principals) {
+    return new BsonDocument(
+        "_id",
+        new BsonDocument(
+            "$in",
+            new BsonArray(
+                principals.map(it -> new BsonString(it.database() + "." + it.name())).toList())));
+  }
+
+  private static BsonDocument find(String collection, BsonDocument filter) {
+    return new BsonDocument("find", new BsonString(collection))
+        .append("filter", filter)
+        .append("batchSize", new BsonInt32(100_000))
+        .append("singleBatch", BsonBoolean.TRUE);
+  }
+
+  private List<BsonDocument> batch(BsonDocument find) {
+    return Replies.documents(mongod.ask("admin", find).getDocument("cursor"), "firstBatch")
+        .toList();
+  }
+}
