@@ -69,6 +69,12 @@ public final class ExpectedMarks {
   /** All members accept TLS, and the pods are replaced by those that use it. */
   public static final String TLS_USED = "the members begin to use TLS";
 
+  /** All members have the key, and the pods are replaced by those that require a login. */
+  public static final String LOGIN_REQUIRED = "the members begin to require a login";
+
+  /** Pods of two login modes run, and the template returns to the former one. */
+  public static final String LOGIN_TAKEN_BACK = "a step of the login is taken back in its middle";
+
   /** A member has lost its vote, and then its volume. */
   public static final String VOLUME_RENEWED = "a member moves onto a new volume";
 
@@ -108,6 +114,7 @@ public final class ExpectedMarks {
     marks.addAll(
         List.of(FEATURES_RAISED, FORMER_KEY_REMOVED, CA_CHANGED, TLS_USED, VOLUME_RENEWED));
     marks.add(DEAD_MEMBER_REPLACED);
+    marks.addAll(List.of(LOGIN_REQUIRED, LOGIN_TAKEN_BACK));
     marks.addAll(List.of(ADDED_WITH_HORIZONS, HORIZONS_REFUSED, HORIZONS_REMOVED));
     marks.addAll(List.of(USER_UPDATED, USER_DROPPED));
     LegacyFailure.ofDecisions().forEach(failure -> marks.add(failure.mark()));

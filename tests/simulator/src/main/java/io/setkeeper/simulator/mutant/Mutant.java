@@ -2,6 +2,8 @@ package io.setkeeper.simulator.mutant;
 
 import io.setkeeper.core.plan.CertificateStep;
 import io.setkeeper.core.plan.KeyStep;
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.LoginStep;
 import io.setkeeper.core.plan.ReplaceStep;
 import io.setkeeper.core.plan.ResizeStep;
 import io.setkeeper.core.plan.SetState;
@@ -347,6 +349,14 @@ public enum Mutant implements KeeperMutation {
       "goes from no TLS to preferTLS in one step",
       "members-accept-each-other",
       PlanMutation.skipping(TlsUse.of(TlsMode.ALLOW)::equals)),
+  SKIPS_THE_TRANSITION(
+      "requires a login without --transitionToAuth first",
+      "members-accept-each-other",
+      PlanMutation.skipping(new LoginStep.ReplacePods(LoginMode.TRANSITION)::equals)),
+  LOGS_IN_WITHOUT_A_USER(
+      "gives the sidecars a login before their user exists",
+      "sidecars-can-log-in",
+      PlanMutation.skipping(LoginStep.CreateUser.class::isInstance)),
   RENEWS_A_VOTER(
       "deletes a member's volume without taking its vote",
       "voters-keep-their-volumes",

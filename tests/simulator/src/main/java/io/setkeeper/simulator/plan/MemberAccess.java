@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.invariant.Violation;
+import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.core.state.MemberKeys;
@@ -14,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What the mongods need to accept each other: the files of a Secret, and the use of TLS in the pod
+ * What the mongods need to accept each other: the files of a Secret, and TLS and login in the pod
  * template. A mongod reads both when it starts. A new pod gets the present files. In a pod that
  * exists, the kubelet may not have updated them yet.
  *
@@ -41,7 +42,20 @@ final class MemberAccess implements PodEvents {
    *
    * @param mark the annotation that shows with which files the pods were started
    */
-  record Template(TlsUse tls, String mark) {}
+  record Template(TlsUse tls, LoginMode login, String mark) {
+    Template with(TlsUse other) {
+      return new Template(other, login, mark);
+    }
+
+    Template with(LoginMode other) {
+      return new Template(tls, other, mark);
+    }
+
+    /** Whether its mongod requires a key that the other one lacks. */
+    boolean shutsOut(Template other) {
+      return login == LoginMode.REQUIRED && other.login == LoginMode.OFF;
+    }
+  }
 
   private final SimulatedCluster cluster;
   private final SeededRandom random;
@@ -52,7 +66,7 @@ final class MemberAccess implements PodEvents {
   MemberAccess(SimulatedCluster cluster, SeededRandom random) {
     this.cluster = cluster;
     this.random = random;
-    templates.put(0, new Template(TlsUse.of(TlsMode.DISABLED), ""));
+    templates.put(0, new Template(TlsUse.of(TlsMode.DISABLED), LoginMode.OFF, ""));
     cluster.nodes().observe(this);
   }
 
@@ -74,7 +88,7 @@ final class MemberAccess implements PodEvents {
 
   /** Replaces the pods by those with another mark. */
   void replacePods(String mark) {
-    replacePods(new Template(template().tls(), mark));
+    replacePods(new Template(template().tls(), template().login(), mark));
   }
 
   void replacePods(Template by) {
@@ -103,6 +117,8 @@ final class MemberAccess implements PodEvents {
   private boolean acceptEachOther(PodRun one, PodRun other) {
     return readBy(one).accept(readBy(other))
         && readBy(other).accept(readBy(one))
+        && !templateOf(one).shutsOut(templateOf(other))
+        && !templateOf(other).shutsOut(templateOf(one))
         && templateOf(one).tls().mixesWith(templateOf(other).tls());
   }
 }

@@ -40,7 +40,7 @@ final class TlsChange implements Task<TlsUse> {
 
   @Override
   public void begin(TlsUse step) {
-    access.replacePods(new MemberAccess.Template(step, access.template().mark()));
+    access.replacePods(access.template().with(step));
     if (step.mode().connectsWithTls()) {
       cluster.marks().reached(ExpectedMarks.TLS_USED);
     }

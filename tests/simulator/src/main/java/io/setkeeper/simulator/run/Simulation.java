@@ -120,7 +120,7 @@ public final class Simulation {
   }
 
   /**
-   * The command that changes the set: each kind in one run of 10 to 17. It has a random source of
+   * The command that changes the set: each kind in one run of 10 to 19. It has a random source of
    * its own, so that it changes no other run.
    */
   private static Optional<Command> command(

@@ -1,0 +1,60 @@
+package io.setkeeper.core.plan;
+
+import static io.setkeeper.core.plan.LoginMode.OFF;
+import static io.setkeeper.core.plan.LoginMode.REQUIRED;
+import static io.setkeeper.core.plan.LoginMode.TRANSITION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.LoginStep.ReplacePods;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LoginTransitionTest {
+  private static Next<LoginStep> duringARollOut(LoginMode from, LoginMode to, LoginMode target) {
+    LoginTransition plan = new LoginTransition(target, to, List.of(from, from, to), false, false);
+    SetState.RollOut begun = new SetState.RollOut(1, 3, Optional.empty());
+    return plan.next(
+        new SetState(Optional.of(begun), Optional.empty(), Optional.empty()), plan.steps());
+  }
+
+  @Test
+  void secretAndUserComeFirstAndNoModeIsLeftOut() {
+    assertThat(new LoginTransition(REQUIRED, OFF, List.of(OFF), true, true).steps())
+        .containsExactly(
+            new LoginStep.CreateSecret(),
+            new LoginStep.CreateUser(),
+            new ReplacePods(TRANSITION),
+            new ReplacePods(REQUIRED));
+  }
+
+  @Test
+  void theWayBackCreatesNothing() {
+    assertThat(new LoginTransition(OFF, REQUIRED, List.of(REQUIRED), true, true).steps())
+        .containsExactly(new ReplacePods(TRANSITION), new ReplacePods(OFF));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OFF, TRANSITION, REQUIRED",
+    "REQUIRED, TRANSITION, OFF",
+    "REQUIRED, TRANSITION, REQUIRED"
+  })
+  void theNextStepWaitsForTheLastPod(LoginMode from, LoginMode to, LoginMode target) {
+    assertThat(duringARollOut(from, to, target)).isInstanceOf(Next.Wait.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OFF, TRANSITION", "TRANSITION, REQUIRED", "OFF, REQUIRED"})
+  void aStepIsTakenBackInItsMiddle(LoginMode from, LoginMode to) {
+    assertThat(duringARollOut(from, to, OFF)).isEqualTo(new Next.Do<>(new ReplacePods(from)));
+  }
+
+  @Test
+  void theKeyThatAnOutdatedManifestHasTakenIsGivenBack() {
+    assertThat(duringARollOut(REQUIRED, OFF, REQUIRED))
+        .isEqualTo(new Next.Do<>(new ReplacePods(TRANSITION)));
+  }
+}

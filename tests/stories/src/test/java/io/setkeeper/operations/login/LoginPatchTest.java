@@ -1,0 +1,105 @@
+package io.setkeeper.operations.login;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.manifests.check.KeyFileAccess;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.sandbox.api.patch.Patch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Tests of the changes of a pod template, as the API server merges them. */
+class LoginPatchTest {
+  private static PodTemplate read(JsonNode spec) {
+    return new PodTemplate(spec, ConfigMaps.NONE);
+  }
+
+  private static JsonNode with(JsonNode spec, KeyDelivery delivery, LoginMode... modes) {
+    ObjectNode template = Json.object().set("spec", spec.deepCopy());
+    for (LoginMode mode : modes) {
+      ObjectNode patch =
+          LoginPatch.of(read(template.path("spec")), mode, new LoginFiles("users", delivery));
+      template = new Patch.Strategic(patch).applyTo(template);
+    }
+    return template.path("spec");
+  }
+
+  private static JsonNode pod(String mongod) {
+    return Json.parse(
+        "{'containers': [{'name': 'mongo', %s}, {'name': 'sidecar', 'image': 'setkeeper/keeper'}]}"
+            .formatted(mongod)
+            .replace('\'', '"'));
+  }
+
+  /** Otherwise the next {@code helm upgrade} would replace the pods again. */
+  @ParameterizedTest
+  @ValueSource(strings = {"disabled", "requireTLS"})
+  void itMakesThePodsThatTheChartMakes(String tls) throws IOException {
+    JsonNode chart =
+        Json.parse(Files.readString(Path.of("../../deploy/chart-test/src/test/tls/modes.json")))
+            .path(tls);
+
+    JsonNode open = with(chart, KeyDelivery.COPY, LoginMode.TRANSITION, LoginMode.OFF);
+
+    assertThat(open.toString()).doesNotContain("key", "MONGODB_", "Auth");
+    assertThat(with(open, KeyDelivery.COPY, LoginMode.TRANSITION, LoginMode.REQUIRED))
+        .isEqualTo(chart);
+  }
+
+  /** Kubernetes then knows the former revision again. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'command': ['mongod', '--replSet', 'rs0']",
+        "'args': ['--replSet=rs0']",
+        "'command': ['sh', '-c', 'exec mongod --replSet rs0']"
+      })
+  void theWayBackEndsWhereItBegan(String command) {
+    JsonNode open = pod("'image': 'mongo', " + command);
+    KeyDelivery delivery = KeyDelivery.of(read(open));
+
+    JsonNode required = with(open, delivery, LoginMode.TRANSITION, LoginMode.REQUIRED);
+
+    assertThat(LoginPatch.modeOf(read(required))).isEqualTo(LoginMode.REQUIRED);
+    assertThat(LoginPatch.keyOf(read(required))).contains(new SecretEntry("users", "key"));
+    assertThat(new KeyFileAccess(required, read(required).member().orElseThrow()).fault())
+        .isEmpty();
+    assertThat(with(required, delivery, LoginMode.TRANSITION, LoginMode.OFF)).isEqualTo(open);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          MOUNT               | 'image': 'mongo', 'command': ['mongod']
+          COPY_FOR_IMAGE_USER | 'image': 'mongo'
+          COPY                | 'image': 'mongo', 'securityContext': {'runAsUser': 1000}
+          COPY                | 'image': 'percona/percona-server-mongodb'
+          COPY                | 'image': 'acme/db', 'command': ['mongod']
+          """)
+  void theKeyBelongsToMongodsUser(KeyDelivery delivery, String mongod) {
+    assertThat(KeyDelivery.of(read(pod(mongod + ", 'args': ['--replSet=rs0']"))))
+        .isEqualTo(delivery);
+  }
+
+  @Test
+  void aKeyOfTheUsersOwnStaysAndAuthYieldsToTheTransition() {
+    String mongod = "'image': 'mongo', 'args': ['--replSet=rs0', '%s', '--keyFile=/own']";
+
+    assertThat(with(pod(mongod.formatted("--auth")), KeyDelivery.COPY, LoginMode.TRANSITION))
+        .isEqualTo(pod(mongod.formatted("--transitionToAuth")));
+  }
+}

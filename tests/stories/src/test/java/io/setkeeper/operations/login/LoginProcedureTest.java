@@ -1,0 +1,249 @@
+package io.setkeeper.operations.login;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.ClientConnection;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.login.LoginRequest.Change;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.testkit.FakeApi;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+class LoginProcedureTest {
+  private FakeApi api;
+  private Kube kube;
+  private FakeMembers set;
+  private boolean insists;
+
+  @BeforeEach
+  void open(@TempDir Path folder) throws IOException {
+    api = new FakeApi();
+    kube = Kube.open(api.kubeconfig(folder));
+    set = new FakeMembers(api);
+  }
+
+  @AfterEach
+  void close() {
+    kube.close();
+    api.close();
+  }
+
+  private Operation operation(Change change) {
+    LoginRequest request = new LoginRequest(change, Optional.empty(), insists, insists);
+    StatefulSetPatches patches =
+        new StatefulSetPatches(kube, Ref.to(Kind.STATEFUL_SET, "shop", "db"));
+    LoginSecret secret = new LoginSecret(kube, "shop", "db-auth");
+    LoginMode target = request.target(LoginPatch.modeOf(set.template(set.read())));
+    return new Operation(() -> new LoginProcedure(set, patches, secret, request, target));
+  }
+
+  /** Returns the results as text. Each step is made by a new call, as after a kill. */
+  private String run(Change change) {
+    List<StepResult> results = new ArrayList<>();
+    do {
+      try (Operation operation = operation(change)) {
+        results.add(operation.step());
+        results.add(operation.step());
+      }
+    } while (results.getLast() instanceof StepResult.Applied && results.size() < 20);
+    return results.toString();
+  }
+
+  private void isRefused(Change change, LoginReason why) {
+    assertThat(run(change)).containsSubsequence("Blocked", why.name());
+    assertThat(api.requests()).allMatch(request -> request.startsWith("GET"));
+    assertThat(set.changes).isEmpty();
+  }
+
+  private void secret(String entry, String text) {
+    ObjectNode secret = Json.object();
+    secret
+        .putObject("stringData")
+        .put("username", "ann")
+        .put("password", "p")
+        .put("key", "abcdefgh")
+        .put(entry, text);
+    api.with("GET " + FakeMembers.SECRETS + "/db-auth", secret.toString());
+  }
+
+  private static ClientConnection client(String application, String user, boolean inSession) {
+    return new ClientConnection(
+        "10.0.0.7",
+        application,
+        "nodejs",
+        Optional.of(user).filter(it -> !it.isEmpty()),
+        inSession);
+  }
+
+  @Test
+  void secretAndUserAreCreatedOnce() {
+    List.of(Change.REQUIRE, Change.ON, Change.OFF, Change.OFF_FOR_CLIENTS, Change.ON)
+        .forEach(this::run);
+
+    assertThat(set.changes)
+        .containsExactly(
+            "Secret",
+            "setkeeper@admin",
+            "TRANSITION",
+            "REQUIRED",
+            "TRANSITION",
+            "OFF",
+            "TRANSITION");
+  }
+
+  @Test
+  void aGivenSecretNamesTheUserAndItsPasswordIsInNoResult() {
+    secret("password", "correct horse");
+
+    assertThat(run(Change.ON)).doesNotContain("horse");
+    assertThat(set.changes).containsExactly("ann@admin", "TRANSITION");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"secret\n", "secret\r\n", "\uFEFFsecret", "s\0e\0", " "})
+  void aPasswordFromAnEditorIsRefused(String password) {
+    secret("password", password);
+
+    isRefused(Change.ON, LoginReason.FAULTY_ENTRY);
+  }
+
+  @Test
+  void aKeyWithWhichMongodWouldNotStartIsRefused() {
+    secret("key", "not_base64!");
+
+    isRefused(Change.ON, LoginReason.FAULTY_KEY);
+  }
+
+  @Test
+  void somebodyElsesUserIsNeverChanged() {
+    set.users.put("setkeeper@admin", List.of("read@shop"));
+    isRefused(Change.ON, LoginReason.USER_TAKEN);
+
+    secret("username", "setkeeper");
+    isRefused(Change.ON, LoginReason.USER_IS_NOT_ROOT);
+
+    set.users.put("setkeeper@admin", List.of("root@admin"));
+    set.acceptsPassword = false;
+    isRefused(Change.ON, LoginReason.OTHER_PASSWORD);
+  }
+
+  @Test
+  void onlyClientsThatWouldLoseTheirAccessAreNamed() {
+    set.users.putAll(Map.of("app@shop", List.of("read@shop"), "bare@shop", List.of()));
+    set.connections =
+        Optional.of(
+            List.of(
+                client("shop", "", false),
+                client("shop", "app@shop", true),
+                client("setkeeper-backup", "", true),
+                client("cron\n", "", false),
+                client("", "bare@shop", false),
+                client("", "", true)));
+
+    isRefused(Change.REQUIRE, LoginReason.WOULD_SHUT_OUT);
+    insists = true;
+
+    assertThat(run(Change.REQUIRE))
+        .contains(
+            "[10.0.0.7 (cron?), 10.0.0.7 (nodejs)]",
+            "USER_WITHOUT_ROLES{user=bare@shop}",
+            "read@shop");
+    assertThat(set.changes).endsWith("REQUIRED");
+  }
+
+  @Test
+  void aMemberThatDoesNotReportItsClientsIsWaitedFor() {
+    set.connections = Optional.empty();
+
+    assertThat(run(Change.REQUIRE)).containsSubsequence("Waiting", "NO_ANSWER");
+    assertThat(set.changes).isEmpty();
+  }
+
+  @Test
+  void writesThatMayCountTwiceMustBeAccepted() {
+    set.release = new MongoVersion(7, 0);
+
+    isRefused(Change.REQUIRE, LoginReason.OLD_RELEASE);
+    insists = true;
+
+    assertThat(run(Change.REQUIRE))
+        .containsSubsequence("Begun", "OLD_RELEASE", "Done")
+        .doesNotContain("WRITES_DRAINED");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 1, 2, TAKEOVER",
+    "2, 1, 2, TAKEOVER",
+    "1, 0, 0, NO_SUCCESSOR",
+    "3, 1, 2, Done",
+    "0, 1, 1, Done"
+  })
+  void prioritiesDecideWhetherASidecarMakesTheHandOver(
+      int first, int second, int third, String result) {
+    set.priorities = List.of(first, second, third);
+
+    assertThat(run(Change.REQUIRE)).contains(result);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--eval rs.status(), ANONYMOUS_SHELL",
+    "--eval db.hello(), Done",
+    "-u ann --eval rs.status(), Done"
+  })
+  void onlyAProbeThatWouldFailIsNamed(String arguments, String result) {
+    set.mongod()
+        .withArray("/readinessProbe/exec/command")
+        .add("sh")
+        .add("-c")
+        .add("mongosh " + arguments);
+
+    assertThat(run(Change.REQUIRE)).contains(result);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--shardsvr, SHARDED", "--config=/etc/mongod.conf, OPTIONS_ELSEWHERE"})
+  void someSetsNeedStepsByHand(String option, LoginReason why) {
+    set.mongod().withArray("command").add(option);
+
+    isRefused(Change.ON, why);
+  }
+
+  @Test
+  void aSetThatIsReachedFromOutsideKeepsItsLogin() {
+    set.mongod().withArray("command").add("--keyFile=/key");
+    set.horizons = Map.of("external", new HostPort("db.example.org", 27017));
+
+    isRefused(Change.OFF_FOR_CLIENTS, LoginReason.REACHED_FROM_OUTSIDE);
+  }
+
+  @Test
+  void thePlanChangesNothing() {
+    try (Operation operation = operation(Change.REQUIRE)) {
+      assertThat(operation.plan().steps()).hasSize(4);
+    }
+    assertThat(api.requests()).allMatch(request -> request.startsWith("GET"));
+  }
+}
