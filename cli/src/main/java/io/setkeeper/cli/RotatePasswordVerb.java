@@ -1,9 +1,10 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.manifests.text.Encoding;
 import io.setkeeper.operations.rotate.RotationRequest;
+import io.setkeeper.operations.rotate.UserPasswordRequest;
 import io.setkeeper.remote.Refusal;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "password",
     description =
-        "Replaces the password of the sidecars' user (MONGODB_PASSWORD). It is in a Secret.",
+        "Replaces the password of the sidecars' user (MONGODB_PASSWORD), or of a declared user.",
     mixinStandardHelpOptions = true)
 final class RotatePasswordVerb implements Callable<Integer> {
   @Mixin private RotationOption rotation = new RotationOption();
@@ -24,16 +25,44 @@ final class RotatePasswordVerb implements Callable<Integer> {
       description = "Reads the new password from standard input. By default, a random one is made.")
   private boolean fromInput;
 
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description =
+          "A declared user, or its Secret. A second user gets the new password, and the former"
+              + " login works until --finish.")
+  private Optional<String> user = Optional.empty();
+
+  @Option(
+      names = "--finish",
+      description = "Drops the former user, unless a client is logged in as that user.")
+  private boolean finish;
+
+  @Option(names = "--force", description = "Ends the former login although clients may use it.")
+  private boolean force;
+
   @Override
   public Integer call() throws InterruptedException {
-    return rotation.run(
-        new RotationRequest.Password(fromInput ? Optional.of(read()) : Optional.empty()));
+    if (user.isEmpty() && (finish || force)) {
+      throw new Refusal("--finish and --force are for a declared user", "Name it: --user NAME");
+    }
+    if (finish && fromInput) {
+      throw new Refusal(
+          "--finish sets no password",
+          "Run the command with --password-stdin first, and with --finish when the clients have the"
+              + " new login");
+    }
+    Optional<RotationRequest.Content> password = fromInput ? Optional.of(read()) : Optional.empty();
+    return user.isPresent()
+        ? rotation.run(new UserPasswordRequest(user.get(), password, finish, force))
+        : rotation.run(new RotationRequest.Password(password));
   }
 
   private static RotationRequest.Content read() {
     try {
+      byte[] bytes = System.in.readAllBytes();
       return new RotationRequest.Content(
-          "standard input", new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
+          "standard input", Encoding.of(bytes).orElse(Encoding.UTF_8).decode(bytes));
     } catch (IOException e) {
       throw new Refusal("Standard input can't be read: " + e, "Write the password there");
     }

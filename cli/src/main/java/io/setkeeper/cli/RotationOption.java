@@ -2,6 +2,8 @@ package io.setkeeper.cli;
 
 import io.setkeeper.operations.rotate.Rotation;
 import io.setkeeper.operations.rotate.RotationRequest;
+import io.setkeeper.operations.rotate.UserPasswordProcedure;
+import io.setkeeper.operations.rotate.UserPasswordRequest;
 import io.setkeeper.remote.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +18,11 @@ final class RotationOption {
   /** Rotates a secret of the chosen set. */
   int run(RotationRequest request) throws InterruptedException {
     return steps.run(ClusterRights.TO_ROTATE, target -> Rotation.of(target, request));
+  }
+
+  /** Rotates the password of one of its declared users. */
+  int run(UserPasswordRequest request) throws InterruptedException {
+    return steps.run(ClusterRights.TO_ROTATE, target -> UserPasswordProcedure.of(target, request));
   }
 
   /**

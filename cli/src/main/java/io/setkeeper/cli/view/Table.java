@@ -4,6 +4,7 @@ import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.BackupStatus;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.UserOutput;
 import io.setkeeper.status.explain.Columns;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.risk.Exposure;
@@ -38,6 +39,7 @@ public final class Table {
     ProblemText.of(snapshot.status().problems()).forEach(text -> lines.addAll(text.lines()));
     snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
     Exposure.line(snapshot.status().open()).ifPresent(lines::add);
+    lines.addAll(UserOutput.lines(snapshot.status().users()));
     snapshot.status().backup().map(BackupStatus::lines).ifPresent(lines::addAll);
     if (!snapshot.status().mongodb().toString().isEmpty()) {
       lines.add(snapshot.status().mongodb().toString());

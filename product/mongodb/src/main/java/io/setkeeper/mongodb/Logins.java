@@ -3,10 +3,12 @@ package io.setkeeper.mongodb;
 import com.mongodb.MongoException;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.reconcile.Outcome;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.bson.BsonDocument;
 
@@ -39,6 +41,11 @@ public final class Logins {
   /** The open connections of clients, also the idle ones. */
   public Optional<List<ClientConnection>> connections() {
     return answer(() -> ClientConnection.read(mongod));
+  }
+
+  /** The addresses from which each user has logged in within this time. */
+  public Optional<Map<String, Set<String>>> recent(Duration time) {
+    return answer(() -> RecentLogins.read(mongod, time));
   }
 
   /** The roles of each user. Both are written as {@code NAME@DATABASE}. */

@@ -49,12 +49,7 @@ final class UserDocuments {
           document.get("userId") instanceof BsonBinary uuid
               ? HexFormat.of().formatHex(uuid.getData(), 0, ID_LENGTH / 2)
               : "0";
-      return new UsersView.Stored(
-          principal,
-          id,
-          Replies.document(document, "customData")
-              .flatMap(it -> Replies.document(it, MARK))
-              .flatMap(it -> Replies.text(it, "secret")));
+      return new UsersView.Stored(principal, id, secretOfUser(document));
     }
     return allPrivileges(document)
         .map(it -> mark(principal, it))
@@ -62,6 +57,13 @@ final class UserDocuments {
         .findFirst()
         .map(mark -> new UsersView.Stored(principal, mark.group(2), Optional.of(mark.group(1))))
         .orElse(new UsersView.Stored(principal, "0", Optional.empty()));
+  }
+
+  /** The Secret in a user's mark. */
+  static Optional<String> secretOfUser(BsonDocument document) {
+    return Replies.document(document, "customData")
+        .flatMap(it -> Replies.document(it, MARK))
+        .flatMap(it -> Replies.text(it, "secret"));
   }
 
   static Set<Principal> roles(BsonDocument document) {

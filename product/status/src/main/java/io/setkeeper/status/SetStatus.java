@@ -1,6 +1,7 @@
 package io.setkeeper.status;
 
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.risk.Exposure;
 import io.setkeeper.status.risk.Risks;
@@ -23,6 +24,7 @@ import java.util.OptionalLong;
  * @param backup empty if the set has no backups
  * @param risks its single points of failure
  * @param open the protections that it lacks
+ * @param users its declared users and roles
  */
 public record SetStatus(
     String set,
@@ -37,7 +39,8 @@ public record SetStatus(
     List<Problem> problems,
     Optional<BackupStatus> backup,
     Risks risks,
-    List<Exposure> open) {
+    List<Exposure> open,
+    List<UserStatus> users) {
 
   public SetStatus {
     issues = List.copyOf(issues);
@@ -45,6 +48,7 @@ public record SetStatus(
     processes = List.copyOf(processes);
     problems = List.copyOf(problems);
     open = List.copyOf(open);
+    users = List.copyOf(users);
   }
 
   /** A status without known risks. */
@@ -73,6 +77,7 @@ public record SetStatus(
         problems,
         backup,
         Risks.NONE,
+        List.of(),
         List.of());
   }
 
@@ -96,35 +101,42 @@ public record SetStatus(
   public SetStatus with(MongodVersion version) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, version, problems, backup,
-        risks, open);
+        risks, open, users);
   }
 
   /** The same status, with the problems. */
   public SetStatus with(List<Problem> found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, found, backup,
-        risks, open);
+        risks, open, users);
   }
 
   /** The same status, with the state of the backups. */
   public SetStatus with(Optional<BackupStatus> backups) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backups,
-        risks, open);
+        risks, open, users);
   }
 
   /** The same status, with the single points of failure. */
   public SetStatus with(Risks found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        found, open);
+        found, open, users);
   }
 
   /** The same status, with the protections that the set lacks. */
   public SetStatus withOpen(List<Exposure> found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        risks, found);
+        risks, found, users);
+  }
+
+  /** The same status, with the declared users and roles. */
+  public SetStatus withUsers(List<UserStatus> found) {
+    return new SetStatus(
+        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
+        risks, open, found);
   }
 
   /** Whether the set is whole, each member's pod is ready, and its data is that of the primary. */

@@ -44,6 +44,9 @@ public final class StatusJson {
     json.set("problems", ProblemJson.of(status.problems()));
     json.set("risks", status.risks().json());
     json.putArray("open").addAll(status.open().stream().map(Exposure::json).toList());
+    if (!status.users().isEmpty()) {
+      json.set("users", UserOutput.json(status.users()));
+    }
     status
         .backup()
         .ifPresent(

@@ -11,6 +11,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
@@ -92,6 +93,7 @@ public final class StatusReader implements AutoCloseable {
     last = Optional.of(snapshot);
     SetStatus status =
         Assessment.of(set, snapshot, pods, clock.instant(), place::rssMiB)
+            .withUsers(UserStatus.of(snapshot.users()))
             .withOpen(statefulSet.map(it -> exposures(it, own, snapshot)).orElse(List.of()))
             .with(MongodVersion.of(set, own, pod -> versions.of(snapshot, pod)))
             .with(

@@ -3,8 +3,10 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,6 +48,52 @@ class RotationIT {
     if (set != null) {
       set.close();
     }
+  }
+
+  /** The clients' connections live for a moment only, so they log in all the time. */
+  @Test
+  @Order(0)
+  void aDeclaredUserGetsAnotherPasswordWithoutAFailedLogin(@TempDir Path folder) throws Exception {
+    String[] rotate = {"rotate", "password", "--user", "shop"};
+    String[] finish = {"rotate", "password", "--user", "shop", "--finish"};
+    Cli setkeeper = Setkeeper.direct(set);
+    Declared declared = new Declared(set, folder);
+    declared.user("shop-app", "shop", "sesame :/?#[]@%2F+&$ äⅨ密", "readWrite");
+    declared.annotate(UserAnnotations.USERS, "shop-app");
+    declared.applyCompanions();
+
+    try (Writer former = loggingIn(declared.awaitRoute("shop-app", "shop"), "former")) {
+      setkeeper.killAt("Wrote the user", rotate);
+      assertThat(setkeeper.ok(rotate)).contains("has begun already", "has the new login");
+      try (Writer next = loggingIn(declared.awaitRoute("shop-app", "shop-alt"), "next")) {
+        Run early = setkeeper.run(finish);
+        assertThat(early.err())
+            .contains("still logged in as shop@story", "(former)")
+            .doesNotContain("(next)");
+        assertThat(early.exitCode()).isEqualTo(2);
+        assertFlawless("the former login", former);
+
+        setkeeper.killAt("Ordered", finish);
+        assertThat(setkeeper.ok(finish)).contains("shop-alt@story is the only user");
+        assertFlawless("the new login", next);
+      }
+    }
+    assertThat(declared.stored("system.users")).doesNotContainKey("story.shop");
+    assertThat(declared.published())
+        .contains("Dropping user shop@story")
+        .doesNotContain("sesame", declared.connection("shop-app", "password"));
+  }
+
+  private static Writer loggingIn(Route route, String name) {
+    return route.named(name + "&maxLifeTimeMS=3000").startCounters(name);
+  }
+
+  private static void assertFlawless(String name, Writer writer) {
+    writer.awaitMore(20);
+    Writer.Result result = writer.finish();
+    Figures.print(name, result);
+    assertThat(result.failed()).isEmpty();
+    assertThat(result.missing()).isEmpty();
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.rule.ExternalPolicy;
+import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
@@ -52,6 +53,11 @@ record ObjectCopies(JsonNode original, String namespace, Optional<String> accoun
   /** The objects that the pods need. */
   List<Manifest> of(List<Manifest> around) {
     return around.stream()
+        // The copy declares no users, and the Secrets of its namespace are not its own.
+        .filter(
+            it ->
+                it.ref().type() == Kind.SECRET
+                    || !Json.has(it.object(), "metadata", "labels", UserObjects.LABEL))
         .filter(it -> !opensToOutside(it))
         .filter(it -> account.isEmpty() || !it.ref().type().equals(Kind.SERVICE_ACCOUNT))
         .map(it -> manifest(it.ref().type(), copy(it.object(), it.ref().type())))
@@ -77,6 +83,7 @@ record ObjectCopies(JsonNode original, String namespace, Optional<String> accoun
     copy.put("apiVersion", type.apiVersion()).put("kind", type.kind());
     switch (type) {
       case SERVICE -> makeHeadless(copy);
+      case SECRET -> ConnectionCopy.redirect(copy, namespace);
       case NAMESPACE -> keepPodSecurity(copy);
       case ROLE_BINDING -> bindOnlyThePods(copy);
       default -> {}

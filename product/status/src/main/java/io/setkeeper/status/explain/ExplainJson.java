@@ -6,6 +6,8 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.status.UserOutput;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
@@ -46,6 +48,10 @@ public final class ExplainJson {
                         member ->
                             put(wanted.addObject(), member.member()).put("why", member.why())));
     put(json.putArray("toTheEnd"), account.explanation().toTheEnd());
+    List<UserStatus> users = UserStatus.of(account.snapshot().users());
+    if (!users.isEmpty()) {
+      json.set("users", UserOutput.json(users));
+    }
     next(json.putObject("next"), account);
     return json;
   }

@@ -5,6 +5,8 @@ import io.setkeeper.core.reconcile.Quorum;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.status.UserOutput;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,7 @@ public final class ExplainText {
     lines.addAll(SnapshotText.lines(account));
     lines.add("");
     lines.addAll(wanted(account));
+    lines.addAll(UserOutput.lines(UserStatus.of(account.snapshot().users())));
     lines.addAll(warnings(account));
     lines.add("");
     lines.addAll(next(account));

@@ -1,0 +1,103 @@
+package io.setkeeper.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.setkeeper.testkit.Cli;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bson.Document;
+
+/** The declared users of a running set, as its administrator handles them. */
+record Declared(TestSet set, Path folder) {
+
+  /** Writes the Secret of a user in the writers' database. */
+  void user(String secret, String username, String password, String roles) {
+    secret(
+        secret,
+        Map.of("username", username, "password", password, "database", "story", "roles", roles));
+  }
+
+  void secret(String name, Map<String, String> data) {
+    set.apply(
+        new SecretBuilder()
+            .withNewMetadata()
+            .withName(name)
+            .endMetadata()
+            .withStringData(data)
+            .build());
+  }
+
+  void annotate(String key, String value) {
+    set.edit(it -> it.edit().editMetadata().addToAnnotations(key, value).endMetadata().build());
+  }
+
+  /**
+   * Applies the rights and connection Secrets that {@code modernize} writes for the annotations.
+   */
+  void applyCompanions() throws IOException {
+    Path live =
+        Files.writeString(
+            folder.resolve("live.yaml"),
+            set.client().getKubernetesSerialization().asYaml(set.statefulSet().get()));
+    Path output = Files.createTempDirectory(folder, "users");
+    Cli.launcher()
+        .ok(
+            "modernize",
+            "--image",
+            set.target().keeperImage(),
+            "-o",
+            output.toString(),
+            live.toString());
+    Manifests.read(set.client(), output).stream()
+        .filter(it -> it.getMetadata().getLabels().containsKey("setkeeper.io/users-of"))
+        .forEach(set::apply);
+  }
+
+  /** An entry of a user's connection Secret; empty if it has none. */
+  String connection(String secret, String key) {
+    Secret found =
+        set.client().secrets().inNamespace(set.namespace()).withName(secret + "-connection").get();
+    return new String(Base64.getDecoder().decode(found.getData().getOrDefault(key, "")), UTF_8);
+  }
+
+  /** Waits until the connection Secret has this user, and returns the route by its string. */
+  Route awaitRoute(String secret, String username) {
+    TestSet.patiently("the connection Secret of " + username)
+        .until(() -> connection(secret, "username"), username::equals);
+    Route inside = Route.inside(set);
+    return new Route(
+        connection(secret, "uri"), inside.launcher(), inside.options(), Optional.empty());
+  }
+
+  /** The documents in a collection of admin, such as {@code system.users}, by their id. */
+  Map<String, Document> stored(String collection) {
+    return run(new Document("find", collection))
+        .get("cursor", Document.class)
+        .getList("firstBatch", Document.class)
+        .stream()
+        .collect(Collectors.toMap(it -> it.getString("_id"), it -> it));
+  }
+
+  Document run(Document command) {
+    return set.mongods().run(set.pod(set.primary()), command);
+  }
+
+  /** What people can read without a right for Secrets: pods, Events and the sidecars' logs. */
+  String published() {
+    StringBuilder all = new StringBuilder(set.pods().toString());
+    all.append(set.client().v1().events().inNamespace(set.namespace()).list().getItems());
+    set.pods()
+        .forEach(
+            pod ->
+                all.append(
+                    set.client().pods().resource(pod).inContainer("mongo-sidecar").getLog()));
+    return all.toString();
+  }
+}

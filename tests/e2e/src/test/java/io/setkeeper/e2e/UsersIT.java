@@ -1,0 +1,178 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Declared users and roles on a set without a login, with the mistakes that people make. */
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
+@Tag("long")
+class UsersIT {
+  private static final String PASSWORD = "sesame";
+
+  private TestSet set;
+  private Declared declared;
+
+  @BeforeEach
+  void apply(@TempDir Path folder) throws IOException {
+    set = Recipe.applied("users", folder);
+    declared = new Declared(set, folder);
+  }
+
+  @AfterEach
+  void end() {
+    if (set != null) {
+      set.close();
+    }
+  }
+
+  @Test
+  void badDeclarationsHoldUpNothingAndWhatIsDeclaredIsKept() throws Exception {
+    set.awaitWhole(3, 3);
+    run("{createUser: 'ann', pwd: 'hers', roles: []}");
+    run("{createRole: 'hers', privileges: [], roles: []}");
+    List<Document> foreign = foreign();
+
+    eachMistakeGetsItsMessage();
+    changesByHandAreUndoneAlsoByTheNextPrimary();
+    anOrderDropsOnce();
+
+    assertThat(foreign()).isEqualTo(foreign);
+    assertThat(declared.published()).contains("ends in a line break").doesNotContain(PASSWORD);
+  }
+
+  private void eachMistakeGetsItsMessage() throws IOException {
+    role("clerk", "find");
+    role("typo", "fnd");
+    role("hers", "find");
+    administrator("ann", "root");
+    administrator("ops", "clerk");
+    declared.user("newline", "newline", PASSWORD + "\n", "read");
+    declared.user("unknown", "unknown", PASSWORD, "readwrite");
+    declared.annotate(UserAnnotations.ROLES, "typo,hers,clerk");
+    declared.annotate(UserAnnotations.USERS, "missing,newline,unknown,ann,ops");
+    declared.applyCompanions();
+    declared.awaitRoute("ops", "ops");
+
+    TestSet.patiently("a healthy set with these problems")
+        .untilAsserted(
+            () -> {
+              Run status = Setkeeper.direct(set).run("status");
+              assertThat(status.out())
+                  .contains(
+                      "Secret missing does not exist",
+                      "ends in a line break",
+                      "Write readWrite@story",
+                      "user ann@admin: it exists",
+                      "role hers@admin: it exists",
+                      "Correct Secret typo");
+              assertThat(status.exitCode()).isZero();
+            });
+    role("typo", "find");
+    TestSet.patiently("the corrected role")
+        .until(() -> declared.stored("system.roles").containsKey("admin.typo"));
+  }
+
+  private void changesByHandAreUndoneAlsoByTheNextPrimary() {
+    declared.annotate(Annotations.PAUSED, "true");
+    assertThat(Setkeeper.direct(set).run("rotate", "password", "--user", "ops").err())
+        .contains("paused");
+    run("{updateUser: 'ops', pwd: 'other', roles: ['root']}");
+    run(
+        "{grantPrivilegesToRole: 'clerk', privileges: [{resource: {cluster: true}, actions:"
+            + " ['top']}]}");
+    run("{replSetStepDown: 60}");
+    TestSet.patiently("explain shows the repair")
+        .untilAsserted(
+            () ->
+                assertThat(Setkeeper.direct(set).run("explain").out())
+                    .contains("Updating role clerk@admin", "in its password and roles"));
+
+    declared.annotate(Annotations.PAUSED, "false");
+
+    TestSet.patiently("the declared roles").until(() -> !ops().toJson().contains("\"root\""));
+    assertThat(declared.stored("system.roles").get("admin.clerk"))
+        .asString()
+        .contains("serverStatus")
+        .doesNotContain("top");
+    try (Mongods asOps = new Mongods(set.client(), "ops:" + PASSWORD)) {
+      assertThat(asOps.run(set.pod(set.primary()), new Document("ping", 1))).containsKey("ok");
+    }
+  }
+
+  private void anOrderDropsOnce() {
+    declared.annotate(UserAnnotations.USERS, "");
+    declared.annotate(UserAnnotations.ROLES, "clerk");
+    String first = awaitOrder("ops");
+    declared.annotate(UserAnnotations.DROP_ROLES, awaitOrder("typo"));
+    declared.annotate(UserAnnotations.DROP_USERS, first);
+    TestSet.patiently("both are dropped")
+        .until(() -> ops().isEmpty() && !declared.stored("system.roles").containsKey("admin.typo"));
+
+    declared.annotate(UserAnnotations.USERS, "ops");
+    TestSet.patiently("the user is back").until(() -> !ops().isEmpty());
+    declared.annotate(UserAnnotations.USERS, "");
+
+    assertThat(awaitOrder("ops")).isNotEqualTo(first);
+  }
+
+  private String awaitOrder(String name) {
+    Pattern order = Pattern.compile(name + "@admin/\\w+");
+    return TestSet.patiently("the order for " + name)
+        .until(
+            () -> order.matcher(Setkeeper.direct(set).status()).results().findFirst(),
+            Optional::isPresent)
+        .orElseThrow()
+        .group();
+  }
+
+  private Document ops() {
+    return declared.stored("system.users").getOrDefault("admin.ops", new Document());
+  }
+
+  private List<Document> foreign() {
+    return List.of(
+        declared.stored("system.users").get("admin.ann"),
+        declared.stored("system.roles").get("admin.hers"));
+  }
+
+  private void role(String name, String action) {
+    declared.secret(
+        name,
+        Map.of(
+            "role",
+            name,
+            "database",
+            "admin",
+            "privileges",
+            """
+            - {resource: {db: story, collection: ""}, actions: [insert, %s]}
+            - {resource: {db: story, collection: ""}, actions: [update]}
+            - {resource: {cluster: true}, actions: [serverStatus]}
+            """
+                .formatted(action)));
+  }
+
+  private void administrator(String name, String roles) {
+    declared.secret(
+        name, Map.of("username", name, "password", PASSWORD, "database", "admin", "roles", roles));
+  }
+
+  private void run(String command) {
+    assertThat(declared.run(Document.parse(command))).containsKey("ok");
+  }
+}
