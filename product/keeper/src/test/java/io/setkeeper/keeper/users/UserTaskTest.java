@@ -1,0 +1,63 @@
+package io.setkeeper.keeper.users;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.core.users.Declaration;
+import io.setkeeper.core.users.Principal;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.keeper.Sets;
+import io.setkeeper.kubernetes.SetScope;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UserTaskTest {
+
+  static Optional<UserTask> task(int replicas, MemberState own) {
+    var set =
+        new StatefulSetView.Known(
+            "copy",
+            "db",
+            replicas,
+            0,
+            false,
+            true,
+            AnnotationSpec.NONE,
+            Set.of(),
+            new UserAnnotations(Map.of(UserAnnotations.USERS, "a")));
+    return UserTask.of(
+        Sets.snapshot(Sets.pods(), Sets.inSet(0, own)).with(set),
+        new SetScope("copy", "db", Map.of(), "db", "local", 1),
+        true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 7})
+  void theConnectionStringHasTheSetsOwnNamesAtAnySize(int replicas) {
+    var user =
+        new Declaration.User(
+            "a", Principal.user("a@b", "shop"), List.of(), "+ %/ä", Optional.of("/my ca"));
+
+    assertThat(
+            task(replicas, MemberState.PRIMARY)
+                .orElseThrow()
+                .address()
+                .connection(user, Optional.of("PEM")))
+        .containsEntry("ca.crt", "PEM")
+        .containsEntry(
+            "uri",
+            "mongodb://a%40b:%2B%20%25%2F%C3%A4@db-0.db.copy.svc.local:1,db-1.db.copy.svc.local:1,db-2.db.copy.svc.local:1/shop?replicaSet=rs0&authSource=shop&tls=true&tlsCAFile=/my%20ca");
+  }
+
+  @Test
+  void aSecondaryReadsNoSecret() {
+    assertThat(task(3, MemberState.SECONDARY)).isEmpty();
+  }
+}
