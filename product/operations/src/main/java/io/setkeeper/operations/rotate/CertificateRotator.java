@@ -8,6 +8,9 @@ import io.setkeeper.core.plan.SecretRotation;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Protection;
 import io.setkeeper.keeper.CertificateCheck;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
@@ -43,8 +46,14 @@ record CertificateRotator(
    * The files and the mongods as they are now.
    *
    * @param loaded the number of mongods that show the new certificate
+   * @param lostHosts the hosts of horizons that only the present certificate covers
    */
-  record Read(CertificateEntries.Read files, CertificateState state, long loaded, int mongods) {}
+  record Read(
+      CertificateEntries.Read files,
+      CertificateState state,
+      long loaded,
+      int mongods,
+      List<String> lostHosts) {}
 
   @Override
   public Read read(ObservedSet set) {
@@ -63,7 +72,29 @@ record CertificateRotator(
             loaded == shown.size(),
             shown.stream().filter(it -> !isSame(it, next)).allMatch(it -> loads(set, it, next))),
         loaded,
-        shown.size());
+        shown.size(),
+        next.map(it -> lostHosts(horizons(set), now.certificate().view(now.ca()), it))
+            .orElse(List.of()));
+  }
+
+  private static Stream<HostPort> horizons(ObservedSet set) {
+    return set.snapshot().ownMongod() instanceof Mongod.InSet in
+        ? in.config().members().stream().flatMap(it -> it.horizons().values().stream())
+        : Stream.empty();
+  }
+
+  /** The hosts at which clients could no longer connect. */
+  static List<String> lostHosts(
+      Stream<HostPort> addresses, CertificateView present, CertificateView next) {
+    return addresses
+        .map(HostPort::host)
+        .filter(host -> covers(present, host) && !covers(next, host))
+        .distinct()
+        .toList();
+  }
+
+  private static boolean covers(CertificateView certificate, String host) {
+    return certificate.names().stream().anyMatch(name -> Protection.covers(name, host));
   }
 
   private static boolean isSame(Optional<CertificateView> one, Optional<CertificateView> other) {
@@ -140,6 +171,9 @@ record CertificateRotator(
             .toList();
     if (!sharing.isEmpty()) {
       found.add(RotationReason.CERTIFICATE_SHARED.with(sharing));
+    }
+    if (!now.lostHosts().isEmpty()) {
+      found.add(RotationReason.OUTSIDE_NAMES_LOST.with(now.lostHosts()));
     }
     return found;
   }

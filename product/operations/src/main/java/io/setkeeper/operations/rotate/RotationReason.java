@@ -71,6 +71,7 @@ public enum RotationReason implements StepReason.Code {
   FILE_FROM_ELSEWHERE("path container byHand"),
   CERTIFICATE_BY_HAND(""),
   CERTIFICATE_SHARED("pods"),
+  OUTSIDE_NAMES_LOST("hosts"),
   CLIENTS_NEED_CA(""),
   CERTIFICATES_IN_USE(""),
   ADD_CA("secret"),

@@ -19,9 +19,10 @@ final class ManualTlsSteps {
   /**
    * Checks that the operation can make all steps itself.
    *
+   * @param more what else a person would have to do
    * @throws BlockedException with the lines to write by hand
    */
-  static void requireNone(PodTemplate template, TlsGoal goal) {
+  static void requireNone(PodTemplate template, TlsGoal goal, StepReason... more) {
     Optional<Mongod> member = template.member();
     if (member.isEmpty()) {
       return;
@@ -43,6 +44,7 @@ final class ManualTlsSteps {
               lines.size() + 1, options, text.clients(), text.variables(use)));
     }
     lines.add(TlsReason.MANUAL_VOLUME.with(text.volume()));
+    lines.addAll(List.of(more));
     throw new BlockedException(
         new StepResult.Blocked(TlsReason.OPTIONS_ELSEWHERE.with(place(mongod)), false, lines));
   }

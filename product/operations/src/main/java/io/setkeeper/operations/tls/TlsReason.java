@@ -49,6 +49,7 @@ public enum TlsReason implements StepReason.Code {
   IN_IMAGE(""),
   IN_UNKNOWN_PLACE(""),
   MANUAL_STEP("number mongod clients variables"),
+  MANUAL_SECRET("secret"),
   MANUAL_VOLUME("volume"),
 
   // The parts of a manifest, and the values of the chart

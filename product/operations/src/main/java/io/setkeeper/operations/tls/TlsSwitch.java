@@ -49,7 +49,7 @@ public final class TlsSwitch {
     TlsRequest.On named =
         new TlsRequest.On(made, request.source(), request.require(), true, request.shutOut());
     TlsGoal goal = goal(now, named);
-    ManualTlsSteps.requireNone(template, goal);
+    ManualTlsSteps.requireNone(template, goal, TlsReason.MANUAL_SECRET.with(names.secret()));
     if (issuance.left().isEmpty()) {
       return open(target, named, List.of(IssuanceReason.SECRET_EXISTS.with(names.secret())));
     }

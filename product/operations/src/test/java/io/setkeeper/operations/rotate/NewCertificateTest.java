@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.CertificateText;
+import io.setkeeper.mongodb.CertificateView;
+import io.setkeeper.operations.certificate.CertificateAuthority;
 import io.setkeeper.testkit.TestCertificate;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class NewCertificateTest {
@@ -55,5 +60,20 @@ class NewCertificateTest {
 
     assertThat(Reasons.blocking(() -> NewCertificate.authorities(file)).code())
         .isEqualTo(RotationReason.NOT_PEM);
+  }
+
+  @Test
+  void anOutsideNameCountsAsLostOnlyIfThePresentCertificateHasIt() {
+    Instant now = Instant.now();
+    CertificateAuthority issuer = CertificateAuthority.create(now);
+    Function<String, CertificateView> named =
+        name -> issuer.issue("CN=db", List.of(name), now).view(issuer.certificate());
+    Stream<HostPort> horizons =
+        Stream.of("a.example.org", "b.example.org", "c.example.net").map(HostPort::parse);
+
+    assertThat(
+            CertificateRotator.lostHosts(
+                horizons, named.apply("*.example.org"), named.apply("a.example.org")))
+        .containsExactly("b.example.org");
   }
 }
