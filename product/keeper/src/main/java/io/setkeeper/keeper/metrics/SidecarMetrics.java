@@ -9,12 +9,15 @@ import io.setkeeper.core.reconcile.NodeFailure;
 import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.reconcile.SinglePoint;
 import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.core.users.UsersView;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -34,6 +37,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private final PlacementMetrics placement;
   private volatile Instant lastStep;
   private volatile boolean loginRefused;
+  private volatile UsersView users = UsersView.NONE;
   private volatile SetMeasurements latest = SetMeasurements.UNKNOWN;
   private final AtomicReference<Instant> certificateExpiry = new AtomicReference<>(NEVER_READ);
 
@@ -78,6 +82,19 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     List.of(Annotations.RECOVER_FROM, Annotations.START_AFRESH, Annotations.REMOVE_MEMBERS)
         .forEach(this::showOrder);
     UnfinishedPlans.COMMANDS.forEach(this::showPlan);
+    List.of(UserStatus.State.values()).forEach(this::showUsers);
+  }
+
+  private void showUsers(UserStatus.State state) {
+    Gauge.builder(
+            "setkeeper.users",
+            this,
+            meters ->
+                (double)
+                    UserStatus.of(meters.users).stream().filter(it -> it.state() == state).count())
+        .tag("state", state.name().toLowerCase(Locale.ROOT))
+        .description("Declared users and roles, while this mongod is the primary")
+        .register(registry);
   }
 
   private void showPlan(String command) {
@@ -134,6 +151,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
       registry.counter("setkeeper.actions", "action", action, "outcome", outcome).increment();
     }
     latest = latest.next(step.snapshot());
+    users = step.snapshot().users();
     placement.showPoints(SinglePoint.of(step.snapshot()));
   }
 
