@@ -105,6 +105,33 @@ class UpOptionsIT {
   }
 
   @Test
+  void aCreatedSetRunsWithoutCertManagerAndWithoutItsBackupsAndTheCommandIsItsApplication() {
+    String shop = folder.resolve("shop").toString();
+    setkeeper()
+        .bare()
+        .ok(
+            "create",
+            "shop",
+            "-n",
+            "shop",
+            "-o",
+            shop,
+            "--replicas=1",
+            "--cert-manager",
+            "--backup=s3:http://127.0.0.1:1/shop");
+
+    assertThat(setkeeper().up("-f", shop))
+        .contains("runs without its backups")
+        .doesNotContain("Warning");
+
+    String uri = variable(setkeeper(), "MONGODB_URI", "-f", shop);
+    assertThat(uri)
+        .matches("mongodb://shop-app:.+/shop\\?replicaSet=shop&authSource=shop")
+        .isEqualTo(setkeeper().ok("uri", "--login"));
+    writeInATransaction(uri);
+  }
+
+  @Test
   void theCommandGetsLoginPortAndDatabaseInItsOwnVariable() {
     String said = setkeeper().up("--replicas=1", "--auth", "--port=26310", "--database=shop");
 

@@ -1,0 +1,181 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A newcomer's way from nothing to an application that logs in, with the commands of the README.
+ */
+@Tag("cluster")
+@Needs(Need.KUBECTL)
+@ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.NODE, ClusterNeeds.Thing.POD_SECURITY})
+class CreateIT {
+  private static final String APPLICATION =
+      "/usr/bin/python3 '%s'"
+          .formatted(Checkout.ROOT.resolve("tests/e2e/src/test/resources/application/shop.py"));
+
+  private final Target target = Target.fromProperties();
+
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void aPodWithOnlyItsConnectionSecretCommitsOverTlsAndOthersAreRefused() throws IOException {
+    try (TestSet set = TestSet.in(target, "created", "shop")) {
+      String said = followTheReadme(set, "");
+      String lines = block("README.md", "yaml", "shop-app-connection");
+      assertThat(said).contains(lines.indent(2));
+      ApplicationPod application = new ApplicationPod(set);
+      application.loadImage(folder);
+
+      assertThat(application.run("app", lines))
+          .containsExactly(
+              "transaction: committed in shop",
+              "orders: 1",
+              "another database: Unauthorized",
+              "without login: Unauthorized",
+              "without TLS: no server");
+
+      Path file = folder.resolve("shop/statefulset.yaml");
+      Files.writeString(
+          file, Files.readString(file).replace("users: shop-app", "users: shop-app,reports"));
+      type(set, block("docs/create.md", "sh", "secret generic reports"));
+      TestSet.patiently("the second connection Secret")
+          .until(
+              () ->
+                  set.client()
+                      .secrets()
+                      .inNamespace(set.namespace())
+                      .withName("reports-connection")
+                      .get()
+                      .getData()
+                      .containsKey("uri"));
+
+      assertThat(application.run("reports", lines.replace("shop-app", "reports")))
+          .startsWith("transaction: Unauthorized", "orders: 1");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void theVerbsOfDayTwoNeedNoVariablesAndAnotherApplyUndoesNoRotation() throws IOException {
+    try (TestSet set = TestSet.in(target, "created-day-two", "shop")) {
+      followTheReadme(set, " --kubernetes 1.32");
+      Cli setkeeper = Setkeeper.of(set);
+      List<String> pods = set.uids();
+      setkeeper.ok("explain");
+      setkeeper.ok("tls", "on", "--require");
+      assertThat(set.uids()).isEqualTo(pods);
+
+      setkeeper.ok("rotate", "certificates");
+      setkeeper.ok("rotate", "password");
+      assertThat(type(set, "kubectl apply -f shop"))
+          .doesNotContain("secret/shop-auth", "secret/shop-tls");
+      Setkeeper.awaitHealthy(setkeeper);
+
+      assertThat(type(set, "setkeeper connect -n shop --login -- " + APPLICATION))
+          .contains("transaction: committed in shop");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Needs({Need.RESTIC, Need.S3})
+  void aSetWithBackupsIsRestoredWithItsUser() throws IOException {
+    try (Bucket bucket = new Bucket(target.node().orElseThrow(), folder);
+        TestSet set = TestSet.in(target, "created-backups", "shop")) {
+      String commands = readme(set, " --replicas 1 --backup " + bucket.addressInCluster());
+      int second = commands.indexOf('\n');
+      type(set, commands.substring(0, second));
+      Path secrets = folder.resolve("shop/private/secrets.yaml");
+      String keys =
+          bucket.forWriting().entrySet().stream()
+              .filter(it -> it.getKey().startsWith("AWS_"))
+              .map(it -> "  %s: '%s'\n".formatted(it.getKey(), it.getValue()))
+              .collect(Collectors.joining());
+      Files.writeString(
+          secrets, Files.readString(secrets).replaceFirst("  RESTIC_REPOSITORY", keys + "$0"));
+      type(set, commands.substring(second));
+      Cli setkeeper = Setkeeper.of(set);
+      Setkeeper.awaitHealthy(setkeeper);
+      assertThat(type(set, "setkeeper connect -n shop --login -- " + APPLICATION))
+          .contains("orders: 1");
+
+      setkeeper.ok("backup", "now");
+
+      try (TestSet copy = TestSet.in(target, "created-copy", "shop")) {
+        setkeeper.ok("restore", "--to", "latest", "--into", copy.namespace());
+        assertThat(type(copy, "setkeeper connect -n shop --login -- " + APPLICATION))
+            .contains("orders: 2");
+      }
+    }
+  }
+
+  private String followTheReadme(TestSet set, String options) throws IOException {
+    String said = type(set, readme(set, options));
+    assertThat(said).contains("PRIMARY").doesNotContain("require a login");
+    Setkeeper.awaitHealthy(Setkeeper.of(set));
+    return said;
+  }
+
+  /**
+   * The README's commands, with the images of this cluster and room for other tests, in a
+   * restricted namespace.
+   */
+  private String readme(TestSet set, String options) throws IOException {
+    String commands = block("README.md", "sh", "setkeeper create shop");
+    assertThat(block("README.zh-CN.md", "sh", "setkeeper create shop")).isEqualTo(commands);
+    assertThat(commands).contains("kubectl create namespace shop\n");
+    return commands
+        .replaceFirst(
+            "--image \\S+",
+            "--image %s --mongodb %s --cpu 50m --memory 1Gi%s"
+                .formatted(target.keeperImage(), target.mongodImage(), options))
+        .replace(
+            "create namespace shop",
+            "label namespace %s pod-security.kubernetes.io/enforce=restricted"
+                .formatted(set.namespace()))
+        // The last member may get its vote a moment after its pod is ready.
+        .replaceFirst("setkeeper status.*", "$0 || test \\$? = 1");
+  }
+
+  private String type(TestSet set, String commands) {
+    String script =
+        commands
+            .replace("-n shop", "-n " + set.namespace())
+            .replaceAll("(?m)^(\\./)?setkeeper ", "\"\\$0\" ");
+    Map<String, String> variables =
+        Map.of("KUBECONFIG", target.kubeconfig().toString(), "XDG_STATE_HOME", folder.toString());
+    return Run.of(
+            folder,
+            variables,
+            List.of("sh", "-ec", script, Checkout.ROOT.resolve("setkeeper").toString()))
+        .succeeded()
+        .out();
+  }
+
+  /** The block of code in a page that has a text. */
+  private static String block(String page, String language, String text) throws IOException {
+    return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+        .matcher(Files.readString(Checkout.ROOT.resolve(page)))
+        .results()
+        .map(found -> found.group(1))
+        .filter(block -> block.contains(text))
+        .findFirst()
+        .orElseThrow();
+  }
+}
