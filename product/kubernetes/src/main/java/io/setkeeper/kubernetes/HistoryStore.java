@@ -61,6 +61,7 @@ public final class HistoryStore {
       Optional<History> next =
           change.of(stored instanceof StoredHistory.Valid(History it) ? it : History.EMPTY, now);
       if (next.isPresent()) {
+        Json.with(lease, "spec");
         Json.with(lease, "metadata", "annotations")
             .put(HistoryAnnotation.KEY, HistoryAnnotation.write(next.get(), now));
         var _ =

@@ -117,6 +117,11 @@ class DeadNodeIT {
       Setkeeper.awaitHealthy(Setkeeper.of(set));
       assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(repaired.setId());
       assertThat(set.uids()).isEqualTo(pods);
+      assertThat(Setkeeper.of(set).ok("history"))
+          .contains(
+              "No primary for",
+              primary + "  Away for",
+              primary + "  Node failed: its node " + dead);
 
       Writer.Result result = writer.finish();
       Figures.print(story, result);

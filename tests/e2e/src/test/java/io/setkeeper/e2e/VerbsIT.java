@@ -28,6 +28,7 @@ class VerbsIT {
       List.of(
           List.of("status"),
           List.of("explain"),
+          List.of("history"),
           List.of("uri"),
           List.of("logs", "mongo-0"),
           List.of("scale", "statefulset/mongo", "--replicas=5"),
@@ -71,6 +72,23 @@ class VerbsIT {
         .endsWith("/?replicaSet=rs0");
     assertThat(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")).contains("mongo-0");
     assertThat(set.awaitWhole(3, 3).version()).isEqualTo(before.version());
+  }
+
+  @Test
+  void historyTellsWhyThePrimaryHasChanged() {
+    String former = set.primary();
+    set.kill(former, "mongo");
+
+    TestSet.patiently("the failover in the history")
+        .untilAsserted(
+            () ->
+                assertThat(setkeeper.ok("history", "--since", "1h"))
+                    .contains(
+                        former + "  mongod ended: it was killed (SIGKILL)",
+                        former + "  Away for",
+                        "No primary for")
+                    .containsPattern("(?s)Elected primary.*Elected primary")
+                    .doesNotContain("so far", "Not known"));
   }
 
   @Test

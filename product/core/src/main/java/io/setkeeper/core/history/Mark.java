@@ -74,11 +74,14 @@ public record Mark(
     return new Mark(kind, member, warning, what, why, time.apply(at), time.apply(last), count, ids);
   }
 
-  /** Whether the two differ only in their times, and in the numbers of their reasons. */
+  /**
+   * Whether the two differ only in their times, and in the numbers of their reasons. Many sidecars
+   * may refuse the same thing.
+   */
   boolean isLike(Mark other) {
     return kind == other.kind
         && warning == other.warning
-        && member.equals(other.member)
+        && (member.equals(other.member) || kind == Kind.REFUSAL)
         && what.equals(other.what)
         && MarkText.withoutNumbers(why).equals(MarkText.withoutNumbers(other.why));
   }

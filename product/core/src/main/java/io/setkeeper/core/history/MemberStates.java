@@ -5,8 +5,12 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +35,7 @@ record MemberStates(
         snapshot.ownMongod() instanceof Mongod.InSet own ? byMongod(own) : byLabels();
     if (states.containsValue(LaneState.PRIMARY)) {
       states.put(History.SET, LaneState.PRIMARY);
-    } else if (!states.isEmpty()) {
+    } else if (!states.isEmpty() && !(snapshot.record() instanceof SetRecord.Initiating)) {
       states.put(
           History.SET,
           states.containsValue(LaneState.UNKNOWN) ? LaneState.UNKNOWN : LaneState.AWAY);
@@ -107,7 +111,12 @@ record MemberStates(
 
   /** Whether a member has missed two heartbeats. */
   static boolean isSilent(Mongod.InSet own, PeerView peer) {
-    return peer.silence().compareTo(own.heartbeatInterval().multipliedBy(2)) > 0;
+    return silence(peer).compareTo(own.heartbeatInterval().multipliedBy(2)) > 0;
+  }
+
+  /** For how long a member has not answered heartbeats, or has sent none. */
+  static Duration silence(PeerView peer) {
+    return Collections.max(List.of(peer.silence(), peer.unheard()));
   }
 
   private LaneState unheard(String name) {

@@ -83,9 +83,7 @@ public record Merge(Optional<History> history, Journal rest) {
       Journal journal, History stored, UnaryOperator<Instant> clock) {
     Optional<Instant> gapEnd =
         journal.since().map(clock).filter(stored.until().plus(SKEW)::isBefore);
-    // Only its own account may be corrected by a sidecar that finds a member has been silent.
-    Instant from =
-        journal.isSelf(stored.recorder()) ? stored.until().minus(News.NOTICE) : stored.until();
+
     Map<String, Lane> lanes = new HashMap<>(stored.lanes());
     journal.lanes().keySet().forEach(member -> lanes.putIfAbsent(member, Lane.EMPTY));
     lanes.replaceAll(
@@ -101,10 +99,25 @@ public record Merge(Optional<History> history, Journal rest) {
                   && known.state() != LaneState.ABSENT
                   && !hasStayedPrimary(member, journal, stored);
           return (hasGap ? known.with(stored.until(), LaneState.UNKNOWN) : known)
-              .with(seen.changes().stream().filter(it -> it.at().isAfter(from)).toList())
+              .with(unwritten(seen, known, stored.until()))
               .with(gapEnd.orElse(stored.until()), journal.sighting().state(member));
         });
     return lanes;
+  }
+
+  /**
+   * The changes after the last write. An absence also counts if it began shortly before, because a
+   * silent member is noticed late.
+   */
+  private static List<Lane.Change> unwritten(Lane seen, Lane known, Instant written) {
+    return seen.since(written).changes().stream()
+        .filter(
+            it ->
+                it.at().isAfter(written)
+                    || (it.state() == LaneState.AWAY
+                        && it.at().isAfter(written.minus(News.NOTICE))
+                        && known.changes().stream().allMatch(old -> old.at().isBefore(it.at()))))
+        .toList();
   }
 
   /** A mongod that is primary in the same term as before has been so all the time. */

@@ -14,6 +14,9 @@ public record WritePace(Instant paidUntil, int failures) {
   /** Before the first attempt. */
   public static final WritePace START = new WritePace(Instant.EPOCH, 0);
 
+  /** After so many failures, a right is missing, or the API server is away for long. */
+  private static final int LASTING = 20;
+
   private static final Duration COST = Duration.ofSeconds(15);
   private static final Duration BURST = COST.multipliedBy(30);
 
@@ -24,7 +27,9 @@ public record WritePace(Instant paidUntil, int failures) {
     Duration spread =
         Duration.ofMillis(Math.floorMod(sighting.self().pod().hashCode() * 617L, 2000));
     Duration usual;
-    if (failures > 0) {
+    if (failures > LASTING) {
+      usual = Duration.ofMinutes(5);
+    } else if (failures > 0) {
       usual = Duration.ofMillis(250L << Math.min(failures, 7)).plus(spread);
     } else if (sighting.isEnding() || sighting.duty() == Sighting.Duty.PRIMARY) {
       usual = Duration.ofMillis(500);

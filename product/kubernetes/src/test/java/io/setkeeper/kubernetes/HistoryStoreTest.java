@@ -1,0 +1,99 @@
+package io.setkeeper.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.core.history.History;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.kubernetes.history.HistoryAnnotation;
+import io.setkeeper.kubernetes.history.StoredHistory;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class HistoryStoreTest {
+  private static final String LEASE =
+      "/apis/coordination.k8s.io/v1/namespaces/default/leases/mongo-setkeeper";
+  private static final SetScope SCOPE =
+      new SetScope("default", "mongo", Map.of(), "mongo", "cluster.local", 27017);
+
+  private final FakeApi api = new FakeApi();
+  private final KubernetesClient client = api.client();
+
+  @AfterEach
+  void close() {
+    client.close();
+    api.close();
+  }
+
+  /** This node's clock stands in 1970. */
+  private Outcome write() {
+    return new HistoryStore(client, SCOPE, InstantSource.fixed(Instant.EPOCH))
+        .update(
+            (stored, now) -> Optional.of(new History(Map.of(), List.of(), now, stored.recorder())));
+  }
+
+  private void has(String value) {
+    ObjectNode lease = Meta.create("coordination.k8s.io/v1", "Lease", "default", "mongo-setkeeper");
+    Json.with(lease, "metadata")
+        .put("resourceVersion", "7")
+        .putObject("annotations")
+        .put(HistoryAnnotation.KEY, value);
+    api.has(LEASE, lease.toString());
+  }
+
+  @Test
+  void anAdoptedSetGetsALeaseThatNobodyHoldsWithTheTimeOfTheApiServer() {
+    Instant before = Instant.now().minusSeconds(1);
+
+    assertThat(write()).isEqualTo(new Outcome.Done());
+
+    assertThat(Leases.read(Optional.of((ObjectNode) api.object(LEASE))))
+        .isEqualTo(new LeaseView.Free());
+    assertThat(HistoryAnnotation.read(Meta.annotation(api.object(LEASE), HistoryAnnotation.KEY)))
+        .isInstanceOfSatisfying(
+            StoredHistory.Valid.class, it -> assertThat(it.history().until()).isAfter(before));
+  }
+
+  @Test
+  void aDamagedHistoryIsReplaced() {
+    has("1:???");
+
+    assertThat(write()).isEqualTo(new Outcome.Done());
+    assertThat(api.requests()).containsExactly("get leases", "update leases");
+  }
+
+  @Test
+  void aNewerHistoryIsLeftAlone() {
+    has("2:anything");
+
+    assertThat(write().toString()).contains("format 2", "kubectl annotate");
+    assertThat(api.requests()).containsExactly("get leases");
+  }
+
+  @Test
+  void aMissingRightIsNamed() {
+    has("");
+    api.forbids("update leases");
+
+    assertThat(write().toString()).contains("may not update leases", "give it a Role");
+  }
+
+  @Test
+  void aNewInitiationKeepsTheHistory() {
+    has("1:kept");
+
+    ObjectNode taken =
+        Leases.taken(SCOPE, Optional.of((ObjectNode) api.object(LEASE)), "mongo-0", Instant.EPOCH);
+
+    assertThat(Meta.annotation(taken, HistoryAnnotation.KEY)).isEqualTo("1:kept");
+  }
+}
