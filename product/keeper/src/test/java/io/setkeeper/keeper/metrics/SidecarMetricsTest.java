@@ -10,12 +10,15 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.core.users.UsersView;
 import io.setkeeper.keeper.Sets;
 import java.lang.ref.WeakReference;
 import java.time.Instant;
@@ -175,10 +178,26 @@ class SidecarMetricsTest {
   }
 
   @Test
+  void aProblemOfTheUsersIsCounted() {
+    Snapshot snapshot = Sets.snapshot(Sets.pods(), Sets.inSet(0, MemberState.PRIMARY));
+    meters.taken(Sets.rests(snapshot.withUsers(new UsersView.Unavailable("no right"))), now);
+    assertThat(registry.scrape())
+        .contains("setkeeper_users{state=\"problem\"} 1.0", "setkeeper_users{state=\"ready\"} 0.0");
+  }
+
+  @Test
   void aPlanThatHasNotEndedIsShownWithItsCommand() {
     StatefulSetView set =
         new StatefulSetView.Known(
-            "default", "mongo", 3, 0, false, true, AnnotationSpec.NONE, Set.of("resize"));
+            "default",
+            "mongo",
+            3,
+            0,
+            false,
+            true,
+            AnnotationSpec.NONE,
+            Set.of("resize"),
+            new UserAnnotations(Map.of()));
     Snapshot snapshot =
         Sets.snapshot(Sets.pods(), new Mongod.Unknown("Connection refused", true)).with(set);
     meters.taken(Sets.rests(snapshot), now);
