@@ -2,7 +2,9 @@ package io.setkeeper.mongodb;
 
 import java.util.List;
 import java.util.Optional;
+import org.bson.BsonArray;
 import org.bson.BsonDocument;
+import org.bson.BsonValue;
 
 /**
  * A connection of a client to a mongod. The connections with which a driver monitors the mongod
@@ -36,7 +38,8 @@ public record ClientConnection(
         Replies.text(entry, "client").orElse("").replaceFirst(":[0-9]+$", ""),
         Replies.text(entry, "appName").orElse(""),
         Replies.text(entry, "driver").orElse(""),
-        Replies.documents(entry, "effectiveUsers")
+        entry.getArray("effectiveUsers", new BsonArray()).stream()
+            .map(BsonValue::asDocument)
             .findFirst()
             .map(user -> Logins.name(user, "user")),
         entry.containsKey("session"));
