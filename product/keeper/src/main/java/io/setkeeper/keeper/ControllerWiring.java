@@ -89,7 +89,7 @@ record ControllerWiring(
       copyOrder.readWith(() -> cluster.annotation(CopyOrder.ANNOTATION));
       Events events = new Events(client, scope.namespace(), settings.pod(), clock);
       EventRecorder setEvents = setEvents(events);
-      UserWorker users = userWorker(mongods, ownPod, setEvents, shutdown);
+      UserWorker users = userWorker(names, ownPod, setEvents, shutdown);
       shutdown.onHalt(users::stop);
       SidecarClusterAccess clusterAccess =
           new SidecarClusterAccess(
@@ -235,7 +235,7 @@ record ControllerWiring(
   }
 
   private UserWorker userWorker(
-      Mongods mongods, OwnPod ownPod, EventRecorder events, Shutdown shutdown) {
+      MemberHostnames names, OwnPod ownPod, EventRecorder events, Shutdown shutdown) {
     SetScope scope = set.scope();
     return new UserWorker(
         snapshot -> UserTask.of(snapshot, scope, settings.access().tls().isPresent()),
@@ -243,7 +243,7 @@ record ControllerWiring(
             new SidecarUserAccess(
                 new SecretCache(client, scope.namespace(), onChange),
                 scope.statefulSet(),
-                mongods,
+                names::of,
                 settings.ownMongod(),
                 settings.access(),
                 steady),

@@ -99,20 +99,20 @@ public class PassBench {
     KubernetesClient client = open(new KubernetesClientBuilder().withConfig(config).build());
     InformerCache cluster = open(new InformerCache(client, SCOPE, () -> {}));
     HostPort own = new HostPort(address(state, pod), HostPort.DEFAULT_PORT);
-    Mongods mongods = open(new Mongods(() -> {}));
+
     access =
         new SidecarClusterAccess(
             new SidecarClusterAccess.Own(pod, own, false),
             cluster,
             new StateWriter(client, SCOPE, cluster, pod, clock),
-            mongods,
+            open(new Mongods(() -> {})),
             new UserWorker(
                 snapshot -> UserTask.of(snapshot, SCOPE, false),
                 onChange ->
                     new SidecarUserAccess(
                         new SecretCache(client, SCOPE.namespace(), onChange),
                         SCOPE.statefulSet(),
-                        mongods,
+                        HostPort::host,
                         own,
                         MongodAccess.OPEN,
                         clock),

@@ -16,11 +16,14 @@ import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.PasswordCheck;
 import io.setkeeper.mongodb.StoredUsers;
+import io.setkeeper.mongodb.Timeouts;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The sidecar's access to the users from inside its pod. */
@@ -28,13 +31,16 @@ public final class SidecarUserAccess implements UserAccess {
   /** A new primary or a busy node may miss an answer or two. That is not reported as a problem. */
   private static final int TOLERATED_MISSES = 3;
 
+  private static final Timeouts TIMEOUTS = Timeouts.NEAR.polledEvery(Duration.ofSeconds(30));
+
   private final SecretCache secrets;
   private final String statefulSet;
-  private final Mongods mongods;
+  private final Function<HostPort, String> nameOf;
   private final HostPort mongod;
   private final MongodAccess login;
   private final FailedChanges failures;
   private final PasswordCheck passwords = new PasswordCheck();
+  private Optional<Mongods> opened = Optional.empty();
   private int misses;
 
   private record Reading(
@@ -65,19 +71,20 @@ public final class SidecarUserAccess implements UserAccess {
   }
 
   /**
+   * @param nameOf the host name in a mongod's certificate
    * @param mongod the address of this pod's mongod
    * @param login the sidecar's own
    */
   public SidecarUserAccess(
       SecretCache secrets,
       String statefulSet,
-      Mongods mongods,
+      Function<HostPort, String> nameOf,
       HostPort mongod,
       MongodAccess login,
       InstantSource steady) {
     this.secrets = secrets;
     this.statefulSet = statefulSet;
-    this.mongods = mongods;
+    this.nameOf = nameOf;
     this.mongod = mongod;
     this.login = login;
     this.failures = new FailedChanges(steady);
@@ -132,6 +139,19 @@ public final class SidecarUserAccess implements UserAccess {
   @Override
   public void release() {
     secrets.close();
+    opened.ifPresent(Mongods::close);
+    opened = Optional.empty();
+  }
+
+  /**
+   * The connection is not that of the control loop. A connection that changes from the key file to
+   * the user closes its client, and that would fail a command of the other thread.
+   */
+  private Mongods mongods() {
+    if (opened.isEmpty()) {
+      opened = Optional.of(new Mongods(login, TIMEOUTS, nameOf, () -> {}));
+    }
+    return opened.get();
   }
 
   private Reading reading(UserTask task) throws IOException {
@@ -149,9 +169,10 @@ public final class SidecarUserAccess implements UserAccess {
         }
       }
     }
-    StoredUsers stored = mongods.users(mongod, declarations, passwords);
+    StoredUsers stored = mongods().users(mongod, declarations, passwords);
     ConnectionSecrets connections =
-        new ConnectionSecrets(secrets, statefulSet, task.address(), mongods.trustedCertificates());
+        new ConnectionSecrets(
+            secrets, statefulSet, task.address(), mongods().trustedCertificates());
     UsersView view =
         beforeFirstUser(login, stored.hasUsers())
             .orElseGet(

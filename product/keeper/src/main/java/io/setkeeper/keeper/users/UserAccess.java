@@ -13,6 +13,6 @@ public interface UserAccess {
   /** Makes a change, if it is still due. */
   Outcome perform(UserTask task, UserChange change);
 
-  /** Forgets the Secrets, until the next read. */
+  /** Forgets the Secrets and closes the connections, until the next read. */
   void release();
 }
