@@ -21,6 +21,7 @@ final class Setkeeper {
       List.of(
           UpVerb.class,
           StatusVerb.class,
+          UiVerb.class,
           ExplainVerb.class,
           HistoryVerb.class,
           ScaleVerb.class,

@@ -126,7 +126,7 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
     if (command.isEmpty()) {
       UpServer server = UpServer.in(state.folder(), wish, Lifetime.UNTIL_STOPPED);
       UpWorkflow workflow = workflow(server, manifests);
-      return detach || !server.ours() ? workflow.detached() : workflow.attached();
+      return detach || !server.ours() ? workflow.detached(streams.err()) : workflow.attached();
     }
     UpServer server =
         state.isGiven()

@@ -46,10 +46,14 @@ record UpWorkflow(
     PrintWriter out) {
   private static final String HOW_TO_END = "Ctrl-C ends the sandbox; its data stays.";
 
-  /** Returns once the sets are healthy. The sandbox keeps running. */
-  int detached() throws InterruptedException {
+  /**
+   * Returns once the sets are healthy. The sandbox keeps running.
+   *
+   * @param hints not the output, whose last line is the connection string
+   */
+  int detached(PrintWriter hints) throws InterruptedException {
     try (ShutdownSignal.Action _ = ShutdownSignal.then("hint", this::sayThatItRuns)) {
-      untilHealthy();
+      untilHealthy().ifPresent(_ -> mentionPage(hints));
       return ExitCode.OK;
     }
   }

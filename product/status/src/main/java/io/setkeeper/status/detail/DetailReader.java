@@ -17,6 +17,7 @@ import io.setkeeper.status.overview.RowReader;
 import io.setkeeper.status.overview.SetRow;
 import io.setkeeper.status.risk.NodeZones;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,14 +80,19 @@ public final class DetailReader implements AutoCloseable {
             set.namespace(),
             set.name(),
             set.setName(),
-            zones.addTo(reader.snapshot()));
+            reader.snapshot());
     Map<Integer, Integer> sources =
         explanation
             .seen()
             .flatMap(_ -> explanation.snapshot().selfPod())
             .flatMap(pod -> reader.send(pod, Mongods::syncSources))
             .orElse(Map.of());
-    return new SetDetail.Members(state, explanation, sources);
+    Map<String, String> byPod = new HashMap<>();
+    zones
+        .addTo(reader.snapshot())
+        .pods()
+        .forEach(pod -> pod.zone().ifPresent(zone -> byPod.put(pod.name(), zone)));
+    return new SetDetail.Members(state, explanation, byPod, sources);
   }
 
   private SetHistory history(MongoSet set, Instant now) {

@@ -137,7 +137,7 @@ record MemberJson(SetDetail.Members read) {
   private ObjectNode json(String name, Optional<Pod> pod, Role role) {
     ObjectNode json = Json.object().put("name", name).put("hasPod", pod.isPresent());
     json.put("role", role.kind()).put("state", role.state());
-    json.put("zone", pod.flatMap(Pod::zone).orElse(null));
+    json.put("zone", read.zones().get(name));
     json.put("node", pod.flatMap(it -> it.placement().node()).orElse(null));
     ArrayNode notes = json.putArray("notes");
     if (pod.isEmpty()) {

@@ -28,11 +28,15 @@ public record SetDetail(
   /**
    * What the members have answered.
    *
-   * @param explanation its pods have their zones
+   * @param zones by pod. They are not in the explanation, which would then tag the members with
+   *     them even if the sidecar may not read nodes.
    * @param syncSources the {@code _id} of each member's sync source, by its own
    */
   public record Members(
-      StatusSnapshot state, SetExplanation explanation, Map<Integer, Integer> syncSources) {}
+      StatusSnapshot state,
+      SetExplanation explanation,
+      Map<String, String> zones,
+      Map<Integer, Integer> syncSources) {}
 
   public MongoSet set() {
     return row.summary().set();
