@@ -1,9 +1,11 @@
 package io.setkeeper.cli.ui;
 
+import io.setkeeper.operations.progress.OperationsUnderWay;
 import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.status.detail.DetailJson;
 import io.setkeeper.status.detail.DetailReader;
+import io.setkeeper.status.detail.SetDetail;
 import io.setkeeper.status.overview.Overview;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,7 +24,21 @@ final class DetailSource implements Feeds.Source<ObjectNode> {
 
   @Override
   public ObjectNode read() {
-    return site.with(at -> DetailJson.of(reader(at).read()));
+    return site.with(this::read);
+  }
+
+  private ObjectNode read(Overview at) {
+    DetailReader reader = reader(at);
+    SetDetail detail = reader.read();
+    return PageJson.detail(
+        detail,
+        detail
+            .members()
+            .map(
+                it ->
+                    OperationsUnderWay.read(
+                        at.kube(), detail.set(), reader.snapshot(), it.state().status()))
+            .orElse(List.of()));
   }
 
   private DetailReader reader(Overview at) {

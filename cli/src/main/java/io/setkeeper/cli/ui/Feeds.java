@@ -55,9 +55,8 @@ final class Feeds<K, V> implements AutoCloseable {
   }
 
   Latest<V> look(K key) {
-    Feed feed = feeds.computeIfAbsent(key, this::start);
-    feed.looks.release();
-    return feed.latest;
+    Optional.ofNullable(feeds.get(key)).ifPresent(feed -> feed.looks.release());
+    return feeds.computeIfAbsent(key, this::start).latest;
   }
 
   private Feed start(K key) {
@@ -78,12 +77,12 @@ final class Feeds<K, V> implements AutoCloseable {
     void run(K key) {
       try (Source<V> source = open.apply(key)) {
         int pauses = 1;
-        while (looks.tryAcquire(idle.toMillis(), TimeUnit.MILLISECONDS)) {
+        do {
           latest = read(source);
           pauses = latest.failure().isEmpty() ? 1 : Math.min(MOST_PAUSES, pauses + 1);
           Thread.sleep(pause.multipliedBy(pauses));
           looks.drainPermits();
-        }
+        } while (looks.tryAcquire(idle.toMillis(), TimeUnit.MILLISECONDS));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       } finally {

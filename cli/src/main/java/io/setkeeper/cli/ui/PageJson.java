@@ -1,13 +1,19 @@
 package io.setkeeper.cli.ui;
 
+import io.setkeeper.cli.operation.Wording;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.control.LatencyWriter;
+import io.setkeeper.status.detail.DetailJson;
 import io.setkeeper.status.detail.RemedyStep;
+import io.setkeeper.status.detail.SetDetail;
 import io.setkeeper.status.overview.SetRow;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
@@ -39,6 +45,34 @@ public record PageJson(Instant now, boolean isSandbox) {
     ObjectNode json = Json.object().put("name", known.place()).put("isReading", known.isReading());
     known.failure().ifPresent(it -> json.set("failure", Failures.json(it)));
     return json.set("note", RemedyStep.json(RemedyStep.of(known.note())));
+  }
+
+  /** A reading of a set, with its operations. */
+  public static ObjectNode detail(SetDetail detail, List<OperationProgress> operations) {
+    Wording words = new Wording(detail.place(), detail.set());
+    ObjectNode json = DetailJson.of(detail);
+    json.putArray("operations")
+        .addAll(operations.stream().map(it -> operation(it, words)).toList());
+    return json;
+  }
+
+  private static ObjectNode operation(OperationProgress operation, Wording words) {
+    ObjectNode json = Json.object().put("title", words.of(operation.what()));
+    ArrayNode steps = json.putArray("steps");
+    for (OperationProgress.Step step : operation.steps()) {
+      steps
+          .addObject()
+          .put("what", words.of(step.what()))
+          .put("state", step.state().name().toLowerCase(Locale.ROOT));
+    }
+    List<RemedyStep> notes = new ArrayList<>();
+    operation.waitsFor().ifPresent(it -> notes.addAll(RemedyStep.of(words.of(it))));
+    operation
+        .command()
+        .ifPresent(
+            it -> notes.add(new RemedyStep("If no command runs, continue with:", words.of(it))));
+    operation.note().ifPresent(it -> notes.addAll(RemedyStep.of(words.of(it))));
+    return json.set("notes", RemedyStep.json(notes));
   }
 
   /** One set: its last reading, and why there is no newer one. */

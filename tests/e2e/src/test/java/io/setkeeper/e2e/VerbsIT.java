@@ -3,11 +3,14 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Writer;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The tests of the {@code ./setkeeper} verbs on a set in a cluster, run as a user does. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -72,6 +77,35 @@ class VerbsIT {
         .endsWith("/?replicaSet=rs0");
     assertThat(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")).contains("mongo-0");
     assertThat(set.awaitWhole(3, 3).version()).isEqualTo(before.version());
+  }
+
+  @Test
+  void thePageListsTheSetAndKnowsTheSyncSourcesOfItsMembers() {
+    try (Background ui = Background.start(setkeeper.builder("ui"))) {
+      String api =
+          TestSet.patiently("the page's address").until(ui::out, it -> it.endsWith("/\n")).strip()
+              + "api/";
+
+      TestSet.patiently("a healthy row")
+          .untilAsserted(
+              () ->
+                  assertThat(get(api + "sets").findValuesAsString("condition"))
+                      .containsExactly("healthy"));
+      TestSet.patiently("two sync sources")
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          get(api + "set?name=mongo&namespace=" + set.namespace())
+                              .findValuesAsString("syncSource"))
+                      .hasSize(2)
+                      .contains(set.primary()));
+    }
+  }
+
+  private static JsonNode get(String address) throws IOException {
+    try (InputStream body = URI.create(address).toURL().openStream()) {
+      return JsonMapper.shared().readTree(body);
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.setkeeper.status.detail;
 
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.overview.SetSummary;
@@ -24,6 +25,7 @@ record Concerns(SetDetail detail) {
                 .map(it -> ofMembers(it.state().status()))
                 .orElseGet(() -> List.of(unreadable())));
     detail.members().stream().flatMap(this::ofAnnotations).forEach(all::add);
+    detail.members().stream().flatMap(Concerns::ofUsers).forEach(all::add);
     detail
         .row()
         .backupFault(detail.at())
@@ -79,7 +81,7 @@ record Concerns(SetDetail detail) {
       String cause =
           status.issues().isEmpty()
               ? status.keeper().decision()
-              : String.join("; ", status.issues());
+              : String.join("\n", status.issues());
       return List.of(
           json(
               cause,
@@ -117,6 +119,12 @@ record Concerns(SetDetail detail) {
                         "The annotation %s can't be used: %s".formatted(it.annotation(), it.why()),
                         List.of(edit)))
         : Stream.empty();
+  }
+
+  private static Stream<ObjectNode> ofUsers(SetDetail.Members members) {
+    return members.state().status().users().stream()
+        .filter(it -> it.state() == UserStatus.State.PROBLEM)
+        .map(it -> json("A declared user or role can't be applied", RemedyStep.of(it.text())));
   }
 
   private static ObjectNode json(String cause, List<RemedyStep> remedy) {

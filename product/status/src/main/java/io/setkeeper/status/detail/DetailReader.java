@@ -1,6 +1,7 @@
 package io.setkeeper.status.detail;
 
 import io.setkeeper.core.history.History;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.ApiRefusal;
@@ -59,6 +60,11 @@ public final class DetailReader implements AutoCloseable {
         row.state().map(state -> members(set, state, now)),
         history(set, now),
         rows.password());
+  }
+
+  /** What the members answered in the last reading that has them. */
+  public Snapshot snapshot() {
+    return rows.members().snapshot();
   }
 
   private Refusal missing() {

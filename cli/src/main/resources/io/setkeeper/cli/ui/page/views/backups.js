@@ -31,7 +31,8 @@ function chart({ from, to, stretches, copies, proofs }) {
       marks('Proofs', proofs, range, mark('proof', 'Proof')),
       axis(range)),
     legend(stretches, LABELS,
-      h('span.labelled', icon('copy'), 'Copy'), h('span.labelled', icon('proof'), 'Proof passed'), h('span.labelled.bad', icon('bad'), 'Failed')),
+      h('span.labelled', icon('copy'), 'Copy'), h('span.labelled', icon('proof'), 'Proof passed'),
+      proofs.some(it => it.failed) && h('span.labelled.bad', icon('bad'), 'Proof failed')),
     gaps.length > 0 && h('ul', gaps.map(gap =>
       h('li', h('strong', `Gap of ${duration(gap.to - gap.from)}`), h('span.muted', ` from ${moment(gap.from)} to ${moment(gap.to)}`)))),
   ];

@@ -7,6 +7,7 @@ import { axis, bars, legend, marks, overlaps, position } from './timeline.js';
 
 const PERIODS = [['5 min', 300], ['1 h', 3600], ['24 h', 86_400], ['All', Infinity]];
 const FIRST_EVENTS = 6;
+const MANY_LANES = 9;
 const LABELS = {
   primary: 'Primary', secondary: 'Secondary', arbiter: 'Arbiter', syncing: 'Syncing', away: 'Away',
   unstable: 'Unstable', unknown: 'Unknown', outage: 'No primary',
@@ -28,7 +29,7 @@ export function historyPanel(history, choices) {
           onclick: () => choose(choices, { period: seconds, zoom: null }),
         }, label)))),
     notes,
-    chart(history, events, range, zoomTo),
+    chart(history, events, range, zoomTo, choices),
     list(events, choices, zoomTo));
 }
 
@@ -40,19 +41,28 @@ function around(group, history) {
   return { from: Math.max(history.from, from - margin), to: Math.min(history.to, to + margin) };
 }
 
-function chart(history, events, range, zoomTo) {
+function chart(history, events, range, zoomTo, choices) {
   const within = stretches => stretches.filter(it => overlaps(it, range));
   const lanes = history.lanes.filter(lane => within(lane.stretches).length > 0);
+  const isQuiet = lane => lane.stretches.some(it => it.state === 'secondary' && it.from <= range.from && it.to >= range.to);
+  const quiet = lanes.length > MANY_LANES ? lanes.filter(isQuiet) : [];
+  const shown = quiet.length < 2 || choices.allLanes ? lanes : [
+    ...lanes.filter(lane => !isQuiet(lane)),
+    { member: `${quiet.length} others`, stretches: [{ state: 'secondary', ...range }] },
+  ];
   const outages = within(history.withoutPrimary).map(it => ({ ...it, state: 'outage' }));
   const total = outages.reduce((sum, it) => sum + Math.min(it.to, range.to) - Math.max(it.from, range.from), 0);
   return [
-    h('div.timeline', { class: lanes.length > 9 && 'dense' },
+    h('div.timeline', { class: shown.length > MANY_LANES && 'dense' },
       marks('Events', events, range, group => markButton(group, range, zoomTo)),
-      lanes.map(lane => bars(lane.member, lane.stretches, LABELS, range)),
+      shown.map(lane => bars(lane.member, lane.stretches, LABELS, range)),
       outages.length > 0 && bars('No primary', outages, LABELS, range),
       axis(range)),
     legend([...within(lanes.flatMap(lane => lane.stretches)), ...outages],
-      { ...LABELS, outage: `No primary for ${duration(total)}` }, h('span.end', `Times in ${zone}`)),
+      { ...LABELS, outage: `No primary for ${duration(total)}` },
+      quiet.length > 1 && h('button.link', { onclick: () => choose(choices, { allLanes: !choices.allLanes }) },
+        choices.allLanes ? 'Fold the members without a change' : 'Show every member'),
+      h('span.end', `Times in ${zone}`)),
   ];
 }
 

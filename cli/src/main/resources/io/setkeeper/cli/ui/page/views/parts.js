@@ -38,7 +38,7 @@ let copied;
 export function copyable(text) {
   const isCopied = copied === text;
   return h('div.copyable',
-    h('code', text),
+    h('code', text.split(/( |(?<=,))/).map(word => (word.trim() ? h('span.word', word) : word))),
     h('button.quiet', { onclick: event => copy(text, event.currentTarget.previousSibling), 'aria-live': 'polite' },
       icon(isCopied ? 'good' : 'copy'), isCopied ? 'Copied' : 'Copy'));
 }

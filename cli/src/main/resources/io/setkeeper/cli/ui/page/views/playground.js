@@ -28,14 +28,14 @@ export function playgroundPanel({ answer: { detail }, playground, choices, route
         h('option', { value: '' }, 'Primary'), pods.map(name => h('option', { key: name, value: name }, name))),
       FAULTS.map(({ action, shape, label, title }) => act({ action, pod }, { title, isUsable: Boolean(pod) }, icon(shape), label)),
       cutOff.map(name => act({ action: 'reconnect', pod: name }, { key: name, class: 'chief' }, `Reconnect ${name}`))),
-    h('p.outcome', { role: 'status' }, choices.outcome ?? 'Start the writer, then kill the primary.'),
+    h('p.outcome', { role: 'status' }, choices.outcome ?? (writer ? 'The writer runs.' : 'Start the writer, then kill the primary.')),
     writer
       ? h('div.writer', figures(writer), h('div.plot', {
         role: 'img', 'aria-label': 'The latency of each write in the last minute', draw: element => drawLatency(element, writer),
       }))
       : h('div.writer.idle', act({ action: 'start-writer' }, { class: 'chief' }, icon('play'), 'Start the writer')),
     collection && h('p.caption',
-      'The writer updates one document in ', h('code', collection), ' ten times a second, with w: majority. ',
+      'The writer updates one document in ', h('code', collection), ' up to ten times a second, with ', h('code.word', 'w: majority'), '. ',
       writer && act({ action: 'stop-writer' }, { class: 'link' }, 'Stop it')),
     writer?.error && h('p.caption', writer.error));
 }

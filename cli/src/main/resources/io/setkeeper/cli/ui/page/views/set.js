@@ -16,16 +16,16 @@ export function setView(state) {
   return [
     h('div.heading', h('div',
       h('div.title', h('h1', name), h('span', { role: 'status' }, badge(failure ? 'unknown' : detail?.condition ?? 'reading'))),
-      h('p.muted', facts.filter(Boolean).join(' · ')))),
+      h('p.muted', facts.filter(Boolean).map((fact, index) => [index > 0 && ' · ', h('span.word', fact)])))),
     failure && failureNotice(detail ? 'The set can’t be read. This is its last known state' : 'The set can’t be read', failure),
     detail ? h('div.stack', { class: failure && 'stale' }, panels(state)) : !failure && blank('waiting', 'Asking the members…'),
   ];
 }
 
 function panels(state) {
-  const { detail, operation, isSandbox } = state.answer;
+  const { detail, isSandbox } = state.answer;
   const members = membersPanel(detail, state.playground?.cutOff ?? [], state.choices);
-  const news = [findingsPanel('problems', 'Needs attention', 'bad', detail.problems), operation && operationPanel(operation)];
+  const news = [findingsPanel('problems', 'Needs attention', 'bad', detail.problems), detail.operations.map(operationPanel)];
   return [
     // Nothing appears above the playground, or its buttons would move under the pointer.
     isSandbox ? [h('div.stage', members, playgroundPanel(state)), news] : [news, members],

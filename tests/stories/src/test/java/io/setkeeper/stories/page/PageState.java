@@ -1,0 +1,169 @@
+package io.setkeeper.stories.page;
+
+import io.setkeeper.cli.ui.PageJson;
+import io.setkeeper.cli.ui.SetList;
+import io.setkeeper.core.plan.RollOutReason;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.server.control.LatencyWriter;
+import io.setkeeper.status.overview.SetRow;
+import io.setkeeper.status.problem.Problem;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A state of the page, as the answers that lead to it.
+ *
+ * @param selector an element that has the text in this state
+ */
+record PageState(String name, String selector, String text, ObjectNode answer) {
+  private static final PageJson CLUSTER = new PageJson(MadeUpSet.NOW, false);
+  private static final PageJson SANDBOX = new PageJson(MadeUpSet.NOW, true);
+
+  static List<PageState> all() {
+    Refusal unreachable =
+        new Refusal(
+            "The API server can't be reached: connect timed out",
+            "Test it: kubectl get pods --context staging");
+    return List.of(
+        new PageState("healthy", ".title", "Healthy", set(orders(3))),
+        new PageState(
+            "failover",
+            ".figures",
+            "Waiting for2.4 s",
+            SANDBOX.set(
+                Optional.of(orders(3).with(1, MemberState.DOWN).detail()), Optional.empty())),
+        new PageState("problems", "#problems code", "setkeeper logs orders-2", set(troubled())),
+        new PageState(
+            "operation",
+            ".steps [aria-current]",
+            "--tlsMode preferTLS",
+            CLUSTER.set(Optional.of(orders(3).detail(switchingTls())), Optional.empty())),
+        new PageState(
+            "backup-gaps",
+            "#backups",
+            "Gap of 18 h",
+            set(orders(3).with(Optional.of(MadeUpPast.WITH_GAPS)))),
+        new PageState(
+            "unreadable-set", "#problems", "MONGODB_USERNAME", set(orders(3).withoutLogin())),
+        new PageState(
+            "unreachable-set",
+            ".notice",
+            "last known state",
+            CLUSTER.set(Optional.of(orders(3).detail()), Optional.of(unreachable))),
+        new PageState(
+            "50-members",
+            ".member",
+            "orders-49",
+            set(orders(50).with(17, MemberState.DOWN).with(31, MemberState.STARTUP2))),
+        new PageState("empty-cluster", ".blank", "No replica set yet", sets(prod(0))),
+        new PageState(
+            "unreachable-context",
+            ".notice",
+            "staging can’t be read",
+            sets(
+                prod(6),
+                new SetList.Known("staging", false, Optional.of(unreachable), "", List.of()))),
+        new PageState("50-sets", ".heading", "50 sets in prod · 3 need attention", sets(prod(50))));
+  }
+
+  private static OperationProgress switchingTls() {
+    List<StepReason> steps =
+        Stream.of("allowTLS", "preferTLS", "requireTLS")
+            .map(ProgressReason.PODS_WITH_TLS::with)
+            .toList();
+    return OperationProgress.of(ProgressReason.TLS_ON.with(), steps, 1, true)
+        .continuedBy("tls on")
+        .waitingFor(Optional.of(RollOutReason.PODS_REPLACED.with(1, 3)));
+  }
+
+  static MadeUpSet orders(int members) {
+    return new MadeUpSet("shop", "orders", members);
+  }
+
+  static MadeUpSet troubled() {
+    return orders(5)
+        .with(2, MemberState.DOWN)
+        .with(3, MemberState.STARTUP2)
+        .annotated("setkeeper.io/member-4", "{\"tags\": {\"use\": \"reports\"}}")
+        .with(
+            new Problem(
+                "pod/orders-2",
+                Optional.of("mongod"),
+                "the container mongod ends again and again, because its volume is full",
+                "Give it more room: setkeeper resize orders --size 200Gi -n shop. The whole log:"
+                    + " setkeeper logs orders-2 -c mongod -n shop",
+                List.of(
+                    "WiredTiger error: pwrite: No space left on device",
+                    "<b>seed</b> failed for mongodb://shop:hunter2@orders/shop"),
+                true));
+  }
+
+  static ObjectNode set(MadeUpSet set) {
+    return CLUSTER.set(Optional.of(set.detail()), Optional.empty());
+  }
+
+  static ObjectNode sets(SetList.Known... places) {
+    return CLUSTER.sets(List.of("prod", "staging"), List.of(places));
+  }
+
+  static SetList.Known prod(int sets) {
+    List<String> names =
+        List.of(
+            "accounts",
+            "carts",
+            "catalog",
+            "events",
+            "invoices",
+            "orders",
+            "reviews",
+            "search",
+            "sessions",
+            "stock");
+    List<SetRow> rows =
+        IntStream.range(0, sets)
+            .mapToObj(
+                i -> {
+                  MadeUpSet set =
+                      new MadeUpSet(
+                          List.of("shop", "outlet", "partners", "retail", "wholesale").get(i / 10),
+                          names.get(i % 10),
+                          i % 4 == 2 ? 5 : 3);
+                  return switch (i) {
+                    case 3 -> set.withoutLogin();
+                    case 4 -> set.with(Optional.of(MadeUpPast.WITH_GAPS));
+                    case 5 -> set.with(2, MemberState.DOWN);
+                    default -> i % 7 == 1 ? set.with(Optional.empty()) : set;
+                  };
+                })
+            .map(MadeUpSet::row)
+            .toList();
+    return new SetList.Known("prod", false, Optional.empty(), "", rows);
+  }
+
+  /** A playground whose writer waits for a primary. */
+  static ObjectNode playground() {
+    List<LatencyWriter.Write> writes =
+        IntStream.range(0, 400)
+            .mapToObj(
+                i ->
+                    new LatencyWriter.Write(
+                        MadeUpSet.NOW.minusMillis(42_400 - 100L * i),
+                        Duration.ofMillis(6 + i * i % 13 / 4)))
+            .toList();
+    return SANDBOX.playground(
+        List.of(), Optional.of(new LatencyWriter.Report(writes, 400, Duration.ofMillis(2400), "")));
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}
