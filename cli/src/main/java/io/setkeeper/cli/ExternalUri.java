@@ -67,7 +67,7 @@ record ExternalUri(SetOption.Opened opened, String setName, List<OutsideAddress>
         Access.at(opened.place(), opened.set().demandingTls(), Environment.ofProcess())
             .tls()
             .orElse(TlsSettings.DEFAULT);
-    RouteProbe probe = new RouteProbe(tls, TIMEOUT);
+    RouteProbe probe = probe(tls);
     Set<String> remedies = new LinkedHashSet<>();
     err.println("Checking the addresses from this machine:");
     err.flush();
@@ -94,6 +94,19 @@ record ExternalUri(SetOption.Opened opened, String setName, List<OutsideAddress>
     if (remedies.isEmpty() && tls.ca().isPresent()) {
       err.println("Clients need the members' CA: add &tlsCAFile=FILE (docs/external.md#connect)");
     }
+    if (remedies.isEmpty() && tls.certificate().isPresent()) {
+      err.println(
+          "The check used a client certificate. If mongod requires one, add"
+              + " &tlsCertificateKeyFile=FILE");
+    }
     return remedies.isEmpty();
+  }
+
+  private static RouteProbe probe(TlsSettings tls) {
+    try {
+      return new RouteProbe(tls, TIMEOUT);
+    } catch (IllegalArgumentException e) {
+      throw Access.unusable(e);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.mongodb;
 
+import io.setkeeper.core.state.Protection;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.PKIXBuilderParameters;
@@ -8,7 +9,6 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -96,14 +96,17 @@ public final class MemberCertificate {
     return Optional.ofNullable(own.getExtendedKeyUsage()).orElse(needed).containsAll(needed)
         ? Optional.empty()
         : Optional.of(
-            "the certificate must be valid for servers and for clients (extended key usage: serverAuth, clientAuth), because members are both");
+            "the certificate must be valid for servers and for clients (extended key usage:"
+                + " serverAuth, clientAuth), because members are both");
   }
 
   private static Optional<String> names(X509Certificate own, List<String> members)
       throws GeneralSecurityException {
     Set<String> names = CertificateReader.names(own);
     List<String> missing =
-        members.stream().filter(host -> names.stream().noneMatch(it -> covers(it, host))).toList();
+        members.stream()
+            .filter(host -> names.stream().noneMatch(it -> Protection.covers(it, host)))
+            .toList();
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -111,15 +114,5 @@ public final class MemberCertificate {
                 .formatted(
                     names.isEmpty() ? "no names" : "the names " + names,
                     missing.getFirst().replaceFirst("^[^.]*\\.", "")));
-  }
-
-  /** A star stands for the first part of a name. */
-  private static boolean covers(String name, String host) {
-    String wanted = host.toLowerCase(Locale.ROOT);
-    String given = name.toLowerCase(Locale.ROOT);
-    return given.equals(wanted)
-        || (given.startsWith("*.")
-            && wanted.indexOf('.') > 0
-            && given.substring(1).equals(wanted.substring(wanted.indexOf('.'))));
   }
 }

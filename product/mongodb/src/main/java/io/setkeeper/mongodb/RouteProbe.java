@@ -26,6 +26,13 @@ import org.bson.BsonInt32;
  * one, to tell which fails. It sends no login.
  */
 public record RouteProbe(TlsSettings tls, Duration timeout) {
+  /**
+   * @throws IllegalArgumentException if a file of the settings is invalid; the message names it
+   */
+  public RouteProbe {
+    var _ = TlsContext.of(tls);
+  }
+
   /** How far a client comes. */
   public enum Stage {
     /** The name does not resolve. */

@@ -81,7 +81,7 @@ class ExternalIT {
   @Tag("long")
   void aSetWithTwoHorizonsOfItsOwnGrowsByThePrintedAnnotation() throws Exception {
     try (TestSet set = twoMembers("horizons")) {
-      Cli setkeeper = Setkeeper.direct(set);
+      Cli setkeeper = Setkeeper.of(set);
       set.awaitWhole(2, 2);
       Setkeeper.awaitHealthy(setkeeper);
       Document config = config(set);
@@ -134,7 +134,9 @@ class ExternalIT {
         });
   }
 
-  /** Applies the annotation and the Services that modernize writes. The pods stay as they are. */
+  /**
+   * Applies the annotation and the new Services that modernize writes. The pods stay as they are.
+   */
   private void open(TestSet set) throws IOException {
     Path files = Files.createTempDirectory(folder, "live");
     Files.writeString(
@@ -155,7 +157,8 @@ class ExternalIT {
             set,
             "external",
             object.getMetadata().getAnnotations().getOrDefault("setkeeper.io/external", ""));
-      } else if (object.getMetadata().getName().endsWith("-external")) {
+      } else if (object.getMetadata().getName().endsWith("-external")
+          && set.client().resource(object).inNamespace(set.namespace()).get() == null) {
         set.apply(object);
       }
     }
