@@ -132,6 +132,10 @@ final class CreateVerb implements Callable<Integer> {
           "--backup names a folder, which the pods don't have",
           "Name storage outside the cluster, such as s3:https://s3.example.org/" + name);
     }
+    if (set.options().backup().isPresent() && set.members().replicas() < 3) {
+      throw new Refusal(
+          "--backup needs three members, because a copy locks one of them", "Use --replicas 3");
+    }
     return set;
   }
 

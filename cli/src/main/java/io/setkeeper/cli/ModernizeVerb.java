@@ -1,6 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.cli.manifest.Kustomization;
+import io.setkeeper.cli.manifest.SetFolder;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.cli.manifest.SourceWriter;
 import io.setkeeper.manifests.check.Finding;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,7 +95,14 @@ final class ModernizeVerb implements Callable<Integer> {
    */
   private void write(List<SourceFile> manifests, List<SourceFile> others, List<Source> texts) {
     if (inPlace) {
-      SourceWriter.replace(manifests, texts);
+      SourceWriter.replace(
+          manifests,
+          IntStream.range(0, texts.size())
+              .mapToObj(
+                  i ->
+                      SetFolder.moveNewSecrets(
+                          manifests.get(i), texts.get(i), streams.err()::println))
+              .toList());
     } else if (folder.isPresent()) {
       SourceWriter.write(
           folder.get(),

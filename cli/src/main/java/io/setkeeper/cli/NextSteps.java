@@ -79,6 +79,11 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
           "No registry has %s. Push it (docs/image.md#push), and name it:\n  %s --image IMAGE"
               .formatted(options.image(), modernize));
     }
+    if (set.members().image().equals(NewSet.DEFAULT_IMAGE)) {
+      notes.add(
+          NewSet.DEFAULT_IMAGE
+              + " needs care on nodes with Linux 6.19 or later: docs/deploy.md#kernels");
+    }
     if (set.members().replicas() < 3) {
       notes.add("With fewer than three members, writes stop whenever a pod is away.");
     }
@@ -114,7 +119,7 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
       notes.add(
           "Keep a copy of that file outside the cluster. Nobody can read the backups without it.");
     } else {
-      notes.add("The set has no backups. To add them: docs/create.md#backups");
+      notes.add("The set has no backups. To add them: " + modernize + " --backup REPOSITORY");
     }
     return notes;
   }

@@ -137,7 +137,7 @@ class CreateVerbTest {
                 .toList());
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secrets())))
         .isEqualTo("rw-------");
-    assertThat(secrets().resolveSibling(".gitignore")).hasContent("*");
+    assertThat(secrets().resolveSibling(".gitignore")).hasContent("*\n!.gitignore");
   }
 
   @Test
@@ -154,6 +154,20 @@ class CreateVerbTest {
   }
 
   @Test
+  void backupsThatAreAddedLaterKeepTheirPasswordOutOfTheManifests() {
+    create("shop --cert-manager").succeeded();
+
+    Run run = run("modernize", "--in-place", folder.toString(), BACKUP, IMAGE).succeeded();
+
+    assertThat(run.err()).contains("kubectl create -f");
+    assertThat(text(folder)).contains("name: shop-backup-password").doesNotContain("RESTIC_");
+    assertThat(objects(secrets().resolveSibling("backup.yaml")))
+        .map(Json::name)
+        .containsExactly("shop-backup", "shop-backup-password");
+    assertThat(run("check", folder.toString()).out().strip()).isEqualTo("No faults found");
+  }
+
+  @Test
   void theReleaseIsThatOfTheChart() throws IOException {
     assertThat(Files.readString(Path.of("../deploy/chart/values.yaml")))
         .contains(NewSet.DEFAULT_IMAGE);
@@ -164,23 +178,24 @@ class CreateVerbTest {
       delimiter = '|',
       textBlock =
           """
-          Shop | lower-case
-          1shop | a letter first
-          admin | --database
-          shop -n a.b | --namespace
-          shop --replicas=0 | 1 to 50
-          shop --storage=100 | --storage
-          shop --memory=2GB | --memory
-          shop --cpu=0 | --cpu
-          shop --mongodb=8 | moves to each new release
-          shop --mongodb=4.4 | from 5.0 on
-          shop --image=mongo:8.0 | --mongodb mongo:8.0
-          shop --roles=readwrite | readWrite
-          shop --user=a:b | username
-          shop --database=a.b | database
+              Shop | lower-case
+              1shop | a letter first
+              admin | --database
+              shop -n a.b | --namespace
+              shop --replicas=0 | 1 to 50
+              shop --storage=100 | --storage
+              shop --memory=2GB | --memory
+              shop --cpu=0 | --cpu
+              shop --mongodb=8 | moves to each new release
+              shop --mongodb=4.4 | from 5.0 on
+              shop --image=mongo:8.0 | --mongodb mongo:8.0
+              shop --roles=readwrite | readWrite
+              shop --user=a:b | username
+              shop --database=a.b | database
+              shop --replicas=2 --backup=s3:a/b | three members
           shop --backup=/backups | names a folder
-          shop --backup-snapshots=csi | --backup
-          shop --external=10.0.0.1:27017 | --external
+              shop --backup-snapshots=csi | --backup
+              shop --external=10.0.0.1:27017 | --external
           """)
   void aMistakeIsNamedAndNothingIsWritten(String words, String message) {
     Run run = create(words + " --cert-manager");

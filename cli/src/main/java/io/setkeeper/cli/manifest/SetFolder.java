@@ -1,8 +1,12 @@
 package io.setkeeper.cli.manifest;
 
 import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.manifests.text.ObjectText;
+import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.ShellWord;
+import io.setkeeper.server.manifest.SourceFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -52,7 +57,7 @@ public record SetFolder(Path path) {
     try {
       Files.createDirectories(path);
       made.push(Files.createDirectory(privateFolder(), mode("rwx------")));
-      write(privateFolder().resolve(".gitignore"), "*\n", made);
+      write(privateFolder().resolve(".gitignore"), "*\n!.gitignore\n", made);
       write(secrets(), files.secrets(), made, mode("rw-------"));
       for (Source file : files.manifests()) {
         write(path.resolve(file.name()), file.text(), made);
@@ -63,6 +68,43 @@ public record SetFolder(Path path) {
           "Can't write into %s: %s".formatted(path, e),
           "Make it writable for you, or name another folder: -o FOLDER");
     }
+  }
+
+  /**
+   * Keeps the Secrets that {@code modernize --backup} has added out of the files to commit. A file
+   * in any other folder keeps them.
+   *
+   * @param out receives what the user must do with them
+   * @return the text without them
+   */
+  public static Source moveNewSecrets(SourceFile before, Source after, Consumer<String> out) {
+    SetFolder folder = new SetFolder(before.path().orElseThrow().resolveSibling(""));
+    if (!Files.exists(folder.privateFolder().resolve(".gitignore"))) {
+      return after;
+    }
+    List<String> added =
+        ParsedFile.of(after.name(), after.text()).objects().stream()
+            .filter(it -> it.kind().equals("Secret") && it.tree().has("stringData"))
+            .map(ObjectText::text)
+            .filter(text -> text.contains("RESTIC_") && !before.source().text().contains(text))
+            .toList();
+    if (added.isEmpty()) {
+      return after;
+    }
+    Path file = folder.privateFolder().resolve("backup.yaml");
+    try {
+      write(file, String.join("", added), new ArrayDeque<>(), mode("rw-------"));
+    } catch (IOException e) {
+      throw new Refusal(
+          "Can't create %s: %s".formatted(file, e),
+          "If it has the Secrets of these backups, name it beside the folder");
+    }
+    out.accept(
+        "The new Secrets are in %s. Before you apply the manifests: kubectl create -f %s"
+            .formatted(file, ShellWord.of(file.toString())));
+    return new Source(
+        after.name(),
+        added.stream().reduce(after.text(), (text, secret) -> text.replace(secret, "")));
   }
 
   private void checkFree(SetFiles files) {

@@ -2,6 +2,8 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
 import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -98,7 +100,7 @@ class CreateIT {
   void aSetWithBackupsIsRestoredWithItsUser() throws IOException {
     try (Bucket bucket = new Bucket(target.node().orElseThrow(), folder);
         TestSet set = TestSet.in(target, "created-backups", "shop")) {
-      String commands = readme(set, " --replicas 1 --backup " + bucket.addressInCluster());
+      String commands = readme(set, " --backup " + bucket.addressInCluster());
       int second = commands.indexOf('\n');
       type(set, commands.substring(0, second));
       Path secrets = folder.resolve("shop/private/secrets.yaml");
@@ -118,9 +120,17 @@ class CreateIT {
       setkeeper.ok("backup", "now");
 
       try (TestSet copy = TestSet.in(target, "created-copy", "shop")) {
-        setkeeper.ok("restore", "--to", "latest", "--into", copy.namespace());
-        assertThat(type(copy, "setkeeper connect -n shop --login -- " + APPLICATION))
-            .contains("orders: 2");
+        setkeeper.ok("restore", "--to", "latest", "--replicas=1", "--into", copy.namespace());
+        // A restored set has the user, but does not declare it.
+        String login = setkeeper.ok("uri", "--login").replaceFirst("mongodb://(.*?)@.*", "$1");
+        Connected connected = Connected.open(copy);
+        try (MongoClient client =
+            MongoClients.create(
+                connected.uri().replace("://", "://" + login + "@") + "&authSource=shop")) {
+          assertThat(client.getDatabase("shop").getCollection("orders").countDocuments()).isOne();
+        } finally {
+          connected.process().destroy();
+        }
       }
     }
   }

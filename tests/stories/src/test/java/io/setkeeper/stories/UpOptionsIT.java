@@ -116,11 +116,10 @@ class UpOptionsIT {
             "shop",
             "-o",
             shop,
-            "--replicas=1",
             "--cert-manager",
             "--backup=s3:http://127.0.0.1:1/shop");
 
-    assertThat(setkeeper().up("-f", shop))
+    assertThat(setkeeper().up("-f", shop, "--replicas=1"))
         .contains("runs without its backups")
         .doesNotContain("Warning");
 
