@@ -58,6 +58,11 @@ public record LoginTransition(
     return target.compareTo(template) > 0;
   }
 
+  /** Whether the pods require a login of which their template has nothing. No step leads there. */
+  public static boolean hasLostKey(LoginMode template, List<LoginMode> pods) {
+    return template == LoginMode.OFF && pods.contains(LoginMode.REQUIRED);
+  }
+
   /** Decides what to do next. */
   public Next<LoginStep> next(SetState set, List<LoginStep> left) {
     return correction(set)
@@ -72,7 +77,7 @@ public record LoginTransition(
    * <ul>
    *   <li>A step is taken back in its middle, to the mode of the pods that are left.
    *   <li>An outdated manifest has taken the key from a set that requires it, so the first new pod
-   *       can't join. The transition mixes with every mode.
+   *       can't join. The key returns, and the set is not opened on the way.
    * </ul>
    */
   private Optional<LoginMode> correction(SetState set) {
@@ -80,9 +85,8 @@ public record LoginTransition(
       return Optional.empty();
     }
     if (isRising()) {
-      boolean hasLostKey =
-          template == LoginMode.OFF && pods.contains(LoginMode.REQUIRED) && !lacksSecret;
-      return Optional.of(LoginMode.TRANSITION).filter(_ -> hasLostKey);
+
+      return Optional.of(target).filter(_ -> hasLostKey(template, pods) && !lacksSecret);
     }
     return pods.stream()
         .filter(mode -> mode.compareTo(template) < 0)

@@ -55,6 +55,6 @@ class LoginTransitionTest {
   @Test
   void theKeyThatAnOutdatedManifestHasTakenIsGivenBack() {
     assertThat(duringARollOut(REQUIRED, OFF, REQUIRED))
-        .isEqualTo(new Next.Do<>(new ReplacePods(TRANSITION)));
+        .isEqualTo(new Next.Do<>(new ReplacePods(REQUIRED)));
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.operations.login;
 
 import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.LoginTransition;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.operations.BlockedException;
@@ -30,11 +31,14 @@ public final class LoginSwitch {
       throw new BlockedException(LoginReason.NO_SECRET.with(secret.name()));
     }
     return new LoginProcedure(
-        new LoginClient(target),
-        target.patches(),
-        secret,
-        request,
-        request.target(LoginPatch.modeOf(present.getFirst())));
+        new LoginClient(target), target.patches(), secret, request, request.target(mode(present)));
+  }
+
+  private static LoginMode mode(List<PodTemplate> present) {
+    List<LoginMode> modes = present.stream().map(LoginPatch::modeOf).toList();
+    return LoginTransition.hasLostKey(modes.getFirst(), modes)
+        ? LoginMode.REQUIRED
+        : modes.getFirst();
   }
 
   /**

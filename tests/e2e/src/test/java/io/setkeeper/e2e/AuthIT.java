@@ -1,0 +1,158 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Writer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.bson.Document;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The tests of {@code setkeeper auth}, under clients that would notice a write that counts twice.
+ */
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
+@Order(0)
+class AuthIT {
+  private static final String LOGIN = "shop:secret";
+  private static final String REPLACING = "Replacing the pods";
+
+  @Test
+  void aSingleMemberGetsALoginOnceTheRiskForWritesIsAccepted(@TempDir Path folder)
+      throws IOException {
+    try (TestSet set = Recipe.applied("auth-single", folder, it -> it.getSpec().setReplicas(1))) {
+      Cli setkeeper = Setkeeper.direct(set);
+      set.awaitReady(1);
+
+      Run refused = setkeeper.run("auth", "on", "--require");
+      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
+      assertThat(refused.err()).contains("no other member can take over", "--accept-double-writes");
+
+      assertThat(setkeeper.ok("auth", "on", "--require", "--accept-double-writes"))
+          .containsSubsequence("can be applied twice", "Created the Secret", "clients must log in");
+      requiresALogin(set);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aRunningSetGetsALoginInSpiteOfKillsAndEachWriteCountsOnce(@TempDir Path folder)
+      throws IOException {
+    try (TestSet set = Recipe.applied("auth", folder)) {
+      Cli setkeeper = withAUser(set);
+      assertThat(setkeeper.ok("status")).contains("Open: no login (setkeeper auth on ");
+
+      try (Writer old = Route.to(set).named("old-shop").startCounters("old")) {
+        setkeeper.killAt("Created the Secret", "auth", "on");
+        setkeeper.killAt(REPLACING, "auth", "on");
+        assertThat(setkeeper.ok("auth", "on")).contains("auth on --require");
+
+        Run refused = setkeeper.run("auth", "on", "--require");
+        assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
+        assertThat(refused.err()).contains("without a login", "(old-shop)", "--shut-out");
+        eachWriteCountedOnce("auth on", old);
+      }
+      try (Writer shop = Route.to(set).as(LOGIN).named("shop").startCounters("shop")) {
+        awaitNoAnonymousClient(setkeeper);
+        setkeeper.killAt("1 of 3 pods", "auth", "on", "--require");
+        assertThat(setkeeper.ok("auth", "on", "--require")).contains("clients must log in");
+        eachWriteCountedOnce("auth on --require", shop);
+      }
+
+      requiresALogin(set);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void backupsGoOnWhileTheLoginComesAndGoes(@TempDir Path folder) throws IOException {
+    try (TestSet set = BackedUp.applied("auth-backups", folder)) {
+      Cli setkeeper = withAUser(set);
+      PodTemplateSpec before = set.statefulSet().get().getSpec().getTemplate();
+
+      try (Writer shop = Route.to(set).as(LOGIN).named("shop").startCounters("shop")) {
+        long first = awaitRestorableUntilNow(setkeeper);
+        awaitNoAnonymousClient(setkeeper);
+        assertThat(setkeeper.ok("auth", "on", "--require"))
+            .contains("shop@admin (readWrite@story)");
+        assertThat(awaitRestorableUntilNow(setkeeper)).isEqualTo(first);
+
+        applyAndAwaitItsFirstPod(set, before);
+        assertThat(setkeeper.ok("auth", "on"))
+            .contains("clients must log in")
+            .doesNotContain("and --transitionToAuth");
+
+        setkeeper.killAt(REPLACING, "auth", "off");
+        assertThat(setkeeper.ok("auth", "off")).contains("without --keyFile");
+        assertThat(awaitRestorableUntilNow(setkeeper)).isEqualTo(first);
+        eachWriteCountedOnce("auth on and off", shop);
+      }
+
+      assertThat(set.statefulSet().get().getSpec().getTemplate()).isEqualTo(before);
+    }
+  }
+
+  /** Creates the application's user, and ends the test's own connections, which have no login. */
+  private static Cli withAUser(TestSet set) {
+    set.awaitWhole(3, 3);
+    set.mongods()
+        .run(
+            set.pod(set.primary()),
+            Document.parse(
+                "{createUser: 'shop', pwd: 'secret', roles: [{role: 'readWrite', db: 'story'}]}"));
+    set.mongods().close();
+    Cli setkeeper = Setkeeper.direct(set);
+    Setkeeper.awaitHealthy(setkeeper);
+    return setkeeper;
+  }
+
+  /** Does what an apply of an outdated manifest does. */
+  private static void applyAndAwaitItsFirstPod(TestSet set, PodTemplateSpec template) {
+    String last = set.uids().getLast();
+    set.edit(it -> it.edit().editSpec().withTemplate(template).endSpec().build());
+    TestSet.patiently("a pod of that template")
+        .until(set::uids, uids -> uids.size() == 3 && !uids.contains(last));
+  }
+
+  /** A port-forward may keep the connection of a client that has ended. */
+  private static void awaitNoAnonymousClient(Cli setkeeper) {
+    TestSet.patiently("no obstacle")
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> setkeeper.ok("auth", "on", "--require", "--dry-run"),
+            plan -> !plan.contains("First:"));
+  }
+
+  /** Returns the first second from which the backups have no gap. */
+  private static long awaitRestorableUntilNow(Cli setkeeper) {
+    long now = Instant.now().getEpochSecond();
+    return TestSet.patiently("the present in the backups")
+        .until(
+            () -> Setkeeper.status(setkeeper).at("/backup/restorable"),
+            window -> window.path("to").asLong(0) >= now)
+        .path("from")
+        .asLong();
+  }
+
+  private static void eachWriteCountedOnce(String story, Writer writer) {
+    writer.awaitMore(20);
+    Writer.Result result = writer.finish();
+    Figures.print(story, result);
+    assertThat(result.failed()).isEmpty();
+  }
+
+  private static void requiresALogin(TestSet set) {
+    assertThat(Setkeeper.direct(set).ok("status")).contains("Open: no TLS");
+    assertThatThrownBy(() -> set.mongods().run(set.pod("mongo-0"), new Document("usersInfo", 1)))
+        .hasMessageContaining("requires authentication");
+  }
+}
