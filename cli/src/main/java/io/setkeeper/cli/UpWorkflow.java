@@ -49,7 +49,7 @@ record UpWorkflow(
   /**
    * Returns once the sets are healthy. The sandbox keeps running.
    *
-   * @param hints not the output, whose last line is the connection string
+   * @param hints not the output, which scripts read
    */
   int detached(PrintWriter hints) throws InterruptedException {
     try (ShutdownSignal.Action _ = ShutdownSignal.then("hint", this::sayThatItRuns)) {

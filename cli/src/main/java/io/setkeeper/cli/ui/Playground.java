@@ -54,7 +54,7 @@ final class Playground implements AutoCloseable {
     String action = query.get("action");
     return switch (action) {
       case "kill" ->
-          "Killed %s. The StatefulSet starts it again.".formatted(apply(pods::kill, query));
+          "Killed the mongod of %s. The node starts it again.".formatted(apply(pods::crash, query));
       case "delete" ->
           "Deleted %s. A primary hands over before it ends.".formatted(apply(pods::restart, query));
       case "cut-off" ->

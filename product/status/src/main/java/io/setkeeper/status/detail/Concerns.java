@@ -1,9 +1,11 @@
 package io.setkeeper.status.detail;
 
+import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.explain.SetExplanation;
 import io.setkeeper.status.overview.SetSummary;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
@@ -20,10 +22,7 @@ record Concerns(SetDetail detail) {
   List<ObjectNode> problems() {
     List<ObjectNode> all =
         new ArrayList<>(
-            detail
-                .members()
-                .map(it -> ofMembers(it.state().status()))
-                .orElseGet(() -> List.of(unreadable())));
+            detail.members().map(this::ofMembers).orElseGet(() -> List.of(unreadable())));
     detail.members().stream().flatMap(this::ofAnnotations).forEach(all::add);
     detail.members().stream().flatMap(Concerns::ofUsers).forEach(all::add);
     detail
@@ -76,8 +75,9 @@ record Concerns(SetDetail detail) {
             summary.remedy(), new RemedyStep("Test the access:", detail.command("status"))));
   }
 
-  private List<ObjectNode> ofMembers(SetStatus status) {
-    if (status.problems().isEmpty() && !status.healthy()) {
+  private List<ObjectNode> ofMembers(SetDetail.Members members) {
+    SetStatus status = members.state().status();
+    if (status.problems().isEmpty() && !status.healthy() && !isExplainedElsewhere(members)) {
       String cause =
           status.issues().isEmpty()
               ? status.keeper().decision()
@@ -95,6 +95,16 @@ record Concerns(SetDetail detail) {
         .stream()
         .map(this::ofAlike)
         .toList();
+  }
+
+  /**
+   * A step that the sidecar takes needs no person, and a wrong annotation is a problem of its own.
+   */
+  private boolean isExplainedElsewhere(SetDetail.Members members) {
+    SetExplanation next = members.explanation();
+    boolean acts = !next.paused() && next.explanation().decision() instanceof Decision.Act;
+    return members.state().status().issues().isEmpty()
+        && (acts || ofAnnotations(members).findAny().isPresent());
   }
 
   private ObjectNode ofAlike(List<Problem> alike) {

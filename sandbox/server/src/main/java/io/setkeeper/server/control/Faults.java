@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The faults that a test or a person gives the pods of a set in a sandbox. Each throws a {@link
@@ -29,7 +30,21 @@ public final class Faults {
     this.set = set;
   }
 
-  /** Ends a pod's processes at once. */
+  /** Ends a pod's mongod with SIGKILL, so that it hands nothing over. The node starts it again. */
+  public void crash(String pod) {
+    require(pod).containers().stream()
+        .filter(container -> container.name().equals(set.container()))
+        .flatMap(Faults::process)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    "The mongod of %s does not run".formatted(pod), "Wait until it has started"))
+        .destroyForcibly();
+    thaw(pod);
+  }
+
+  /** Deletes a pod without a grace period. */
   public void kill(String pod) {
     kube.get().deleteNow(ref(pod));
     frozen.remove(pod);
@@ -44,10 +59,7 @@ public final class Faults {
   /** Stops every process of a pod. Its connections stay open, and get no answer. */
   public void freeze(String pod) {
     List<ProcessHandle> processes =
-        require(pod).containers().stream()
-            .flatMap(container -> container.pid().stream().boxed())
-            .flatMap(pid -> ProcessHandle.of(pid).stream())
-            .toList();
+        require(pod).containers().stream().flatMap(Faults::process).toList();
     frozen.put(pod, processes);
     signal("STOP", processes);
   }
@@ -65,6 +77,10 @@ public final class Faults {
   public List<String> frozen() {
     frozen.values().removeIf(processes -> processes.stream().noneMatch(ProcessHandle::isAlive));
     return frozen.keySet().stream().sorted().toList();
+  }
+
+  private static Stream<ProcessHandle> process(PodInfo.Container container) {
+    return container.pid().stream().boxed().flatMap(pid -> ProcessHandle.of(pid).stream());
   }
 
   private static void signal(String name, List<ProcessHandle> processes) {

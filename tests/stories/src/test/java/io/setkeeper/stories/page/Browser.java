@@ -37,7 +37,11 @@ final class Browser implements AutoCloseable {
 
   private final ChromeDriver driver;
 
-  Browser() {
+  private final double density;
+
+  /** Starts a browser whose screenshots have this many pixels for each one of the page. */
+  Browser(double density) {
+    this.density = SHOTS.isPresent() ? density : 1;
     ChromeOptions options =
         new ChromeOptions()
             .setBinary(Need.CHROMIUM.program().toFile())
@@ -134,7 +138,7 @@ final class Browser implements AutoCloseable {
   void resize(int width) {
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
-        Map.of("width", width, "height", HEIGHT, "deviceScaleFactor", 1, "mobile", false));
+        Map.of("width", width, "height", HEIGHT, "deviceScaleFactor", density, "mobile", false));
     awaitFrame();
   }
 
@@ -143,7 +147,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Saves the page down to the end of an element in both themes, if screenshots are wanted. */
-  void shoot(String name, String last, double scale) throws IOException {
+  void shoot(String name, String last) throws IOException {
     if (SHOTS.isEmpty()) {
       return;
     }
@@ -155,9 +159,8 @@ final class Browser implements AutoCloseable {
       Object clip =
           run(
               "return {x: 0, y: 0, width: innerWidth, height: Math.floor(scrollY +"
-                  + " arguments[0].getBoundingClientRect().bottom + 14), scale: arguments[1]}",
-              find(last),
-              scale);
+                  + " arguments[0].getBoundingClientRect().bottom + 14), scale: 1}",
+              find(last));
       Object png =
           driver
               .executeCdpCommand(

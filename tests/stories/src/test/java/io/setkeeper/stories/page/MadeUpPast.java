@@ -78,7 +78,7 @@ final class MadeUpPast {
             ago(18),
             Mark.Kind.RECONFIG,
             "",
-            "Set the election timeout to 5 s",
+            "Set the election timeout to 10 s",
             "an annotation asks for it"));
     marks.add(
         Mark.of(

@@ -39,6 +39,7 @@ import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.TempFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -208,7 +209,13 @@ final class MadeUpSet {
     return new Snapshot(
         name + "-1",
         new StatefulSetView.Known(
-            namespace, name, states.size(), 0, false, true, AnnotationSpec.NONE),
+            namespace,
+            name,
+            states.size(),
+            0,
+            false,
+            true,
+            AnnotationSpec.NONE.withElectionTimeout(Optional.of(Duration.ofSeconds(10)))),
         ids().map(this::pod).toList(),
         List.of(),
         new SetRecord.Initiated("1", "65aa", states.size() - 1).havingCommitted(config),

@@ -39,7 +39,7 @@ class PageStatesIT {
 
   @BeforeAll
   static void startBrowser() {
-    browser = new Browser();
+    browser = new Browser(1);
   }
 
   @AfterAll
@@ -64,7 +64,7 @@ class PageStatesIT {
   private static void fitsBothWidths(String name) throws IOException {
     for (int width : List.of(Browser.NARROW, Browser.WIDE)) {
       browser.resize(width);
-      browser.shoot(name + "-" + width, "main > :last-child", 1);
+      browser.shoot(name + "-" + width, "main > :last-child");
       assertThat(browser.run("return document.documentElement.scrollWidth"))
           .isEqualTo((long) width);
     }

@@ -29,7 +29,7 @@ function picture(members, width, cutOff, choices) {
   const hasZones = members.some(member => member.zone);
   return h('div.picture', { class: layout },
     groups(members, 'zone', zone => hasZones && (zone ? `Zone ${zone}` : 'No known zone'), inZone =>
-      groups(inZone, 'node', node => [icon('node'), h('span', { title: node }, node || 'no node')], onNode => onNode.map(cardOf))),
+      groups(inZone, 'node', node => [icon('node'), h('span', { title: node }, node ? `Node ${node}` : 'No node')], onNode => onNode.map(cardOf))),
     layout !== 'tiles' && h('svg.arrows', { 'aria-hidden': true, draw: svg => drawArrows(svg, members, layout === 'row') }));
 }
 

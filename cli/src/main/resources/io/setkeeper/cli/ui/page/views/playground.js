@@ -7,7 +7,7 @@ import { button, panel } from './parts.js';
 import { drawLatency } from './plot.js';
 
 const FAULTS = [
-  { action: 'kill', shape: 'bolt', label: 'Kill', title: 'Ends the pod’s processes at once, as a crash does' },
+  { action: 'kill', shape: 'bolt', label: 'Kill', title: 'Ends mongod at once, as a crash does' },
   { action: 'cut-off', shape: 'pause', label: 'Cut off', title: 'Freezes the pod’s processes, so that they answer nobody' },
   { action: 'delete', shape: 'trash', label: 'Delete pod', title: 'Ends the pod gracefully, as a drain does' },
 ];
