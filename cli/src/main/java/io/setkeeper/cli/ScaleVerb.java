@@ -2,10 +2,13 @@ package io.setkeeper.cli;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.network.ExternalServices;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.external.ExternalWarnings;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,9 +50,23 @@ final class ScaleVerb implements Callable<Integer> {
     }
     opened.kube().scale(ref, replicas);
     streams.println(ref + " scaled");
+    List<String> names = outsideNames(statefulSet);
     Json.with(statefulSet, "spec").put("replicas", replicas);
+    outsideNames(statefulSet).stream()
+        .filter(name -> !names.contains(name))
+        .forEach(
+            name ->
+                streams
+                    .err()
+                    .printf(
+                        "Clients outside need the name %s in the members' certificate. To add it: setkeeper rotate certificates%n",
+                        name));
     ExternalWarnings.missingServices(opened.kube(), statefulSet)
         .ifPresent(it -> streams.err().println("Warning: " + it));
     return ExitCode.OK;
+  }
+
+  private static List<String> outsideNames(ObjectNode statefulSet) {
+    return new ExternalServices(new StatefulSetObject(statefulSet)).certificateNames();
   }
 }

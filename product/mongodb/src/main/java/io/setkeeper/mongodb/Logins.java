@@ -29,7 +29,7 @@ public final class Logins {
         .map(options -> mode(options.getDocument("security", new BsonDocument())));
   }
 
-  private static LoginMode mode(BsonDocument security) {
+  static LoginMode mode(BsonDocument security) {
     if (Replies.flag(security, "transitionToAuth")) {
       return LoginMode.TRANSITION;
     }

@@ -26,11 +26,7 @@ final class ProtectionProbe {
     } catch (MongoException e) {
       return Optional.empty();
     }
-    Optional<LoginMode> mode = new Logins(commands).mode();
-    if (mode.isEmpty()) {
-      return Optional.empty();
-    }
-    boolean login = mode.get() == LoginMode.REQUIRED;
+    boolean login = Logins.mode(section(options, "security")) == LoginMode.REQUIRED;
     return hasTls(section(options, "net"))
         ? certificate.get().map(it -> new Protection(login, true, it.names()))
         : Optional.of(new Protection(login, false, Set.of()));

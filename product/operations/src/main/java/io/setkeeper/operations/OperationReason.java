@@ -13,6 +13,8 @@ public enum OperationReason implements StepReason.Code {
   MANUAL_UPDATE_STRATEGY(""),
   SEVERAL_PODS_AT_A_TIME("maxUnavailable pods"),
   NO_SIDECAR(""),
+  OPEN_SERVICES("services"),
+  SERVICES_UNKNOWN(""),
   ONE_VOTER(""),
   TWO_VOTERS(""),
   SHORT_OPLOG("minutes"),

@@ -42,6 +42,8 @@ import java.util.function.Function;
 public final class Horizons {
   private static final String RULE = "horizons";
 
+  private static final String REFUSED = "Not setting the horizons of " + Annotations.EXTERNAL;
+
   private Horizons() {}
 
   static Optional<Decision> decide(PrimaryView view) {
@@ -79,7 +81,8 @@ public final class Horizons {
         .map(
             why ->
                 new Decision.Converged(
-                    Reason.of(RULE, "Not setting the horizons of " + Annotations.EXTERNAL, why)));
+                    Reason.of(
+                        RULE, isRefused(plan) ? REFUSED : "Waiting to set the horizons", why)));
   }
 
   /**
@@ -87,13 +90,13 @@ public final class Horizons {
    */
   public static Optional<String> refusal(Snapshot snapshot) {
     return HorizonPlan.of(snapshot)
-        .filter(plan -> !snapshot.protections().isEmpty() || plan.fault(plan.desired()).isPresent())
+        .filter(Horizons::isRefused)
         .flatMap(plan -> obstacle(plan, plan.desired()));
   }
 
   /** Whether a decision is such a refusal. */
   public static boolean isRefusal(Decision decision) {
-    return decision instanceof Decision.Converged && decision.reason().rule().equals(RULE);
+    return decision instanceof Decision.Converged && decision.reason().what().equals(REFUSED);
   }
 
   /** What lets the set grow, if it has a horizon that the annotation does not name. */
@@ -149,6 +152,16 @@ public final class Horizons {
       }
     }
     return members;
+  }
+
+  /** Whether more than a missing answer is in the way. */
+  private static boolean isRefused(HorizonPlan plan) {
+    Snapshot snapshot = plan.snapshot();
+    ReplicaSetConfig next = plan.desired();
+    return plan.fault(next).isPresent()
+        || announced(plan, next).stream()
+            .filter(it -> snapshot.protections().containsKey(MemberNames.of(snapshot, it)))
+            .anyMatch(it -> objection(snapshot, snapshot.protections(), it).isPresent());
   }
 
   private static Optional<String> obstacle(HorizonPlan plan, ReplicaSetConfig next) {

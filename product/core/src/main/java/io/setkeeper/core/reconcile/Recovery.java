@@ -194,7 +194,15 @@ final class Recovery {
             "the majority is lost for good. Writes that only the members given up had are lost;"
                 + " this survivor has everything up to "
                 + survivor.applied().words()
+                + horizonsOf(new HorizonPlan(snapshot, wanted, survivor.config()))
                 + claimsOf(snapshot, wanted, order.order())));
+  }
+
+  /** The forced config no longer has the outside addresses of the members that are given up. */
+  private static String horizonsOf(HorizonPlan before) {
+    return before.namesAll()
+        ? ""
+        : "; new members need outside addresses (" + before.suggestion() + ")";
   }
 
   private static boolean namesPod(RecoveryOrder order, String pod) {

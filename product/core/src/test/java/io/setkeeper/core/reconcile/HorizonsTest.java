@@ -127,8 +127,10 @@ class HorizonsTest {
 
   @Test
   void aSilentMongodIsNotTakenForProtected() {
-    assertThat(refusal(having("none").annotations(external(PATTERN)), _ -> Optional.empty()))
-        .contains("mongo-0 has not shown");
+    Decision decision =
+        decide(having("none").annotations(external(PATTERN)), _ -> Optional.empty());
+    assertThat(decision.reason().why()).contains("mongo-0 has not shown");
+    assertThat(Horizons.isRefusal(decision)).isFalse();
   }
 
   @Test

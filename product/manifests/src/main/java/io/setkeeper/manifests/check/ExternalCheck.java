@@ -35,7 +35,7 @@ final class ExternalCheck implements Check {
               "Correct the annotation (docs/external.md)"));
     }
     return access.pattern().isEmpty()
-        ? Stream.empty()
+        ? leftOver(set, scope).stream()
         : Stream.of(
                 protection(set),
                 addresses(set, access),
@@ -107,5 +107,20 @@ final class ExternalCheck implements Check {
                     "it cuts off the clients that come from outside through the pods' Services",
                     "Add a rule for port %d, without `from` or with an ipBlock"
                         .formatted(set.port())));
+  }
+
+  private static Optional<Finding> leftOver(DeclaredSet set, Scope scope) {
+    List<String> open =
+        ExternalRoutes.of(set)
+            .open(ExternalRoutes.services(set, scope.objects()).stream().map(Item::tree).toList());
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Finding.warning(
+                "external-service",
+                set.item(),
+                "%s has no pattern, but these Services still lead to its pods: %s"
+                    .formatted(Annotations.EXTERNAL, String.join(", ", open)),
+                "Name the horizons that stay. If none does, run setkeeper modernize --external none, and delete the Services in the cluster"));
   }
 }

@@ -5,6 +5,7 @@ import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.List;
@@ -104,5 +105,29 @@ public record ExternalServices(StatefulSetObject statefulSet) {
         : ordinals().stream()
             .filter(o -> services.stream().noneMatch(it -> ordinalOf(it).equals(OptionalInt.of(o))))
             .toList();
+  }
+
+  /** Whether the StatefulSet has the annotation, with any value. */
+  public boolean isAnnotated() {
+    return Json.has(statefulSet.tree(), "metadata", "annotations", Annotations.EXTERNAL);
+  }
+
+  /**
+   * The names of the Services that were made for access from outside. They lead to their pods with
+   * or without horizons.
+   */
+  public List<String> open(List<? extends JsonNode> services) {
+    return services.stream()
+        .filter(
+            it ->
+                ordinalOf(it).stream()
+                    .anyMatch(
+                        ordinal ->
+                            Json.name(it).equals(name(ordinal))
+                                || (isAnnotated()
+                                    && Json.text(it, "spec", "type")
+                                        .matches("LoadBalancer|NodePort"))))
+        .map(Json::name)
+        .toList();
   }
 }

@@ -133,7 +133,11 @@ public final class ExternalRoutes implements Rule.OfSet {
       }
       edits.add(new Edit.Put(METADATA, "annotations:\n  " + entry, Optional.empty()));
     }
-    return new Step(set.item(), edits, entry, "the sidecar sets the members' horizons from it");
+    return new Step(
+        set.item(),
+        edits,
+        entry,
+        "the sidecar sets the members' horizons from it; the Services open at once, so all running pods must have TLS and a login before");
   }
 
   /** The steps for the Services that have the names that this rule gives. */

@@ -172,6 +172,12 @@ class ExternalTest {
   }
 
   @Test
+  void servicesThatOutliveTheirHorizonAreNamed() {
+    assertThat(check(opened(opened(SET, HOSTS), "external=none")))
+        .contains("still lead to its pods: db-0-external, db-1-external");
+  }
+
+  @Test
   void theAnnotationAloneOpensNothing() {
     assertThat(modernized(annotated(HOSTS), NetworkWish.NONE)).doesNotContain("-external");
   }

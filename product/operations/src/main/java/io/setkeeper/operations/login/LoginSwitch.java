@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.LoginTransition;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.OpenServices;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Procedure;
@@ -29,6 +30,10 @@ public final class LoginSwitch {
     // A name of the user's may be mistyped, so only the usual Secret is created.
     if (request.secret().isPresent() && secret.read().isEmpty()) {
       throw new BlockedException(LoginReason.NO_SECRET.with(secret.name()));
+    }
+    if (mode(present) == LoginMode.REQUIRED
+        && request.target(LoginMode.REQUIRED) != LoginMode.REQUIRED) {
+      OpenServices.requireNone(target.kube(), target.set());
     }
     return new LoginProcedure(
         new LoginClient(target), target.patches(), secret, request, request.target(mode(present)));

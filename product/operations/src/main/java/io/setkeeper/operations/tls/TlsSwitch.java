@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.MemberCertificate;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.OpenServices;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Procedure;
@@ -75,6 +76,9 @@ public final class TlsSwitch {
     PresentTls now = PresentTls.of(template);
     TlsGoal goal = goal(now, request);
     ManualTlsSteps.requireNone(template, goal);
+    if (goal.mode() == TlsMode.DISABLED && now.use().mode().connectsWithTls()) {
+      OpenServices.requireNone(target.kube(), target.set());
+    }
     List<StepReason> notes = new ArrayList<>(known);
     Optional<SecretContent> content =
         goal.secret().flatMap(secret -> read(target, secret, goal.mode(), notes));

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The reader of what keeps clients outside the cluster from a set. It reads nothing for a set
- * without horizons. Used by one thread.
+ * without horizons or their annotation. Used by one thread.
  */
 public final class ExternalWarnings {
   /** A TLS handshake with each member is too much for every read of a watch. */
@@ -49,7 +49,9 @@ public final class ExternalWarnings {
     Optional<String> refusal =
         Horizons.refusal(snapshot).map(why -> "The horizons are not set: " + why);
     if (!(snapshot.ownMongod() instanceof Mongod.InSet own) || own.config().horizons().isEmpty()) {
-      return refusal.stream().toList();
+      return Stream.of(refusal, openServices(statefulSet, snapshot))
+          .flatMap(Optional::stream)
+          .toList();
     }
     return Stream.of(
             refusal,
@@ -62,6 +64,35 @@ public final class ExternalWarnings {
             missingServices(kube, statefulSet))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** The warning for Services of a set without horizons, if they are left over or expose it. */
+  private Optional<String> openServices(JsonNode statefulSet, Snapshot snapshot) {
+    ExternalServices pods = new ExternalServices(new StatefulSetObject(statefulSet));
+    Optional<String> why =
+        pods.access().isPresent() && pods.pattern().isEmpty()
+            ? Optional.of("the annotation asks for no access")
+            : snapshot.protections().values().stream()
+                .flatMap(it -> it.lack().stream())
+                .findFirst()
+                .map(it -> "mongod " + it.what());
+    return why.flatMap(
+        text ->
+            services(kube, statefulSet)
+                .map(pods::open)
+                .filter(open -> !open.isEmpty())
+                .map(
+                    open ->
+                        "Services lead to the pods from outside, although %s. Delete them: kubectl delete service -n %s %s"
+                            .formatted(text, Json.namespace(statefulSet), String.join(" ", open))));
+  }
+
+  private static Optional<List<JsonNode>> services(Kube kube, JsonNode statefulSet) {
+    try {
+      return Optional.of(kube.list(Kind.SERVICE, Json.namespace(statefulSet)));
+    } catch (ApiRefusal _) {
+      return Optional.empty();
+    }
   }
 
   /** The sidecar checks a member only before its address changes, and a new member not at all. */
@@ -96,15 +127,10 @@ public final class ExternalWarnings {
     if (pods.pattern().isEmpty()) {
       return Optional.empty();
     }
-    List<String> missing;
-    try {
-      missing =
-          pods.missing(kube.list(Kind.SERVICE, Json.namespace(statefulSet))).stream()
-              .map(pods::pod)
-              .toList();
-    } catch (ApiRefusal _) {
-      return Optional.empty();
-    }
+    List<String> missing =
+        services(kube, statefulSet).map(pods::missing).orElse(List.of()).stream()
+            .map(pods::pod)
+            .toList();
     String remedy =
         Meta.annotation(statefulSet, "meta.helm.sh/release-name").isEmpty()
             ? "Write replicas: %d in the manifests, run setkeeper modernize --in-place --external %s on them, and apply them"

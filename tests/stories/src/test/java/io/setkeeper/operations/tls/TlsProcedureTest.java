@@ -78,6 +78,7 @@ class TlsProcedureTest {
   private List<String> plainClients = List.of();
   private SetStatus status = HEALTHY;
   private int handled;
+  private final ObjectNode annotations = Json.object();
 
   /** What somebody else does after each read. */
   private Runnable meanwhile = () -> {};
@@ -199,6 +200,7 @@ class TlsProcedureTest {
              "status": {"currentRevision": "a", "updateRevision": "a", "updatedReplicas": 3}}
             """);
     set.withObject("/spec").set("template", template);
+    set.withObject("/metadata").set("annotations", annotations);
     set.withObject("/status").put("updatedReplicas", oldPods.isEmpty() ? 3 : 1);
     List<JsonNode> pods = pods();
     meanwhile.run();
@@ -443,6 +445,16 @@ class TlsProcedureTest {
 
     assertThat(change(TlsMode.PREFER))
         .isEqualTo(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
+    assertThat(history).isEmpty();
+  }
+
+  @Test
+  void aSetWithOutsideAddressesKeepsTls() {
+    template = with(TlsMode.REQUIRE);
+    annotations.put("setkeeper.io/external", "db-{ordinal}.example.org");
+
+    assertThat(change(TlsMode.DISABLED))
+        .isEqualTo(cantBegin(TlsMode.PREFER, TlsReason.HORIZONS.with()));
     assertThat(history).isEmpty();
   }
 }
