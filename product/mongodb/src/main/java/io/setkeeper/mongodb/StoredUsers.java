@@ -31,6 +31,11 @@ public final class StoredUsers {
   /** A change does not hold up the sidecar. {@link #isCommitted} shows when a majority has it. */
   private static final int MAJORITY_MILLIS = 500;
 
+  /** BadValue, FailedToParse, and a password that can't be normalized. */
+  private static final Set<Integer> BAD_CONTENT = Set.of(2, 9, 50692);
+
+  private static final String CORRECT = ". Correct Secret ";
+
   private final Commands mongod;
   private final PasswordCheck passwords;
   private final Map<Principal, BsonDocument> documents = new LinkedHashMap<>();
@@ -143,15 +148,49 @@ public final class StoredUsers {
   /** Creates or updates a principal. An equal password is not sent: it would get a new salt. */
   public Outcome put(Declaration wanted) {
     Optional<BsonDocument> stored = Optional.ofNullable(documents.get(wanted.principal()));
-    return send(
-        wanted.principal(),
+    BsonDocument command =
         UserDocuments.put(
-            wanted, stored, stored.isEmpty() || differences(wanted).contains("password")),
-        ". Correct Secret " + wanted.secret());
+            wanted, stored, stored.isEmpty() || differences(wanted).contains("password"));
+    if (stored.isEmpty() && wanted.principal().isUser()) {
+      // The next user of a rotation must not be able to log in from more places than the former.
+      documents.values().stream()
+          .filter(it -> UserDocuments.secretOfUser(it).equals(Optional.of(wanted.secret())))
+          .forEach(
+              former ->
+                  Stream.of("customData", "authenticationRestrictions")
+                      .filter(former::containsKey)
+                      .forEach(field -> command.put(field, former.get(field))));
+    }
+    return send(wanted.principal(), command, CORRECT + wanted.secret());
   }
 
+  /** Whether mongod would refuse the same declaration again. */
+  public static boolean isAboutContent(Outcome outcome) {
+    return outcome instanceof Outcome.Refused(String why) && why.contains(CORRECT);
+  }
+
+  /** Drops a principal, but no role that anybody has: that would change a person's users, too. */
   public Outcome drop(Principal principal) {
-    return send(principal, UserDocuments.command("drop", principal), "");
+    try {
+      List<String> holders = principal.isUser() ? List.of() : holders(principal);
+      return holders.isEmpty()
+          ? send(principal, UserDocuments.command("drop", principal), "")
+          : new Outcome.Refused(
+              "it is still granted to %s. Revoke it there, or remove the order"
+                  .formatted(String.join(", ", holders)));
+    } catch (MongoException e) {
+      return new Outcome.Unknown(Failures.words(e));
+    }
+  }
+
+  private List<String> holders(Principal role) {
+    BsonDocument granted =
+        new BsonDocument(
+            "roles", new BsonDocument("$elemMatch", UserDocuments.names(List.of(role)).getFirst()));
+    return Stream.of("system.users", "system.roles")
+        .flatMap(it -> batch(find(it, granted)).stream())
+        .map(it -> UserDocuments.principal(it).described())
+        .toList();
   }
 
   private Outcome send(Principal principal, BsonDocument command, String remedy) {
@@ -167,7 +206,10 @@ public final class StoredUsers {
       }
       Outcome outcome = Failures.outcome(e);
       return outcome instanceof Outcome.Refused(String why) && Failures.answered(e)
-          ? new Outcome.Refused("mongod answers " + why + remedy)
+          ? new Outcome.Refused(
+              "mongod answers "
+                  + why
+                  + (BAD_CONTENT.contains(e.getCode()) ? remedy : ". The sidecar tries again"))
           : outcome;
     }
   }

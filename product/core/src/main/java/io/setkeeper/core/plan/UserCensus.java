@@ -14,12 +14,14 @@ import java.util.Set;
  * @param clients the clients on any member, by the user as whom they have logged in
  * @param logins the same for logins within {@link #RECENT}, whose connections may be closed
  * @param silent the members with data that have not answered
+ * @param sharded whether clients log in at a mongos, where no member sees them
  */
 public record UserCensus(
     Map<String, Set<String>> users,
     Map<String, Set<String>> clients,
     Map<String, Set<String>> logins,
-    List<String> silent) {
+    List<String> silent,
+    boolean sharded) {
   /** For how long a login shows that its user is in use. */
   public static final Duration RECENT = Duration.ofSeconds(15);
 

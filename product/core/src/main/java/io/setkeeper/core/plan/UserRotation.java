@@ -64,9 +64,9 @@ public record UserRotation(
         : List.of();
   }
 
-  /** Whether the Secret has the new user. A person may have written it, without a mark. */
+  /** Whether the Secret has the new user. That both users exist does not show which one is new. */
   public boolean hasBegun() {
-    return mark.map(user.name()::equals).orElseGet(() -> isFormer(other(user)));
+    return mark.equals(Optional.of(user.name()));
   }
 
   /**
@@ -162,6 +162,9 @@ public record UserRotation(
   private Optional<Next<UserRotationStep>> inUse(Principal login) {
     if (force) {
       return Optional.empty();
+    }
+    if (census.sharded()) {
+      return Optional.of(new Next.Refuse<>(UserRotationReason.BEHIND_MONGOS.with(login)));
     }
     if (!census.clientsOf(login).isEmpty()) {
       return Optional.of(

@@ -8,6 +8,7 @@ public enum UserRotationReason implements StepReason.Code {
   WRITTEN_BACK("secret user next"),
   IN_USE("user clients connection"),
   JUST_USED("user time clients"),
+  BEHIND_MONGOS("user"),
   MEMBER_SILENT("members user"),
   AWAIT_MEMBERS("members user"),
   AWAIT_DROP("user");

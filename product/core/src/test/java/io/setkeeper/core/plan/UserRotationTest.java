@@ -9,6 +9,7 @@ import io.setkeeper.core.users.UserScene;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 class UserRotationTest {
   private final UserScene scene = new UserScene();
-  private final UserCensus census =
-      new UserCensus(new HashMap<>(), new HashMap<>(), new HashMap<>(), new ArrayList<>());
+  private UserCensus census =
+      new UserCensus(new HashMap<>(), new HashMap<>(), new HashMap<>(), new ArrayList<>(), false);
   private boolean force;
 
   private UserRotation plan(Principal user, String mark, String... orders) {
@@ -84,6 +85,19 @@ class UserRotationTest {
     scene.ready("a", APP).stored("a", ALT);
     expect(plan(APP, "app-alt").finish(), "WRITTEN_BACK");
     expect(plan(APP, "app-alt").begin(true), "WRITTEN_BACK");
+  }
+
+  @Test
+  void aSecretThatWasWrittenBackAfterTheEndGetsANewPassword() {
+    scene.ready("a", APP).stored("a", ALT);
+    expect(plan(APP, "").begin(false), "SWITCH_USER");
+  }
+
+  @Test
+  void clientsOfAMongosAreUnknown() {
+    scene.ready("a", ALT).stored("a", APP);
+    census = new UserCensus(Map.of(), Map.of(), Map.of(), List.of(), true);
+    expect(plan(ALT, "app-alt").finish(), "BEHIND_MONGOS");
   }
 
   @Test

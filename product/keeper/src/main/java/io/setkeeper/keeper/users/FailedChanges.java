@@ -3,6 +3,7 @@ package io.setkeeper.keeper.users;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
+import io.setkeeper.mongodb.StoredUsers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 final class FailedChanges {
   private static final Duration FIRST = Duration.ofSeconds(2);
   private static final Duration LONGEST = Duration.ofMinutes(5);
+  private static final Duration UNTIL_CORRECTED = Duration.ofDays(365);
 
   private final InstantSource steady;
   private final Map<Principal, Failure> failures = new HashMap<>();
@@ -33,6 +35,8 @@ final class FailedChanges {
     switch (outcome) {
       case Outcome.Done _ -> failures.remove(principal);
       case Outcome.Stale _ -> {}
+      case Outcome.Refused(String why) when StoredUsers.isAboutContent(outcome) ->
+          failures.put(principal, new Failure(why, steady.instant(), UNTIL_CORRECTED));
       case Outcome.Refused(String why) -> add(principal, why);
       case Outcome.Unknown(String why) -> add(principal, why + ". The sidecar tries again");
     }

@@ -114,6 +114,19 @@ final class UserCheck implements Check {
                 "Create it with type: " + UserObjects.CONNECTION_TYPE));
       }
     }
+    if (!named.connections().isEmpty()
+        && set.member().has("--tlsCAFile", "--sslCAFile")
+        && !set.member()
+            .has(
+                "--tlsAllowConnectionsWithoutCertificates",
+                "--sslAllowConnectionsWithoutCertificates")) {
+      findings.add(
+          Finding.warning(
+              NAME,
+              set.item(),
+              "mongod demands a certificate of each client with TLS, and connection Secrets have none",
+              "Add --tlsAllowConnectionsWithoutCertificates, unless the applications have their own"));
+    }
     List<String> denied = UserObjects.notAllowed(named, boundRoles(set, scope.objects()));
     if (!denied.isEmpty()) {
       findings.add(

@@ -63,6 +63,13 @@ class UserRightsTest {
   }
 
   @Test
+  void checkWarnsIfClientsNeedCertificates() {
+    String text = set("setkeeper.io/users: app").replace("rs0]", "rs0, --tlsCAFile, /ca]");
+
+    assertThat(findings(text)).anyMatch(it -> it.contains("demands a certificate"));
+  }
+
+  @Test
   void noRuleIsLeftWithoutNames() {
     String roles = modernized(set("setkeeper.io/roles: 'auditor'"));
 

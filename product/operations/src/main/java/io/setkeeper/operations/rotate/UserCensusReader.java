@@ -1,6 +1,7 @@
 package io.setkeeper.operations.rotate;
 
 import io.setkeeper.core.plan.UserCensus;
+import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -46,13 +47,21 @@ final class UserCensusReader {
               () -> silent.add(name));
       pod.flatMap(
               it -> reader.send(it, (mongods, at) -> mongods.logins(at).recent(UserCensus.RECENT)))
-          .orElse(Map.of())
-          .forEach(
-              (user, hosts) -> logins.computeIfAbsent(user, _ -> new HashSet<>()).addAll(hosts));
+          .ifPresentOrElse(
+              all ->
+                  all.forEach(
+                      (user, hosts) ->
+                          logins.computeIfAbsent(user, _ -> new HashSet<>()).addAll(hosts)),
+              () -> silent.add(name));
       pod.filter(_ -> !member.hidden() && member.delaySecs() == 0)
           .flatMap(it -> reader.send(it, (mongods, at) -> mongods.logins(at).roles()))
           .ifPresent(roles -> users.put(name, roles.keySet()));
     }
-    return new UserCensus(users, clients, logins, silent);
+    return new UserCensus(
+        users,
+        clients,
+        logins,
+        silent.stream().distinct().toList(),
+        primary.compatibility().filter(Compatibility::sharded).isPresent());
   }
 }

@@ -2,6 +2,7 @@ package io.setkeeper.operations.tls;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -48,6 +49,11 @@ record TlsChecks(TlsGoal goal, List<String> faults, boolean sparesClients) {
     if (goal.mode() == TlsMode.DISABLED && set.hasHorizons()) {
       found.add(TlsReason.HORIZONS.with());
     }
+    if (changesConnectionSecrets(set, template)
+        && !goal.anyClient()
+        && !PresentTls.of(template).anyClient()) {
+      found.add(TlsReason.USERS_HAVE_NO_CERTIFICATES.with());
+    }
     if (next == TlsMode.REQUIRE) {
       found.addAll(ShellClients.without(SHELL_WITH_TLS, template, TlsReason.PLAIN_SHELL));
     }
@@ -55,6 +61,13 @@ record TlsChecks(TlsGoal goal, List<String> faults, boolean sparesClients) {
       found.add(TlsReason.PLAIN_CLIENTS.with(plainClients));
     }
     return List.copyOf(found);
+  }
+
+  /** Whether the connection strings of declared users are going to ask for TLS. */
+  boolean changesConnectionSecrets(ObservedSet set, PodTemplate template) {
+    return set.annotation(UserAnnotations.USERS).isPresent()
+        && goal.mode().connectsWithTls()
+        && !PresentTls.of(template).use().mode().connectsWithTls();
   }
 
   /** Why a pod that has failed would fail again; empty if nothing is known. */

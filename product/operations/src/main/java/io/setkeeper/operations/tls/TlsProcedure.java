@@ -63,7 +63,9 @@ final class TlsProcedure implements Procedure {
       throw new BlockedException(
           TlsReason.NO_LOGIN.with(login.object(), login.cause(), login.remedy()));
     }
-    return notes;
+    return checks.changesConnectionSecrets(set, reader.template(set))
+        ? Stream.concat(notes.stream(), Stream.of(TlsReason.USERS_NEED_CA.with())).toList()
+        : notes;
   }
 
   @Override

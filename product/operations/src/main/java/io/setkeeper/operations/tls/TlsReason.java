@@ -39,6 +39,8 @@ public enum TlsReason implements StepReason.Code {
   FAULTY_SECRET("secret fault"),
   VOLUME_NAME_TAKEN(""),
   MEMBER_CERTIFICATES(""),
+  USERS_HAVE_NO_CERTIFICATES(""),
+  USERS_NEED_CA(""),
   HORIZONS(""),
   PLAIN_SHELL("call container"),
   PLAIN_CLIENTS("clients"),

@@ -449,6 +449,14 @@ class TlsProcedureTest {
   }
 
   @Test
+  void declaredUsersAreNotShutOutForLackOfCertificates() {
+    annotations.put("setkeeper.io/users", "app");
+
+    assertThat(change(TlsMode.PREFER))
+        .isEqualTo(cantBegin(TlsMode.ALLOW, TlsReason.USERS_HAVE_NO_CERTIFICATES.with()));
+  }
+
+  @Test
   void aSetWithOutsideAddressesKeepsTls() {
     template = with(TlsMode.REQUIRE);
     annotations.put("setkeeper.io/external", "db-{ordinal}.example.org");
