@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.modernize;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -14,6 +15,8 @@ import java.util.stream.Stream;
 
 /** The notes on how to apply the result, and on what was not changed. */
 final class Notes {
+  private static final int OTHERS_READ = 0004;
+
   private Notes() {}
 
   static List<Note> of(Bundle before, Bundle after, ModernizeOptions options) {
@@ -61,7 +64,7 @@ final class Notes {
         .filter(
             sidecar ->
                 sidecar.tree().path("volumeMounts").values().stream()
-                    .anyMatch(mount -> !Json.text(mount, "name").startsWith("setkeeper-")))
+                    .anyMatch(mount -> !isReadable(set, Json.text(mount, "name"))))
         .filter(sidecar -> Json.at(sidecar.tree(), "securityContext", "runAsNonRoot").asBoolean())
         .map(
             sidecar ->
@@ -71,6 +74,14 @@ final class Notes {
                             + " read them, for example with defaultMode 0444 in a volume of its own"
                             + " (mongod wants a key file that only its owner can read)")
                         .formatted(sidecar.name())));
+  }
+
+  /** Whether a volume is one of ours, or a Secret whose files every user can read. */
+  private static boolean isReadable(DeclaredSet set, String volume) {
+    return volume.startsWith("setkeeper-")
+        || Fields.objects(set.pod(), "volumes").stream()
+            .filter(it -> Json.text(it, "name").equals(volume) && it.findValues("mode").isEmpty())
+            .anyMatch(it -> (Fields.number(it, 0, "secret", "defaultMode") & OTHERS_READ) != 0);
   }
 
   private static Optional<Note> backup(Bundle before, DeclaredSet set, ModernizeOptions options) {

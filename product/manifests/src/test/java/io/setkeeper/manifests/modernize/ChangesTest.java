@@ -432,6 +432,17 @@ class ChangesTest {
     assertThat(Runs.notes(Runs.of(SET))).doesNotContain("mounts files");
   }
 
+  @ParameterizedTest
+  @CsvSource({"292,false", "256,true"})
+  void aSecretThatTheSidecarCanReadNeedsNoNote(int mode, boolean hasNote) {
+    String mounts =
+        SET
+            + "        volumeMounts: [{name: tls, mountPath: /tls}]\n"
+            + "      volumes: [{name: tls, secret: {secretName: tls, defaultMode: %d}}]\n"
+                .formatted(mode);
+    assertThat(Runs.notes(Runs.of(mounts)).contains("mounts files")).isEqualTo(hasNote);
+  }
+
   @Test
   void aStatefulSetWithoutMongodbStaysAsItIs() {
     String other =
