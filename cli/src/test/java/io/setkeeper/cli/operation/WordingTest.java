@@ -9,6 +9,8 @@ import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.certificate.IssuanceReason;
+import io.setkeeper.operations.rotate.RenewalReason;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -71,6 +73,17 @@ class WordingTest {
           .as(key)
           .isSubsetOf(Stream.concat(facts.stream(), Wording.CONTEXT.stream()).toList());
     }
+  }
+
+  @Test
+  void aCommandThatDeletesForACertificateNamesTheCluster() {
+    assertThat(
+            Stream.<StepReason.Code>of(IssuanceReason.CREATE, RenewalReason.RESTART)
+                .map(Wording::sentences)
+                .flatMap(it -> it.keySet().stream().map(it::getString)))
+        .filteredOn(it -> it.contains("kubectl delete"))
+        .isNotEmpty()
+        .allMatch(it -> it.contains("{kubectlOptions}"));
   }
 
   @Test

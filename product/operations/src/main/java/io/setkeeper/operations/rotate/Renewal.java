@@ -28,7 +28,8 @@ record Renewal(
     boolean isExpired) {
 
   /**
-   * @param wantsNewCa whether the CA is to be replaced before it is near its end
+   * @param wantsNewCa whether the CA is to be replaced before it is near its end. That repeats the
+   *     first call, and never begins the second
    * @throws BlockedException if the CA is lost, or has not issued the certificate
    */
   static Renewal of(
@@ -43,7 +44,9 @@ record Renewal(
     CertificateText trusted =
         former.map(it -> present.ca().without(it).with(ca.certificate())).orElse(present.ca());
     Optional<CertificateText> next;
-    if (former.isEmpty() || isExpired || (stored.isAnnounced(ca) && !ca.hasIssued(old))) {
+    if (former.isEmpty()
+        || isExpired
+        || (!wantsNewCa && stored.isAnnounced(ca) && !ca.hasIssued(old))) {
       next = Optional.of(ca.renew(old, stored.names().hosts(), now));
     } else {
       // A call that was interrupted may have written the certificate already.

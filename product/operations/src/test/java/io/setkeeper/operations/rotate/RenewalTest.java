@@ -186,6 +186,8 @@ class RenewalTest {
     CertificateEntries.Read before = files.read();
 
     runInPieces(objects, newCa);
+    // A retry with --new-ca is no second call.
+    runInPieces(objects, true);
     assertThat(files.read().certificate()).isEqualTo(before.certificate());
     assertThat(files.read().ca().certificates()).hasSize(3);
 
