@@ -34,7 +34,11 @@ final class Feeds<K, V> implements AutoCloseable {
    * @param value that of the last reading that succeeded
    * @param failure that of the last reading
    */
-  record Latest<V>(Optional<V> value, Optional<Refusal> failure) {}
+  record Latest<V>(Optional<V> value, Optional<Refusal> failure) {
+    boolean isUnread() {
+      return value.isEmpty() && failure.isEmpty();
+    }
+  }
 
   private final Map<K, Feed> feeds = new ConcurrentHashMap<>();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

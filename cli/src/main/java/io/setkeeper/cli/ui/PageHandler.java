@@ -1,7 +1,7 @@
 package io.setkeeper.cli.ui;
 
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.status.detail.Redaction;
+import io.setkeeper.status.Redaction;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -86,7 +86,7 @@ final class PageHandler extends Handler.Abstract {
   }
 
   private static Answer json(int status, JsonNode body) {
-    return new Answer(status, "application/json", Redaction.of(body).toString());
+    return new Answer(status, "application/json", Redaction.of(body, Optional.empty()).toString());
   }
 
   private static Answer text(int status, String body) {

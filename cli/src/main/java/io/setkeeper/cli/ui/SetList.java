@@ -53,7 +53,7 @@ public final class SetList implements AutoCloseable {
         latest.value().filter(_ -> latest.failure().isEmpty()).orElse(new Listing(List.of(), ""));
     return new Known(
         site.name(),
-        latest.value().isEmpty() && latest.failure().isEmpty(),
+        latest.isUnread() || listing.statefulSets().stream().anyMatch(this::mayGetRow),
         latest.failure(),
         listing.note(),
         listing.statefulSets().stream().flatMap(it -> row(it).stream()).toList());
@@ -63,8 +63,13 @@ public final class SetList implements AutoCloseable {
     Feeds.Latest<Optional<SetRow>> latest = rows.look(ref(statefulSet));
     return latest
         .value()
-        .filter(_ -> latest.failure().isEmpty())
-        .orElseGet(() -> SetRow.unread(statefulSet));
+        .orElseGet(() -> SetRow.unread(statefulSet))
+        .map(row -> latest.failure().map(row::failed).orElse(row));
+  }
+
+  /** Only its reading shows a set whose name is in a ConfigMap. */
+  private boolean mayGetRow(JsonNode statefulSet) {
+    return rows.look(ref(statefulSet)).isUnread() && SetRow.unread(statefulSet).isEmpty();
   }
 
   private static Ref ref(JsonNode statefulSet) {

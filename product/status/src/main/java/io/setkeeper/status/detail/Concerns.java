@@ -112,8 +112,7 @@ record Concerns(SetDetail detail) {
     RemedyStep describe =
         new RemedyStep("", detail.kubectl("describe " + alike.getFirst().object()));
     ObjectNode json = json(text.cause(), RemedyStep.of(text.remedy(), describe));
-    text.log()
-        .forEach(line -> Json.list(json, "log").add(Redaction.ofLog(line, detail.password())));
+    text.log().forEach(Json.list(json, "log")::add);
     return json;
   }
 

@@ -37,7 +37,7 @@ public final class DetailJson {
     }
     json.set("connection", RemedyStep.json(connection(detail)));
     json.set("annotations", annotations(detail.statefulSet()));
-    return json;
+    return detail.row().redacted(json);
   }
 
   private static void put(ObjectNode json, SetDetail.Members members) {

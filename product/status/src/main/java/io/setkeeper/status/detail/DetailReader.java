@@ -58,8 +58,7 @@ public final class DetailReader implements AutoCloseable {
         statefulSet,
         row,
         row.state().map(state -> members(set, state, now)),
-        history(set, now),
-        rows.password());
+        history(set, now));
   }
 
   /** What the members answered in the last reading that has them. */

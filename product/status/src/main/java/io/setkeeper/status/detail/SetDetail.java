@@ -15,7 +15,6 @@ import tools.jackson.databind.JsonNode;
  * One reading of a set.
  *
  * @param members empty if the set's health is not known
- * @param password the reader's own, which no line of a log may show
  */
 public record SetDetail(
     Place place,
@@ -23,8 +22,7 @@ public record SetDetail(
     JsonNode statefulSet,
     SetRow row,
     Optional<Members> members,
-    SetHistory history,
-    Optional<String> password) {
+    SetHistory history) {
   /**
    * What the members have answered.
    *
@@ -51,11 +49,5 @@ public record SetDetail(
   /** A call of kubectl in the set's namespace. */
   String kubectl(String words) {
     return "kubectl %s -n %s%s".formatted(words, set().namespace(), place.kubectlOptions());
-  }
-
-  /** The reading without the password. */
-  @Override
-  public String toString() {
-    return "%s at %s".formatted(set().ref(), at);
   }
 }

@@ -38,10 +38,10 @@ public final class RowReader implements AutoCloseable {
     SummaryReader reading = new SummaryReader(all, statefulSet);
     try {
       reading.readWith(this);
-      return reading.row(Optional.empty());
+      return reading.row(Optional.empty(), credentials());
     } catch (RuntimeException e) {
       close();
-      return reading.row(Optional.of(e));
+      return reading.row(Optional.of(e), credentials());
     }
   }
 
@@ -50,9 +50,8 @@ public final class RowReader implements AutoCloseable {
     return open.orElseThrow().reader();
   }
 
-  /** The password with which the members are asked. */
-  public Optional<String> password() {
-    return login.flatMap(it -> it.access().credentials()).map(Credentials::password);
+  private Optional<Credentials> credentials() {
+    return login.flatMap(it -> it.access().credentials());
   }
 
   MongodAccess access(MongoSet set, Supplier<MongodAccess> lookUp) {

@@ -1,27 +1,52 @@
 package io.setkeeper.status.overview;
 
 import io.setkeeper.backup.report.ReportText;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.MongodContainer;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.status.Redaction;
+import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.problem.ProblemText;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A set's summary, with what decides its rank in a list. Pure.
  *
- * @param state empty if the set's health is not known
+ * @param answers empty if the set's health is not known
+ * @param login the reader's own, whose password no text may show
  */
-public record SetRow(SetSummary summary, Optional<StatusSnapshot> state) {
+public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Credentials> login) {
+  /** The time after the start of the last mongod in which a backup process reports. */
+  private static final Duration FIRST_REPORT = Duration.ofMinutes(10);
+
+  /** The time without news after which a first copy is no longer on its way. */
+  private static final Duration FIRST_COPY = Duration.ofDays(1);
+
+  /** What the members have answered, and when. */
+  public record Answers(Instant at, StatusSnapshot state, Snapshot snapshot) {}
+
   /** How a set is, with what needs a person most at the top. */
   public enum Condition {
     UNHEALTHY,
+    /** The members are healthy, but a node or a declared user has a problem. */
+    PROBLEM,
     /** The members are healthy, but the backups have a fault. */
     BACKUPS,
     UNKNOWN,
@@ -37,7 +62,8 @@ public record SetRow(SetSummary summary, Optional<StatusSnapshot> state) {
   /** The row before the members are asked; empty if the StatefulSet alone shows no replica set. */
   public static Optional<SetRow> unread(JsonNode statefulSet) {
     return MongoSet.of(statefulSet)
-        .map(set -> new SetRow(SetSummary.of(set, statefulSet), Optional.empty()));
+        .map(
+            set -> new SetRow(SetSummary.of(set, statefulSet), Optional.empty(), Optional.empty()));
   }
 
   /** The order by condition, namespace and name. */
@@ -51,8 +77,62 @@ public record SetRow(SetSummary summary, Optional<StatusSnapshot> state) {
     return switch (summary.health()) {
       case UNHEALTHY -> Condition.UNHEALTHY;
       case UNKNOWN -> summary.reason().isEmpty() ? Condition.READING : Condition.UNKNOWN;
-      case HEALTHY -> backupFault(now).isPresent() ? Condition.BACKUPS : Condition.HEALTHY;
+      case HEALTHY ->
+          problem()
+              .map(_ -> Condition.PROBLEM)
+              .or(() -> backupFault(now).map(_ -> Condition.BACKUPS))
+              .orElse(Condition.HEALTHY);
     };
+  }
+
+  public Optional<StatusSnapshot> state() {
+    return answers.map(Answers::state);
+  }
+
+  /** The same row after a reading that has failed. */
+  public SetRow failed(Refusal why) {
+    return new SetRow(summary.unknown(why.what(), why.remedy()), Optional.empty(), login);
+  }
+
+  /** A copy of an object about this set, without credentials. */
+  public ObjectNode redacted(ObjectNode json) {
+    return (ObjectNode) Redaction.of(json, login.map(Credentials::password));
+  }
+
+  private Optional<String> problem() {
+    return state().stream()
+        .map(StatusSnapshot::status)
+        .flatMap(
+            status ->
+                Stream.concat(
+                    ProblemText.of(status.problems()).stream().map(ProblemText::cause),
+                    status.users().stream()
+                        .filter(it -> it.state() == UserStatus.State.PROBLEM)
+                        .map(UserStatus::text)))
+        .findFirst();
+  }
+
+  private boolean hasSilentBackups(Instant now) {
+    return summary
+            .backups()
+            .filter(it -> it.window().isEmpty() && it.at().plus(FIRST_COPY).isBefore(now))
+            .isPresent()
+        && answers.stream()
+            .flatMap(it -> it.snapshot().pods().stream())
+            .flatMap(pod -> pod.mongod().stream())
+            .map(MongodContainer::since)
+            .max(Comparator.naturalOrder())
+            .filter(it -> it.plus(FIRST_REPORT).isBefore(now))
+            .isPresent();
+  }
+
+  /** The lag of a member beyond its intended delay. */
+  private LongStream lag(SetStatus.MemberStatus member) {
+    long delay =
+        answers.orElseThrow().snapshot().ownMongod() instanceof Mongod.InSet in
+            ? in.config().member(member.id()).map(Member::delaySecs).orElse(0L)
+            : 0;
+    return member.lagSeconds().stream().map(lag -> Math.max(0, lag - delay));
   }
 
   /** The worst fault of the backups. */
@@ -73,7 +153,11 @@ public record SetRow(SetSummary summary, Optional<StatusSnapshot> state) {
                 report
                     .window()
                     .filter(it -> ReportText.hasStopped(it, now))
-                    .map(_ -> "the archive of the oplog has stopped"));
+                    .map(_ -> "the archive of the oplog has stopped"))
+        .or(
+            () ->
+                Optional.of("there is no backup, and no process reports on one")
+                    .filter(_ -> hasSilentBackups(now)));
   }
 
   /** The fields of {@link OverviewJson}, with the condition, the primary and the longest lag. */
@@ -83,14 +167,19 @@ public record SetRow(SetSummary summary, Optional<StatusSnapshot> state) {
     Condition condition = condition(now);
     json.put("condition", condition.label());
     json.put("needsAttention", condition.compareTo(Condition.READING) < 0);
-    json.put("reason", summary.reason().isEmpty() ? backupFault(now).orElse("") : summary.reason());
+    json.put(
+        "reason",
+        summary.reason().isEmpty()
+            ? problem().or(() -> backupFault(now)).orElse("")
+            : summary.reason());
     json.put("hasReport", summary.backups().isPresent());
-    json.put("primary", state.flatMap(it -> it.status().primary()).orElse(null));
-    state.stream()
+    json.put("primary", state().flatMap(it -> it.status().primary()).orElse(null));
+    state().stream()
         .flatMap(it -> it.status().members().stream())
-        .flatMapToLong(member -> member.lagSeconds().stream())
+        .flatMapToLong(this::lag)
         .max()
         .ifPresent(lag -> json.put("lagSeconds", lag));
-    return json;
+    answers.ifPresent(it -> json.put("at", it.at().getEpochSecond()));
+    return redacted(json);
   }
 }

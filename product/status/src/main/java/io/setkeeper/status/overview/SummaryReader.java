@@ -6,6 +6,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.ApiRefusal;
@@ -16,6 +17,7 @@ import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.Problem;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -30,7 +32,7 @@ final class SummaryReader implements Runnable {
   /** Empty as long as nothing shows that the StatefulSet is a replica set. */
   private volatile Optional<SetSummary> known;
 
-  private Optional<StatusSnapshot> state = Optional.empty();
+  private Optional<SetRow.Answers> answers = Optional.empty();
 
   SummaryReader(Overview all, JsonNode statefulSet) {
     this.all = all;
@@ -82,8 +84,9 @@ final class SummaryReader implements Runnable {
           "Set MONGO_SSL_ENABLED=true and MONGO_TLS_CA=FILE in this command's environment");
     }
     StatusReader reader = connections.open(set, access);
-    state = Optional.of(reader.read());
-    SetStatus status = state.get().status();
+    StatusSnapshot state = reader.read();
+    answers = Optional.of(new SetRow.Answers(Instant.now(), state, reader.snapshot()));
+    SetStatus status = state.status();
     SetSummary read = summary.with(status);
     Problem login = LoginProblem.of(set);
     if (status.problems().contains(login)) {
@@ -119,9 +122,12 @@ final class SummaryReader implements Runnable {
   }
 
   /** The same, with the state of a set whose health is known. */
-  Optional<SetRow> row(Optional<Throwable> failure) {
+  Optional<SetRow> row(Optional<Throwable> failure, Optional<Credentials> login) {
     return summary(failure)
-        .map(it -> new SetRow(it, state.filter(_ -> it.health() != SetSummary.Health.UNKNOWN)));
+        .map(
+            it ->
+                new SetRow(
+                    it, answers.filter(_ -> it.health() != SetSummary.Health.UNKNOWN), login));
   }
 
   private SetSummary failed(SetSummary summary, Throwable failure) {

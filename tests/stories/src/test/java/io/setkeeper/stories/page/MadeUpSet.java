@@ -8,6 +8,7 @@ import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Placement;
@@ -17,6 +18,7 @@ import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.remote.cluster.ClusterPlace;
@@ -122,6 +124,7 @@ final class MadeUpSet {
                         SetSummary.Health.UNKNOWN,
                         "its mongods require a login",
                         it.remedy()),
+                    Optional.empty(),
                     Optional.empty()))
         .orElseGet(
             () ->
@@ -136,8 +139,12 @@ final class MadeUpSet {
                         status.obstacle(),
                         ""),
                     Optional.of(
-                        new StatusSnapshot(
-                            states.size(), pods, Map.of(), status, Optional.empty()))));
+                        new SetRow.Answers(
+                            NOW,
+                            new StatusSnapshot(
+                                states.size(), pods, Map.of(), status, Optional.empty()),
+                            snapshot())),
+                    Optional.of(Credentials.of("setkeeper", "sesame"))));
   }
 
   ObjectNode detail(OperationProgress... operations) {
@@ -156,8 +163,7 @@ final class MadeUpSet {
             statefulSet,
             row,
             row.state().map(it -> new SetDetail.Members(it, explanation, zones, sources)),
-            history,
-            Optional.empty()),
+            history),
         List.of(operations));
   }
 
@@ -238,6 +244,9 @@ final class MadeUpSet {
             runs(id),
             Optional.empty(),
             Optional.empty())
+        .with(
+            Optional.of(new MongodContainer("mongo:8.0", NOW.minusSeconds(3600)))
+                .filter(_ -> runs(id)))
         .placed(Placement.on("worker-" + (id % 27 + 1)));
   }
 

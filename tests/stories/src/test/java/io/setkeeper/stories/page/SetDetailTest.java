@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.status.overview.SetRow;
+import io.setkeeper.status.problem.Problem;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +24,38 @@ class SetDetailTest {
     assertThat(Json.text(detail, "next", "what")).isEqualTo("Nothing to do");
     assertThat(detail.path("problems").findValuesAsString("cause")).isEmpty();
     assertThat(detail.findValuesAsString("zone")).startsWith("eu-west-1a", "eu-west-1b");
+  }
+
+  @Test
+  void aProblemOfAHealthySetRanksItsRowAndShowsNoPassword() {
+    String event = "command \"mongosh -u root -p hunter2 --eval login('sesame')\" timed out";
+    MadeUpSet set =
+        PageState.orders(3)
+            .with(
+                new Problem(
+                    "pod/orders-0", Optional.empty(), event, "Correct it", List.of(), false));
+
+    assertThat(set.row().condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.PROBLEM);
+    assertThat(List.of(set.row().json(MadeUpSet.NOW), set.detail()))
+        .allSatisfy(
+            it ->
+                assertThat(it.toString())
+                    .contains("timed out")
+                    .doesNotContain("hunter2", "sesame"));
+  }
+
+  @Test
+  void backupsThatNeverReportNeedAPersonOnceThePodsHaveRunForAWhile() {
+    SetRow row = PageState.orders(3).with(Optional.of(BackupReport.NONE)).row();
+
+    assertThat(row.condition(MadeUpSet.NOW.minusSeconds(3500))).isEqualTo(SetRow.Condition.HEALTHY);
+    assertThat(row.condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.BACKUPS);
+  }
+
+  @Test
+  void aLogLineLosesOnlyItsPassword() {
+    assertThat(PageState.troubled().detail().toString())
+        .contains("<b>seed</b> failed for mongodb://shop:***@orders/shop");
   }
 
   @Test

@@ -6,8 +6,8 @@ import { linkToSets } from '../lib/route.js';
 import { isDark, switchTheme } from '../lib/theme.js';
 import { blank, failureNotice, notice } from './parts.js';
 
-/** A reading of this age, in seconds, is no longer called live. */
-const OLD = 8;
+/** A reading of this age, in seconds, is no longer called live. The list is read less often than an open set. */
+const OLD = { set: 8, list: 40 };
 
 export function frame(state, view) {
   const { answer, connection, failure, route } = state;
@@ -31,8 +31,10 @@ export function frame(state, view) {
 
 function freshness(isLive, answer) {
   if (!isLive || answer?.failure) return h('span.freshness.bad', 'Not live');
-  const age = answer?.detail ? answer.now - answer.detail.at : 0;
-  return age > OLD ? h('span.freshness.warning', `Read ${duration(age)} ago`) : h('span.freshness.good', 'Live');
+  const readings = answer?.sets ?? [answer?.detail];
+  const age = Math.max(0, ...readings.filter(it => it?.at).map(it => answer.now - it.at));
+  const old = answer?.sets ? OLD.list : OLD.set;
+  return age > old ? h('span.freshness.warning', `Read ${duration(age)} ago`) : h('span.freshness.good', 'Live');
 }
 
 function disconnected(connection, answer) {

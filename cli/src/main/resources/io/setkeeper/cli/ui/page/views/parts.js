@@ -5,6 +5,7 @@ import { icon } from '../lib/icons.js';
 
 const CONDITIONS = {
   unhealthy: ['bad', 'Unhealthy'],
+  problem: ['warning', 'Has a problem'],
   backups: ['warning', 'Check backups'],
   unknown: ['unknown', 'Can’t be read'],
   reading: ['waiting', 'Reading'],

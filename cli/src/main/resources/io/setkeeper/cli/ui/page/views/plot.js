@@ -11,11 +11,11 @@ export function drawLatency(element, { ages, millis, waitingMillis }) {
     plot = new uPlot({ ...size, ...options(getComputedStyle(element)) }, [[], []], element);
   }
   if (plot.width !== size.width) plot.setSize(size);
-  const isWaiting = waitingMillis > 100;
-  plot.setData([
-    [...ages.map(age => -age), ...(isWaiting ? [0] : [])],
-    [...millis, ...(isWaiting ? [waitingMillis] : [])].map(value => Math.max(1, value)),
-  ]);
+  const points = ages.map((age, index) => ({ end: -age, took: millis[index] }));
+  if (waitingMillis > 100) points.push({ end: 0, took: waitingMillis });
+  // Each step begins at the point before it, so the first one needs its own beginning.
+  if (points.length > 0) points.unshift({ end: points[0].end - points[0].took / 1000, took: points[0].took });
+  plot.setData([points.map(it => it.end), points.map(it => Math.max(1, it.took))]);
 }
 
 /** The canvas takes its colours from the element's style, which follows the theme. */

@@ -1,4 +1,4 @@
-package io.setkeeper.status.detail;
+package io.setkeeper.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +31,9 @@ class RedactionTest {
     ObjectNode tree = Json.object();
     tree.putArray("marks").addObject().put("why", text);
 
-    assertThat(Redaction.of(tree).toString()).contains("***").doesNotContain("hunter2");
+    assertThat(Redaction.of(tree, Optional.empty()).toString())
+        .contains("***")
+        .doesNotContain("hunter2");
   }
 
   @ParameterizedTest

@@ -1,8 +1,9 @@
-package io.setkeeper.status.detail;
+package io.setkeeper.status;
 
 import io.setkeeper.manifests.json.Json;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -34,23 +35,42 @@ public final class Redaction {
       patterns(
           "((?:" + NAME + "|secret|_key)(?:" + QUOTE + ")? ?[:=] *)" + VALUE, "( -p +)" + VALUE);
 
+  private static final Set<String> QUOTING = Set.of("cause", "reason", "why", "log");
+
   private Redaction() {}
 
   private static List<Pattern> patterns(String... all) {
     return Stream.of(all).map(it -> Pattern.compile(it, Pattern.CASE_INSENSITIVE)).toList();
   }
 
-  /** A copy of a tree without the credentials in its texts. */
-  public static JsonNode of(JsonNode tree) {
+  /**
+   * A copy of a tree without the credentials in its texts.
+   *
+   * @param password is also hidden where it has no name, in the fields that quote logs and Events
+   */
+  public static JsonNode of(JsonNode tree, Optional<String> password) {
+    return of(tree, false, password);
+  }
+
+  private static JsonNode of(JsonNode tree, boolean quotes, Optional<String> password) {
     if (tree.isObject()) {
       ObjectNode copy = Json.object();
-      tree.properties().forEach(it -> copy.set(it.getKey(), of(it.getValue())));
+      tree.forEachEntry(
+          (name, value) ->
+              copy.set(
+                  name,
+                  of(
+                      value,
+                      QUOTING.contains(name) || (quotes && !name.equals("command")),
+                      password)));
       return copy;
     }
     if (tree.isArray()) {
-      return Json.array().addAll(tree.valueStream().map(Redaction::of).toList());
+      return Json.array().addAll(tree.valueStream().map(it -> of(it, quotes, password)).toList());
     }
-    return tree.isString() ? StringNode.valueOf(ofText(tree.asString())) : tree;
+    return tree.isString()
+        ? StringNode.valueOf(quotes ? ofLog(tree.asString(), password) : ofText(tree.asString()))
+        : tree;
   }
 
   static String ofText(String text) {
