@@ -32,6 +32,10 @@ public record Lane(List<Change> changes) {
     return last(changes);
   }
 
+  boolean beginsAs(LaneState first) {
+    return !changes.isEmpty() && changes.getFirst().state() == first;
+  }
+
   /** This lane with a further change. One that is not later than the last takes its place. */
   public Lane with(Instant at, LaneState state) {
     return state == state() ? this : with(List.of(new Change(at, state)));

@@ -31,7 +31,10 @@ final class Marks {
     if (all.stream().anyMatch(known -> has(known, mark))) {
       return;
     }
-    List<Mark> series = seriesBefore(all, mark);
+    // Each copy and each proof is a point on the bar of the backups.
+    boolean isBackup =
+        !mark.warning() && (mark.kind() == Mark.Kind.COPY || mark.kind() == Mark.Kind.PROOF);
+    List<Mark> series = isBackup ? List.of() : seriesBefore(all, mark);
     if (series.stream().mapToInt(Mark::count).sum() > SINGLE) {
       all.set(all.indexOf(series.getFirst()), series.getFirst().plus(mark));
     } else {

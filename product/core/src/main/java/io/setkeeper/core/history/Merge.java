@@ -97,7 +97,8 @@ public record Merge(Optional<History> history, Journal rest) {
           boolean hasGap =
               gapEnd.isPresent()
                   && known.state() != LaneState.ABSENT
-                  && !hasStayedPrimary(member, journal, stored);
+                  && !hasStayedPrimary(member, journal, stored)
+                  && !(wasWatched(journal, stored) && seen.beginsAs(known.state()));
           return (hasGap ? known.with(stored.until(), LaneState.UNKNOWN) : known)
               .with(unwritten(seen, known, stored.until()))
               .with(gapEnd.orElse(stored.until()), journal.sighting().state(member));
@@ -118,6 +119,12 @@ public record Merge(Optional<History> history, Journal rest) {
                         && it.at().isAfter(written.minus(News.NOTICE))
                         && known.changes().stream().allMatch(old -> old.at().isBefore(it.at()))))
         .toList();
+  }
+
+  /** Whether another sidecar has run since the last write, and so would have recorded a change. */
+  private static boolean wasWatched(Journal journal, History stored) {
+    return !stored.recorder().pod().isEmpty()
+        && journal.sighting().watchedSince().filter(stored.until().plus(SKEW)::isAfter).isPresent();
   }
 
   /** A mongod that is primary in the same term as before has been so all the time. */

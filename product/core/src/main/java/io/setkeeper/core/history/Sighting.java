@@ -1,9 +1,12 @@
 package io.setkeeper.core.history;
 
+import io.setkeeper.core.reconcile.Decision;
+import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +21,7 @@ import java.util.stream.Collectors;
  * @param reporting the Ready pods whose sidecars report a primary
  * @param isForming whether the Lease may be in use for the set's initiation
  * @param isEnding whether this pod is terminating
+ * @param watchedSince the start of the oldest sidecar of another member, by the clock of its node
  */
 public record Sighting(
     Map<String, LaneState> states,
@@ -25,10 +29,12 @@ public record Sighting(
     Duty duty,
     Set<String> reporting,
     boolean isForming,
-    boolean isEnding) {
+    boolean isEnding,
+    Optional<Instant> watchedSince) {
   /** Before the first pass. */
   public static final Sighting NONE =
-      new Sighting(Map.of(), History.EMPTY.recorder(), Duty.NONE, Set.of(), true, false);
+      new Sighting(
+          Map.of(), History.EMPTY.recorder(), Duty.NONE, Set.of(), true, false, Optional.empty());
 
   /** A sidecar's part in writing the lanes. */
   public enum Duty {
@@ -43,8 +49,11 @@ public record Sighting(
    * What a pass has seen.
    *
    * @param roles the pods' role labels, by pod; empty if the pods can't be watched
+   * @param sidecars since when the pods' sidecars run, by pod
    */
-  public Sighting next(Snapshot snapshot, Optional<Map<String, String>> roles) {
+  public Sighting next(
+      Reconciliation pass, Optional<Map<String, String>> roles, Map<String, Instant> sidecars) {
+    Snapshot snapshot = pass.snapshot();
     Map<String, LaneState> seen = new MemberStates(snapshot, roles, states).all();
     History.Recorder recorder =
         snapshot.ownMongod() instanceof Mongod.InSet own
@@ -62,8 +71,23 @@ public record Sighting(
         recorder,
         duty(snapshot, seen),
         snapshot.pods().stream().filter(Pod::isPrimary).map(Pod::name).collect(Collectors.toSet()),
-        forms,
-        snapshot.selfPod().filter(Pod::terminating).isPresent());
+        forms && !(pass.decision() instanceof Decision.Refuse),
+        snapshot.selfPod().filter(Pod::terminating).isPresent(),
+        watchedSince(snapshot, seen, sidecars));
+  }
+
+  /** Only members that are heard count: the status of a pod that has lost power is out of date. */
+  private static Optional<Instant> watchedSince(
+      Snapshot snapshot, Map<String, LaneState> states, Map<String, Instant> sidecars) {
+    boolean hears = snapshot.ownMongod() instanceof Mongod.InSet own && own.seesMajority();
+    return sidecars.entrySet().stream()
+        .filter(
+            it ->
+                hears
+                    && !it.getKey().equals(snapshot.self())
+                    && states.getOrDefault(it.getKey(), LaneState.AWAY) != LaneState.AWAY)
+        .map(Map.Entry::getValue)
+        .min(Comparator.naturalOrder());
   }
 
   /**

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,19 @@ class HistoryTest {
     }
 
     assertThat(history.marks()).map(Mark::count).containsExactly(1, 1, 1, 997);
+  }
+
+  @Test
+  void frequentCopiesKeepTheirOwnTimes() {
+    List<Mark> copies =
+        IntStream.range(0, 9)
+            .mapToObj(
+                i ->
+                    Mark.of(START.plusSeconds(i * 60L), Mark.Kind.COPY, "", "Copied", "")
+                        .named("copy-" + i))
+            .toList();
+
+    assertThat(History.EMPTY.with(copies).marks()).isEqualTo(copies);
   }
 
   @Test

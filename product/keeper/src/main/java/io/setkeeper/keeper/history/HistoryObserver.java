@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -43,6 +44,7 @@ public final class HistoryObserver implements ControlLoop.Listener {
   private Optional<ObjectNode> statefulSet = Optional.empty();
   private List<NodeFailure> failures = List.of();
   private BackupReport report = BackupReport.NONE;
+  private Map<String, Instant> sidecarStarts = Map.of();
   private boolean hasFailed;
 
   /**
@@ -93,7 +95,7 @@ public final class HistoryObserver implements ControlLoop.Listener {
     BackupReport latest = backups.get().orElse(report);
     own.addAll(BackupMarks.between(report, latest));
     Sighting next =
-        sighting.next(snapshot, objects.roles().filter(_ -> !snapshot.pods().isEmpty()));
+        sighting.next(step, objects.roles().filter(_ -> !snapshot.pods().isEmpty()), sidecarStarts);
     if (!next.equals(sighting) || !common.isEmpty() || !own.isEmpty()) {
       common.replaceAll(steadied);
       own.replaceAll(steadied);
@@ -118,6 +120,7 @@ public final class HistoryObserver implements ControlLoop.Listener {
       statefulSet = objects.statefulSet();
     }
     if (!objects.equals(before)) {
+      sidecarStarts = objects.sidecarStarts();
       marks.addAll(PodMarks.between(before, objects, now));
     }
     List<NodeFailure> failed = NodeFailure.of(snapshot, now);

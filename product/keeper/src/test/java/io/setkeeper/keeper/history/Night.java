@@ -57,6 +57,7 @@ final class Night {
 
   final class Sidecar {
     Journal journal = Journal.EMPTY;
+    final Instant started = now;
     final InstantSource clock;
     final HistoryObserver observer;
 
@@ -90,11 +91,12 @@ final class Night {
   }
 
   /**
-   * The truth, a letter for each member: primary, secondary, x for a dead mongod, d for a dead
-   * node.
+   * The truth, a letter for each member: primary, secondary, e for an empty mongod, x for a dead
+   * one, d for a dead node.
    */
   Night is(String states) {
     labels = states;
+    IntStream.range(0, states.length()).forEach(this::sidecar);
     for (int i = 0; i < states.length(); i++) {
       if (states.charAt(i) == 'd') {
         sidecars.remove(i);
@@ -138,7 +140,9 @@ final class Night {
             List.of(),
             new SetRecord.Initiated("1", "id", 2),
             new LeaseView.Free(),
-            Map.of("mongo-" + self, own));
+            Map.of(
+                "mongo-" + self,
+                states.charAt(self) == 'e' ? new Mongod.Uninitiated(true, Optional.empty()) : own));
     Sidecar sidecar = sidecar(self);
     Optional<Outcome> outcome =
         decision instanceof Decision.Act ? Optional.of(new Outcome.Done()) : Optional.empty();
@@ -190,6 +194,18 @@ final class Night {
           .put("uid", "uid-" + i)
           .putObject("labels")
           .put(OwnPod.ROLE, state(labels.charAt(i)).name().toLowerCase(Locale.ROOT));
+      pod.withArray("/spec/containers")
+          .addObject()
+          .put("name", "keeper")
+          .put("image", "setkeeper/keeper");
+      Optional.ofNullable(sidecars.get(i))
+          .ifPresent(
+              it ->
+                  pod.withArray("/status/containerStatuses")
+                      .addObject()
+                      .put("name", "keeper")
+                      .withObject("/state/running")
+                      .put("startedAt", it.started.toString()));
       pods.add(pod);
     }
     return new WatchedObjects(Optional.empty(), pods, true);

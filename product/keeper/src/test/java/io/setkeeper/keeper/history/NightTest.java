@@ -144,9 +144,36 @@ class NightTest {
   }
 
   @Test
-  void aPrimaryOfTheSameTermWasPrimaryWhileItsSidecarWasDown() {
+  void theRestartOfOneSidecarMakesNothingUnknown() {
     night.sidecars.remove(0);
     night.at(500).is("PSS").write();
+    night.sidecars.remove(1);
+    night.at(700).is("PSS").write();
+    night.term = 2;
+    night.at(900).is("SPS").write();
+
+    assertThat(night.lane("mongo-0")).isEqualTo("0 primary, 900 secondary");
+    assertThat(night.lane("mongo-1")).isEqualTo("0 secondary, 900 primary");
+    assertThat(night.lane("mongo-2")).isEqualTo("0 secondary");
+  }
+
+  @Test
+  void theRefusalAfterTheLossOfAllVolumesIsRecorded() {
+    night.sidecars.clear();
+    night.decision =
+        new Decision.Refuse(Reason.of("rule", "Not initiating", "no volume has the set"));
+    night.at(100).is("e").write();
+
+    assertThat(night.marks()).containsExactly("100 mongo-0 Not initiating");
+    assertThat(night.lane(History.SET)).isEqualTo("0 unknown, 100 away");
+  }
+
+  @Test
+  void onlyAPrimaryOfTheSameTermIsKnownWhileAllSidecarsWereDown() {
+    night.sidecars.clear();
+    night.at(500).is("PSS").write();
+
+    assertThat(night.lane("mongo-1")).isEqualTo("0 unknown, 500 secondary");
 
     assertThat(night.lane("mongo-0")).isEqualTo("0 primary");
   }

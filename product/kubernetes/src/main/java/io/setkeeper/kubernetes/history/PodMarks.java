@@ -7,6 +7,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,11 +38,12 @@ public final class PodMarks {
       if (old.filter(pod::equals).isPresent()) {
         continue;
       }
-      if (ends(pod) && old.filter(PodMarks::ends).isEmpty()) {
-        marks.add(podEnd(pod, after.statefulSet(), now));
-      }
-      // An end that no watch has shown as it happened has the time that its node gives.
+
+      // An end that no watch has shown as it happened has the time that the pod gives.
       boolean isLive = old.isPresent() && before.isCurrent();
+      if (ends(pod) && old.filter(PodMarks::ends).isEmpty()) {
+        marks.add(podEnd(pod, after.statefulSet(), isLive ? now : deleted(pod, now)));
+      }
       lastRun(pod)
           .filter(
               run -> !old.flatMap(PodMarks::lastRun).map(PodMarks::id).equals(Optional.of(id(run))))
@@ -113,6 +115,13 @@ public final class PodMarks {
 
   private static String id(JsonNode run) {
     return Json.text(run, "containerID") + Json.text(run, "startedAt");
+  }
+
+  private static Instant deleted(PodObject pod, Instant now) {
+    return Fields.optional(pod.tree(), "metadata", "deletionTimestamp")
+        .map(end -> Instant.parse(end).minus(pod.grace(Duration.ZERO)))
+        .filter(now::isAfter)
+        .orElse(now);
   }
 
   private static Instant finished(JsonNode run, Instant now) {

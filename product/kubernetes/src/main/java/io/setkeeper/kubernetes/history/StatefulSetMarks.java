@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The marks for operations. Each step of one changes the StatefulSet, so they also tell of changes
- * by kubectl, Helm or GitOps. They quote no variable and no command line. Pure.
+ * The marks for operations. They follow the StatefulSet, so they also tell of changes by kubectl,
+ * Helm or GitOps. They quote no variable and no command line. Pure.
  */
 public final class StatefulSetMarks {
   private static final String ROTATION = "rotate.setkeeper.io/";

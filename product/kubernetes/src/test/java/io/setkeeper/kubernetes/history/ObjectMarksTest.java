@@ -89,6 +89,17 @@ class ObjectMarksTest {
   }
 
   @Test
+  void aDeletionThatNoWatchHasShownHasItsOwnTime() {
+    pod.withObject("/metadata")
+        .put("deletionTimestamp", "2026-01-01T03:01:00Z")
+        .put("deletionGracePeriodSeconds", 60);
+
+    assertThat(PodMarks.between(WatchedObjects.NONE, watched(pod), NOW))
+        .map(Mark::at)
+        .containsExactly(Instant.parse("2026-01-01T03:00:00Z"));
+  }
+
+  @Test
   void anEndBeforeTheSidecarsStartHasItsOwnTime() {
     assertThat(PodMarks.between(WatchedObjects.NONE, watched(crashed()), NOW))
         .map(Mark::at)
