@@ -101,7 +101,8 @@ record ControllerWiring(
               users,
               names,
               hook::in,
-              outcome -> set.service().explain(outcome, self, settings));
+              outcome -> set.service().explain(outcome, self, settings),
+              text -> setEvents.record(new EventRecorder.Note(true, "writes-not-drained", text)));
       TerminationHandler terminationHandler =
           new TerminationHandler(podTermination, shutdown::stay);
       List<ControlLoop.Listener> listeners = new ArrayList<>();

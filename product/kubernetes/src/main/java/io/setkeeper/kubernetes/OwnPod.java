@@ -60,14 +60,20 @@ public final class OwnPod {
     }
   }
 
-  /** Writes role, decision and reason on the pod. */
+  /** Writes role, decision, reason and capabilities on the pod. */
   public Outcome publish(String role, String decision, String reason) {
     return merge(
         Map.of(
             "labels",
             Map.of(ROLE, role),
             "annotations",
-            Map.of(DECISION, decision, REASON, reason)));
+            Map.of(
+                DECISION,
+                decision,
+                REASON,
+                reason,
+                SidecarContract.CAPABILITIES,
+                SidecarContract.DRAINS_WRITES)));
   }
 
   /** Writes the state of the backups on the pod. */

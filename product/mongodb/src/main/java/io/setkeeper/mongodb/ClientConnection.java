@@ -29,7 +29,7 @@ public record ClientConnection(
   static List<ClientConnection> read(Commands mongod) {
     return CurrentOperations.read(mongod, PIPELINE).stream()
         .map(ClientConnection::of)
-        .filter(connection -> CurrentOperations.isClientsDriver(connection.driver()))
+        .filter(ClientConnection::isClients)
         .toList();
   }
 
@@ -43,6 +43,13 @@ public record ClientConnection(
             .findFirst()
             .map(user -> Logins.name(user, "user")),
         entry.containsKey("session"));
+  }
+
+  /** The shell {@code mongo} names the driver of the members, and very old drivers name none. */
+  private boolean isClients() {
+    return CurrentOperations.isClientsDriver(driver)
+        || application.equals("MongoDB Shell")
+        || (!host.isEmpty() && user.filter(name -> !name.equals("__system@local")).isPresent());
   }
 
   /** Whether one of Setkeeper's programs has opened it. */

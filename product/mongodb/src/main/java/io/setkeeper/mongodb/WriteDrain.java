@@ -26,6 +26,8 @@ import org.bson.BsonValue;
  *       admission.
  *   <li>A commit needs none either. So an open transaction counts until it has ended, or until its
  *       next statement waits for admission. The step-down then aborts it.
+ *   <li>An admitted write may wait for a document or a lock of such a transaction. Neither could
+ *       end, so the queue opens for a moment, and the drain begins again.
  * </ul>
  *
  * <p>MongoDB has this queue from 8.0 on. A lock ({@code fsync}) can't replace it: it stops batches
@@ -45,11 +47,14 @@ public final class WriteDrain {
   /** A list is no snapshot: it can miss a transaction whose statement begins meanwhile. */
   private static final int QUIET_LISTS = 3;
 
+  /** A conflict with another admitted write is over before this many lists. */
+  private static final int BLOCKED_LISTS = 5;
+
   private static final String WRITES =
       """
       [{$currentOp: {allUsers: true, idleSessions: true}},
        {$match: {$or: [{transaction: {$exists: true}}, {"command.txnNumber": {$exists: true}}]}},
-       {$project: {type: 1, queue: "$currentQueue.name",
+       {$project: {type: 1, writeConflicts: 1, waitingForLock: 1, queue: "$currentQueue.name",
                    session: {$ifNull: ["$lsid.id", "$command.lsid.id"]}}}]
       """;
 
@@ -64,39 +69,48 @@ public final class WriteDrain {
 
   /** Steps down, also if writes are left: the end of the mongod would interrupt more of them. */
   static Result stepDown(Commands mongod, Duration longest) {
-    long tickets;
+    int tickets;
     try {
       BsonDocument get =
           new BsonDocument("getParameter", new BsonInt32(1)).append(TICKETS, new BsonInt32(1));
-      tickets = Replies.integer(mongod.ask("admin", get), TICKETS, 0);
+      long found = Replies.integer(mongod.ask("admin", get), TICKETS, 0);
+      // No tickets are what a sidecar has left that died during a drain.
+      tickets = found > 0 ? (int) found : DEFAULT_TICKETS;
     } catch (MongoException e) {
       String why =
           "mongod can't hold new writes back, which needs MongoDB 8.0: " + Failures.words(e);
       return new Result(ReplSetCommands.stepDown(mongod), Optional.of(why));
     }
     try {
-      Optional<String> risk = drain(mongod, longest);
+      Optional<String> risk = drain(mongod, tickets, longest);
       return new Result(ReplSetCommands.stepDown(mongod), risk);
     } finally {
-      // No tickets are what a sidecar has left that died here.
-      var _ =
-          mongod.attempt(admit(tickets > 0 ? (int) tickets : DEFAULT_TICKETS), Failures::outcome);
+      var _ = mongod.attempt(admit(tickets), Failures::outcome);
     }
   }
 
-  private static Optional<String> drain(Commands mongod, Duration longest) {
+  private static Optional<String> drain(Commands mongod, int tickets, Duration longest) {
     long end = System.nanoTime() + longest.toNanos();
     try {
       mongod.execute("admin", admit(0));
       int quiet = 0;
+      int blocked = 0;
       while (quiet < QUIET_LISTS) {
         LockSupport.parkNanos(PAUSE.toNanos());
-        long left = unfinished(CurrentOperations.read(mongod, WRITES));
+        List<BsonDocument> writes = CurrentOperations.read(mongod, WRITES);
+        long left = unfinished(writes);
         quiet = left == 0 ? quiet + 1 : 0;
         if (left > 0 && System.nanoTime() - end >= 0) {
           return Optional.of(
               "writes or transactions have not ended within %d s: %d"
                   .formatted(longest.toSeconds(), left));
+        }
+        blocked = isBlocked(writes) ? blocked + 1 : 0;
+        if (blocked == BLOCKED_LISTS) {
+          mongod.execute("admin", admit(tickets));
+          LockSupport.parkNanos(PAUSE.toNanos());
+          mongod.execute("admin", admit(0));
+          blocked = 0;
         }
       }
       return Optional.empty();
@@ -106,14 +120,29 @@ public final class WriteDrain {
   }
 
   private static long unfinished(List<BsonDocument> writes) {
-    Set<BsonValue> held =
-        writes.stream()
-            .filter(WriteDrain::isHeld)
-            .map(WriteDrain::session)
-            .collect(Collectors.toSet());
+    Set<BsonValue> held = heldSessions(writes);
     return writes.stream()
         .filter(it -> isIdle(it) ? !held.contains(session(it)) : !isHeld(it))
         .count();
+  }
+
+  /** Whether an admitted write may wait for a transaction whose next statement is held. */
+  private static boolean isBlocked(List<BsonDocument> writes) {
+    Set<BsonValue> held = heldSessions(writes);
+    return writes.stream().anyMatch(it -> isIdle(it) && held.contains(session(it)))
+        && writes.stream()
+            .filter(it -> !isIdle(it) && !isHeld(it))
+            .anyMatch(
+                it ->
+                    Replies.integer(it, "writeConflicts", 0) > 0
+                        || Replies.flag(it, "waitingForLock"));
+  }
+
+  private static Set<BsonValue> heldSessions(List<BsonDocument> writes) {
+    return writes.stream()
+        .filter(WriteDrain::isHeld)
+        .map(WriteDrain::session)
+        .collect(Collectors.toSet());
   }
 
   private static boolean isHeld(BsonDocument write) {

@@ -34,4 +34,20 @@ class LoginsTest {
 
     assertThat(new Logins(mongod).connections()).isEmpty();
   }
+
+  @Test
+  void theOldShellAndAUserWithoutADriversNameAreClients() {
+    mongod.reply(
+        "aggregate",
+        """
+    {cursor: {id: 0, firstBatch: [
+      {client: "a:1", driver: "MongoDB Internal Client", appName: "MongoDB Shell"},
+      {client: "b:1", effectiveUsers: [{user: "app", db: "shop"}]},
+      {client: "c:1", effectiveUsers: [{user: "__system", db: "local"}]}]}}
+    """);
+
+    assertThat(new Logins(mongod).connections().orElseThrow())
+        .extracting(ClientConnection::host)
+        .containsExactly("a", "b");
+  }
 }

@@ -121,7 +121,8 @@ public class PassBench {
                 () -> {}),
             new MemberHostnames(own, pod),
             pods -> pods,
-            outcome -> outcome);
+            outcome -> outcome,
+            _ -> {});
     await("the StatefulSet")
         .atMost(Duration.ofMinutes(1))
         .until(() -> cluster.cached().statefulSet() instanceof StatefulSetView.Known);

@@ -63,6 +63,21 @@ public record LoginTransition(
     return template == LoginMode.OFF && pods.contains(LoginMode.REQUIRED);
   }
 
+  /** Whether the target asks for less than the template, or than a pod that requires a login. */
+  public boolean opens() {
+    return target.compareTo(template) < 0
+        || (target != LoginMode.REQUIRED && pods.contains(LoginMode.REQUIRED));
+  }
+
+  /** Whether a primary may hand over to one that does not know its sessions. */
+  public boolean changesSessions() {
+    if (hasLostKey(template, pods)) {
+      return target != LoginMode.REQUIRED; // a pod without the key can't be primary
+    }
+    return !template.sharesSessionsWith(target)
+        || !pods.stream().allMatch(target::sharesSessionsWith);
+  }
+
   /** Decides what to do next. */
   public Next<LoginStep> next(SetState set, List<LoginStep> left) {
     return correction(set)
@@ -75,7 +90,8 @@ public record LoginTransition(
    * Another template for a replacement of pods that is under way. It adds no mixture that fails:
    *
    * <ul>
-   *   <li>A step is taken back in its middle, to the mode of the pods that are left.
+   *   <li>A step is taken back in its middle, to the mode of the pods that are left. That includes
+   *       one that opens the set.
    *   <li>An outdated manifest has taken the key from a set that requires it, so the first new pod
    *       can't join. The key returns, and the set is not opened on the way.
    * </ul>
@@ -86,7 +102,9 @@ public record LoginTransition(
     }
     if (isRising()) {
 
-      return Optional.of(target).filter(_ -> hasLostKey(template, pods) && !lacksSecret);
+      boolean isOpening = pods.contains(LoginMode.REQUIRED) && !pods.contains(LoginMode.OFF);
+      return Optional.of(target)
+          .filter(_ -> (hasLostKey(template, pods) || isOpening) && !lacksSecret);
     }
     return pods.stream()
         .filter(mode -> mode.compareTo(template) < 0)

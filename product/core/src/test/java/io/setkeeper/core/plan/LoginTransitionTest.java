@@ -37,11 +37,7 @@ class LoginTransitionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "OFF, TRANSITION, REQUIRED",
-    "REQUIRED, TRANSITION, OFF",
-    "REQUIRED, TRANSITION, REQUIRED"
-  })
+  @CsvSource({"OFF, TRANSITION, REQUIRED", "REQUIRED, TRANSITION, OFF"})
   void theNextStepWaitsForTheLastPod(LoginMode from, LoginMode to, LoginMode target) {
     assertThat(duringARollOut(from, to, target)).isInstanceOf(Next.Wait.class);
   }
@@ -55,6 +51,12 @@ class LoginTransitionTest {
   @Test
   void theKeyThatAnOutdatedManifestHasTakenIsGivenBack() {
     assertThat(duringARollOut(REQUIRED, OFF, REQUIRED))
+        .isEqualTo(new Next.Do<>(new ReplacePods(REQUIRED)));
+  }
+
+  @Test
+  void aRollOutThatOpensTheSetIsStopped() {
+    assertThat(duringARollOut(REQUIRED, TRANSITION, REQUIRED))
         .isEqualTo(new Next.Do<>(new ReplacePods(REQUIRED)));
   }
 }

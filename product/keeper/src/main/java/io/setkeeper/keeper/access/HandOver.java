@@ -1,6 +1,7 @@
 package io.setkeeper.keeper.access;
 
 import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.SessionLoss;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
@@ -9,6 +10,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.WriteDrain;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,39 +21,51 @@ import org.slf4j.LoggerFactory;
  * WriteDrain}).
  *
  * @param own the address of this pod's mongod
+ * @param warn writes an Event, because this pod's log is about to end
  */
-record HandOver(Mongods mongods, HostPort own) {
+record HandOver(Mongods mongods, HostPort own, Consumer<String> warn) {
   private static final Logger log = LoggerFactory.getLogger(HandOver.class);
 
   Outcome stepDown(Snapshot snapshot) {
-    if (snapshot.selfPod().filter(Pod::terminating).isEmpty() || !mayLoseSessions(snapshot)) {
+    SessionLoss loss =
+        snapshot.selfPod().filter(Pod::terminating).isPresent() ? loss(snapshot) : SessionLoss.NONE;
+    if (loss == SessionLoss.NONE) {
       return mongods.stepDown(own);
     }
     WriteDrain.Result result = mongods.drainAndStepDown(own);
-    result
-        .risk()
-        .ifPresentOrElse(
-            why ->
-                log.warn(
-                    "A write that is retried after this step-down may be applied twice: {}", why),
-            () ->
-                log.info(
-                    "Drained the writes before the step-down: the members' login modes differ"));
+    if (result.risk().isEmpty()) {
+      log.info("Drained the writes before the step-down: the members' login modes may differ");
+    } else if (loss == SessionLoss.UNKNOWN) {
+      log.info(
+          "A member's login mode is not known, and the writes are not drained: {}",
+          result.risk().get());
+    } else {
+      String text =
+          "A write that is retried after the step-down of %s may be applied twice: %s"
+              .formatted(snapshot.self(), result.risk().get());
+      log.warn("{}", text);
+      warn.accept(text);
+    }
     return result.outcome();
   }
 
-  private boolean mayLoseSessions(Snapshot snapshot) {
-    return mongods
-        .logins(own)
-        .mode()
-        .filter(mode -> mode != LoginMode.OFF)
-        .filter(mode -> others(snapshot).anyMatch(pod -> mayDiffer(mode, modeOf(snapshot, pod))))
-        .isPresent();
+  /** A set without a key file needs no further requests. */
+  private SessionLoss loss(Snapshot snapshot) {
+    Optional<LoginMode> mode = mongods.logins(own).mode();
+    return mode.equals(Optional.of(LoginMode.OFF))
+        ? SessionLoss.NONE
+        : SessionLoss.of(
+            mode,
+            others(snapshot)
+                .filter(pod -> isElectable(snapshot, pod))
+                .map(pod -> modeOf(snapshot, pod))
+                .toList());
   }
 
-  /** During a transition, a member that does not answer may have gone on to require the login. */
-  private static boolean mayDiffer(LoginMode own, Optional<LoginMode> other) {
-    return !own.sharesSessionsWith(other.orElse(LoginMode.REQUIRED));
+  /** A pod that is not found in the config may be a member under another name. */
+  private static boolean isElectable(Snapshot snapshot, Pod pod) {
+    return !(snapshot.ownMongod() instanceof Mongod.InSet primary)
+        || primary.config().member(pod.host()).filter(it -> it.priority() == 0).isEmpty();
   }
 
   /** A member that has just not answered is not asked again, which would delay the step-down. */

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The sidecar's access to the cluster from inside its pod. */
@@ -36,6 +37,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
   private final PrimaryConnection primaryConnection;
   private final UnaryOperator<List<Pod>> ending;
   private final UnaryOperator<Outcome> initiated;
+  private final HandOver handOver;
   private Optional<Snapshot> last = Optional.empty();
   private StatefulSetView lastStatefulSet = new StatefulSetView.Unknown("it has not been read yet");
 
@@ -53,6 +55,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
    * @param ending marks this pod as terminating once its preStop hook has asked, because the watch
    *     may not show that yet
    * @param initiated adds a remedy to the outcome of an initiation
+   * @param undrained reports a step-down after which a write may be applied twice
    */
   public SidecarClusterAccess(
       Own self,
@@ -62,7 +65,8 @@ public final class SidecarClusterAccess implements ClusterAccess {
       UserWorker users,
       MemberHostnames names,
       UnaryOperator<List<Pod>> ending,
-      UnaryOperator<Outcome> initiated) {
+      UnaryOperator<Outcome> initiated,
+      Consumer<String> undrained) {
     this.self = self;
     this.cluster = cluster;
     this.writes = writes;
@@ -71,6 +75,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
     this.names = names;
     this.ending = ending;
     this.initiated = initiated;
+    this.handOver = new HandOver(mongods, self.mongod(), undrained);
     this.primaryConnection = new PrimaryConnection(mongods::isConnected);
   }
 
@@ -132,8 +137,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
               .<Outcome>map(Outcome.Stale::new)
               .orElseGet(() -> users.perform(change));
       case Action.StepUp stepUp -> mongods.stepUp(self.mongod());
-      case Action.StepDown stepDown ->
-          new HandOver(mongods, self.mongod()).stepDown(last.orElseThrow());
+      case Action.StepDown stepDown -> handOver.stepDown(last.orElseThrow());
       case Action.Freeze(var period, var until) -> mongods.freeze(self.mongod(), period);
       case Action.RaiseCompatibility(var to) -> mongods.raiseCompatibility(self.mongod(), to);
     };

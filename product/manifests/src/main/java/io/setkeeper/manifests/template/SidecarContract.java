@@ -8,6 +8,14 @@ import java.util.stream.Stream;
 /** The names and numbers on which manifests and the sidecar agree. */
 public final class SidecarContract {
   /**
+   * The annotation of a pod with what its sidecar can do and older ones can't, separated by commas.
+   */
+  public static final String CAPABILITIES = "setkeeper.io/capabilities";
+
+  /** The capability to drain the writes before a hand-over between two login modes. */
+  public static final String DRAINS_WRITES = "drain-writes";
+
+  /**
    * The label for the member's role. A Service that selects {@code primary} follows the primary.
    */
   public static final String ROLE = "setkeeper.io/role";

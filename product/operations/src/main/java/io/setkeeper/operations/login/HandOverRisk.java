@@ -7,12 +7,16 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.operations.ObservedSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The reasons why no sidecar can drain the primary's writes ({@link
@@ -32,7 +36,19 @@ final class HandOverRisk {
         template.member().orElseThrow().container().tree(), "lifecycle", "preStop", "httpGet")) {
       return Optional.of(LoginReason.NO_HOOK.with());
     }
+    List<String> outdated =
+        set.podObjects().stream().filter(HandOverRisk::hasOldSidecar).map(Json::name).toList();
+    if (!outdated.isEmpty()) {
+      return Optional.of(LoginReason.OLD_SIDECARS.with(outdated));
+    }
     return set.primary().flatMap(primary -> ofPriorities(priorities(set, primary.config())));
+  }
+
+  /** The sidecar of a pod that is not ready may not have written on it yet. */
+  private static boolean hasOldSidecar(JsonNode pod) {
+    String capabilities = Meta.annotation(pod, SidecarContract.CAPABILITIES);
+    return new PodObject(pod).isReady()
+        && !List.of(capabilities.split(",", -1)).contains(SidecarContract.DRAINS_WRITES);
   }
 
   /** The priorities of the electable members, by ordinal. */

@@ -53,7 +53,15 @@ record LoginChecks(
         .forEach(member -> found.add(LoginReason.MEMBER_WITHOUT_POD.with(member.host())));
     if (plan.isRising()) {
       found.addAll(toSwitchOn());
-    } else if (set.hasHorizons()) {
+    }
+    found.addAll(dangers());
+    return found;
+  }
+
+  /** The obstacles that also keep a replacement of pods from being turned around. */
+  List<StepReason> dangers() {
+    List<StepReason> found = new ArrayList<>();
+    if (plan.opens() && set.hasHorizons()) {
       found.add(LoginReason.REACHED_FROM_OUTSIDE.with());
     }
     doubles()
@@ -65,7 +73,7 @@ record LoginChecks(
   /** What a person should know, although it blocks nothing. */
   List<StepReason> notes() {
     List<StepReason> found = new ArrayList<>();
-    if (changesSessions()) {
+    if (plan.changesSessions()) {
       if (doubles().isEmpty()) {
         found.add(LoginReason.WRITES_DRAINED.with());
       }
@@ -93,12 +101,8 @@ record LoginChecks(
     return found;
   }
 
-  private boolean changesSessions() {
-    return !plan.template().sharesSessionsWith(plan.target());
-  }
-
   private Optional<StepReason> doubles() {
-    return changesSessions()
+    return plan.changesSessions()
         ? HandOverRisk.of(set, template).map(LoginReason.DOUBLES::with)
         : Optional.empty();
   }

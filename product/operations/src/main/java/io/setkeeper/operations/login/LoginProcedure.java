@@ -113,13 +113,12 @@ final class LoginProcedure implements Procedure {
         () -> LoginLines.summary(set, now.template()));
   }
 
-  /** A step that is under way was checked when it began, and its way back needs no check. */
+  /** A replacement of pods is turned around without the members' answers: one of them is away. */
   private StepResult checkAndApply(State now, LoginStep step) {
-    if (now.set().forPlan().rollOut().isPresent()) {
-      return apply(now, step, List.of());
-    }
-    Optional<Findings> found = ask(now);
-    List<StepReason> obstacles = new ArrayList<>(checks(now).obstacles());
+    boolean isTurn = now.set().forPlan().rollOut().isPresent();
+    Optional<Findings> found = isTurn ? Optional.of(new Findings(List.of(), List.of())) : ask(now);
+    List<StepReason> obstacles =
+        new ArrayList<>(isTurn ? checks(now).dangers() : checks(now).obstacles());
     found.map(Findings::obstacles).ifPresent(obstacles::addAll);
     if (!obstacles.isEmpty()) {
       return StepResult.Blocked.before(obstacles, LoginReason.CANT_BEGIN::with);

@@ -35,6 +35,7 @@ public enum LoginReason implements StepReason.Code {
   SECONDARY_READS(""),
   DOUBLES("cause"),
   OLD_RELEASE("release"),
+  OLD_SIDECARS("pods"),
   NO_HOOK(""),
   NO_SUCCESSOR(""),
   TAKEOVER(""),

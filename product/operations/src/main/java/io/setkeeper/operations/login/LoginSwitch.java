@@ -39,7 +39,8 @@ public final class LoginSwitch {
         new LoginClient(target), target.patches(), secret, request, request.target(mode(present)));
   }
 
-  private static LoginMode mode(List<PodTemplate> present) {
+  /** The mode of a set with this template and these pods. */
+  static LoginMode mode(List<PodTemplate> present) {
     List<LoginMode> modes = present.stream().map(LoginPatch::modeOf).toList();
     return LoginTransition.hasLostKey(modes.getFirst(), modes)
         ? LoginMode.REQUIRED

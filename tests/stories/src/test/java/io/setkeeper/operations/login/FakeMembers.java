@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A healthy set {@code db} whose pods follow each new template at once. */
@@ -56,6 +57,7 @@ final class FakeMembers implements LoginMembers {
            "status": {"currentRevision": "a", "updateRevision": "a", "updatedReplicas": 3}}
           """);
 
+  private final List<JsonNode> podObjects = new ArrayList<>();
   private final FakeApi api;
   private int handled;
 
@@ -63,6 +65,20 @@ final class FakeMembers implements LoginMembers {
     String set = "/apis/apps/v1/namespaces/shop/statefulsets/db";
     this.api =
         api.with("GET " + set, "{}").with("PATCH " + set, "{}").with("POST " + SECRETS, "{}");
+  }
+
+  /** Adds a ready pod that keeps the present template. */
+  ObjectNode addPod(String capabilities) {
+    ObjectNode pod =
+        Json.parse(
+            """
+    {"metadata": {"name": "db-0", "annotations": {"setkeeper.io/capabilities": "%s"}},
+     "status": {"conditions": [{"type": "Ready", "status": "True"}]}}
+    """
+                .formatted(capabilities));
+    pod.set("spec", statefulSet.at("/spec/template/spec").deepCopy());
+    podObjects.add(pod);
+    return pod;
   }
 
   ObjectNode mongod() {
@@ -88,7 +104,7 @@ final class FakeMembers implements LoginMembers {
             unknown.mongodb(),
             List.of(),
             Optional.empty());
-    return new ObservedSet(statefulSet, "mongo", snapshot(), healthy, List.of());
+    return new ObservedSet(statefulSet, "mongo", snapshot(), healthy, podObjects);
   }
 
   private void react(String request) {

@@ -7,7 +7,11 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.ClientConnection;
+import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
@@ -54,7 +58,10 @@ class LoginProcedureTest {
     StatefulSetPatches patches =
         new StatefulSetPatches(kube, Ref.to(Kind.STATEFUL_SET, "shop", "db"));
     LoginSecret secret = new LoginSecret(kube, "shop", "db-auth");
-    LoginMode target = request.target(LoginPatch.modeOf(set.template(set.read())));
+    ObservedSet seen = set.read();
+    List<PodTemplate> present = new ArrayList<>(List.of(set.template(seen)));
+    seen.podObjects().forEach(pod -> present.add(new PodObject(pod).template(ConfigMaps.NONE)));
+    LoginMode target = request.target(LoginSwitch.mode(present));
     return new Operation(() -> new LoginProcedure(set, patches, secret, request, target));
   }
 
@@ -245,5 +252,31 @@ class LoginProcedureTest {
       assertThat(operation.plan().steps()).hasSize(4);
     }
     assertThat(api.requests()).allMatch(request -> request.startsWith("GET"));
+  }
+
+  @Test
+  void aSidecarThatIsTooOldToDrainIsNamed() {
+    set.addPod("");
+
+    isRefused(Change.REQUIRE, LoginReason.OLD_SIDECARS);
+  }
+
+  @Test
+  void aSidecarThatDrainsIsNoObstacle() {
+    set.addPod("other,drain-writes");
+
+    assertThat(run(Change.REQUIRE)).contains("WRITES_DRAINED", "Done");
+  }
+
+  @Test
+  void aStuckRollOutIsNoWayAroundTheChecks() {
+    set.addPod("drain-writes").withArray("/spec/containers/0/command").add("--keyFile=/key");
+    set.statefulSet.withObject("/status").put("updatedReplicas", 1);
+    secret("username", "ann");
+    set.horizons = Map.of("external", new HostPort("db.example.org", 27017));
+    set.release = new MongoVersion(7, 0);
+
+    isRefused(Change.OFF_FOR_CLIENTS, LoginReason.REACHED_FROM_OUTSIDE);
+    isRefused(Change.OFF_FOR_CLIENTS, LoginReason.DOUBLES_NOT_ACCEPTED);
   }
 }

@@ -3,7 +3,11 @@ package io.setkeeper.operations.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.model.UpdateOneModel;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.state.HostPort;
@@ -12,6 +16,7 @@ import io.setkeeper.mongodb.DirectClient;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.Timeouts;
+import io.setkeeper.mongodb.WriteDrain;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.CounterMain;
@@ -26,9 +31,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.bson.Document;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,9 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Two real mongods, of which one requires a login, hand over to each other under writers. The
  * figures of docs/login.md are from here.
  */
-@Tag("long")
 @Needs(Need.MONGOD)
-class HandOverIT {
+class WriteDrainIT {
   private static final String KEY = "TheMembersKnowEachOtherByThis";
   private static final int HAND_OVERS = 10;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -70,6 +76,11 @@ class HandOverIT {
       return client.getDatabase("admin").runCommand(Document.parse(command));
     }
 
+    boolean admitsNothing() {
+      String tickets = "ingressAdmissionControllerTicketPoolSize";
+      return run("{getParameter: 1, %s: 1}".formatted(tickets)).getInteger(tickets) == 0;
+    }
+
     boolean isPrimary() {
       return run("{hello: 1}").getBoolean("isWritablePrimary");
     }
@@ -98,6 +109,7 @@ class HandOverIT {
 
       assertThat(plain.failed()).anyMatch(line -> line.contains(" counts "));
       assertThat(drained.failed()).isEmpty();
+      aBatchThatWaitsForAHeldTransactionEnds(open.isPrimary() ? open : strict, mongods);
     }
   }
 
@@ -138,6 +150,46 @@ class HandOverIT {
       Writer.Result result = writer.finish();
       System.out.printf("Figures: %s step-downs took %s ms: %s%n", name, millis, result);
       return result;
+    }
+  }
+
+  /** The transaction sends its second statement only when the queue is closed. */
+  private static void aBatchThatWaitsForAHeldTransactionEnds(Server primary, Mongods mongods) {
+    try (MongoClient shop =
+            MongoClients.create(
+                "mongodb://shop:secret@%s/?replicaSet=rs0&w=majority"
+                    .formatted(primary.address()));
+        ExecutorService threads = Executors.newCachedThreadPool();
+        ClientSession session = shop.startSession()) {
+      MongoCollection<Document> pair = shop.getDatabase("story").getCollection("pair");
+      List<Document> both = List.of(new Document("_id", 1), new Document("_id", 2));
+      Document increment = Document.parse("{$inc: {n: 1}}");
+      pair.insertMany(both);
+      session.startTransaction();
+      pair.updateOne(session, both.getLast(), increment);
+      Future<?> batch =
+          threads.submit(
+              () ->
+                  pair.bulkWrite(
+                      both.stream()
+                          .map(it -> new UpdateOneModel<Document>(it, increment))
+                          .toList()));
+      await("half of the batch")
+          .atMost(TIMEOUT)
+          .until(() -> pair.countDocuments(new Document("n", 1)) == 1);
+
+      Future<WriteDrain.Result> drain =
+          threads.submit(() -> mongods.drainAndStepDown(primary.address()));
+      await("a closed queue").atMost(TIMEOUT).until(primary::admitsNothing);
+      pair.updateOne(session, both.getLast(), increment);
+      session.commitTransaction();
+
+      assertThat(drain)
+          .succeedsWithin(TIMEOUT)
+          .isEqualTo(new WriteDrain.Result(new Outcome.Done(), Optional.empty()));
+      assertThat(batch).succeedsWithin(TIMEOUT);
+      assertThat(pair.find().map(it -> it.getInteger("n")).into(new ArrayList<>()))
+          .containsExactly(1, 3);
     }
   }
 }
