@@ -188,7 +188,11 @@ class WriteDrainIT {
           .succeedsWithin(TIMEOUT)
           .isEqualTo(new WriteDrain.Result(new Outcome.Done(), Optional.empty()));
       assertThat(batch).succeedsWithin(TIMEOUT);
-      assertThat(pair.find().map(it -> it.getInteger("n")).into(new ArrayList<>()))
+      assertThat(
+              pair.find()
+                  .sort(new Document("_id", 1))
+                  .map(it -> it.getInteger("n"))
+                  .into(new ArrayList<>()))
           .containsExactly(1, 3);
     }
   }
