@@ -14,10 +14,16 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.SidecarSecrets;
 import io.setkeeper.server.ClientUri;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The login in the connection strings that the command gives to clients. */
 final class ClientLogin {
+  /** The built-in roles that end at their database. Any other role may reach further. */
+  private static final Set<String> DATABASE_ROLES =
+      Set.of("read", "readWrite", "dbAdmin", "dbOwner", "userAdmin");
+
   private ClientLogin() {}
 
   /**
@@ -25,8 +31,8 @@ final class ClientLogin {
    *
    * @throws Refusal if the set requires one, and none is known
    */
-  static String addTo(String uri, SetOption.Opened opened) {
-    Optional<Credentials> declared = ofApplication(opened.kube(), opened.set());
+  static String addTo(String uri, SetOption.Opened opened, Optional<String> database) {
+    Optional<Credentials> declared = ofApplication(opened.kube(), opened.set(), database);
     if (declared.isPresent()) {
       return ClientUri.withLogin(withDatabaseOf(declared.get(), uri), declared.get());
     }
@@ -38,23 +44,31 @@ final class ClientLogin {
     Optional<Credentials> user = access.credentials().filter(it -> !it.isCertificate());
     if (user.isEmpty() && opened.set().demandsLogin()) {
       throw new Refusal(
-          "--login finds no password for " + opened.set().setName(),
+          ofApplication(opened.kube(), opened.set(), Optional.empty())
+              .flatMap(
+                  first ->
+                      database.map(
+                          name ->
+                              "The user %s has no role in the database %s"
+                                  .formatted(first.user(), name)))
+              .orElse("--login finds no password for " + opened.set().setName()),
           "Set MONGODB_USERNAME and MONGODB_PASSWORD in this command's environment");
     }
     return user.map(it -> ClientUri.withLogin(uri, it)).orElse(uri);
   }
 
   /**
-   * The set's first declared user. Empty if the variables name a user, or if its Secret can't be
-   * read.
+   * The set's first declared user. Empty if the variables name a user, if it has no role in the
+   * database, or if its Secret can't be read.
    */
-  static Optional<Credentials> ofApplication(Kube kube, MongoSet set) {
+  static Optional<Credentials> ofApplication(Kube kube, MongoSet set, Optional<String> database) {
     if (!set.demandsLogin() || Access.of(Environment.ofProcess()).credentials().isPresent()) {
       return Optional.empty();
     }
     return firstSecret(kube, set)
         .flatMap(name -> SidecarSecrets.readable(kube, set.namespace()).find(Kind.SECRET, name))
         .map(Declarations::user)
+        .filter(it -> database.isEmpty() || mayReach(it.roles(), database.get()))
         .map(
             it ->
                 new Credentials(
@@ -62,6 +76,11 @@ final class ClientLogin {
                     it.password(),
                     it.principal().database(),
                     Optional.empty()));
+  }
+
+  private static boolean mayReach(List<Principal> roles, String database) {
+    return roles.stream()
+        .anyMatch(it -> it.database().equals(database) || !DATABASE_ROLES.contains(it.name()));
   }
 
   /** The Secret of the set's first declared user. */

@@ -93,7 +93,8 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
 
   private Integer connect(SetOption.Opened opened) throws InterruptedException {
     Ports ports = new Ports(port);
-    MongodAccess access = Access.at(opened.place(), opened.set(), Environment.ofProcess());
+    MongodAccess access =
+        Access.at(opened.place(), opened.set().withoutLogin(), Environment.ofProcess());
     if (opened.set().demandsTls() && access.tls().isEmpty()) {
       throw new Refusal(
           "The mongods of statefulset/%s require TLS, which a proxy can't read"
@@ -108,7 +109,8 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       reporter.ready();
       OpenProxies proxies = new OpenProxies(connect, reporter);
       if (!command.isEmpty()) {
-        return proxies.run(command, login ? ClientLogin.addTo(uri, opened) : uri, () -> {});
+        return proxies.run(
+            command, login ? ClientLogin.addTo(uri, opened, Optional.empty()) : uri, () -> {});
       }
       proxies.stay();
       return ExitCode.OK;

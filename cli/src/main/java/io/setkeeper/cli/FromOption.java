@@ -1,6 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.cli.manifest.Kustomization;
+import io.setkeeper.cli.manifest.SetFolder;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.manifests.template.BackupImageName;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -8,7 +9,9 @@ import io.setkeeper.operations.rebuild.Differences;
 import io.setkeeper.operations.restore.RestoreRequest;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.ShellWord;
 import io.setkeeper.server.Dist;
+import io.setkeeper.server.manifest.SourceFile;
 import io.setkeeper.status.backup.NamedRepository;
 import io.setkeeper.status.backup.RepositoryAddress;
 import java.io.PrintWriter;
@@ -108,8 +111,15 @@ final class FromOption {
             backupImage.or(() -> sidecarImage.map(FromOption::backupImageBeside)),
             anyNode);
     Kustomization.refuse(files);
+    List<SourceFile> read = SourceReader.read(files);
+    // They are not taken unasked, because a rotation outdates them.
+    for (String file : SetFolder.unreadSecrets(files, read)) {
+      words.printf(
+          "%s is not read. To keep its passwords and certificates, add -f %s%n",
+          file, ShellWord.of(file));
+    }
     List<JsonNode> given =
-        SourceReader.read(files).stream()
+        read.stream()
             .flatMap(
                 file -> ParsedFile.of(file.source().name(), file.source().text()).trees().stream())
             .toList();

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,29 +80,24 @@ final class ModernizeVerb implements Callable<Integer> {
     List<SourceFile> manifests = read.getOrDefault(false, List.of());
     Result result =
         Modernizer.modernize(manifests.stream().map(SourceFile::source).toList(), rules.options());
-    write(manifests, read.getOrDefault(true, List.of()), result.files());
+    List<Note> written = write(manifests, read.getOrDefault(true, List.of()), result.files());
     PrintWriter err = streams.err();
-    Report.lines(withRemarks(result, manifests), report).forEach(err::println);
+    Report.lines(withRemarks(result, manifests, written), report).forEach(err::println);
     return result.findings().stream().anyMatch(Finding::isError) ? ExitCode.FAULTY : ExitCode.OK;
   }
 
   /**
-   * Writes the result.
+   * Writes the result, and returns notes on it.
    *
    * @param others the kustomizations beside the manifests. They stay as they are, and are no
    *     objects that kubectl could apply.
    */
-  private void write(List<SourceFile> manifests, List<SourceFile> others, List<Source> texts) {
+  private List<Note> write(
+      List<SourceFile> manifests, List<SourceFile> others, List<Source> texts) {
     if (inPlace) {
-      SourceWriter.replace(
-          manifests,
-          IntStream.range(0, texts.size())
-              .mapToObj(
-                  i ->
-                      SetFolder.moveNewSecrets(
-                          manifests.get(i), texts.get(i), streams.err()::println))
-              .toList());
-    } else if (folder.isPresent()) {
+      return SetFolder.replace(manifests, texts);
+    }
+    if (folder.isPresent()) {
       SourceWriter.write(
           folder.get(),
           Stream.concat(manifests.stream(), others.stream()).toList(),
@@ -111,10 +105,11 @@ final class ModernizeVerb implements Callable<Integer> {
     } else {
       streams.print(Joined.of(texts));
     }
+    return List.of();
   }
 
-  /** The result with notes on files whose encoding is a guess. */
-  private static Result withRemarks(Result result, List<SourceFile> files) {
+  /** The result with notes on files whose encoding is a guess, and on those written. */
+  private static Result withRemarks(Result result, List<SourceFile> files, List<Note> written) {
     Stream<Note> remarks =
         files.stream()
             .flatMap(
@@ -124,7 +119,7 @@ final class ModernizeVerb implements Callable<Integer> {
     return new Result(
         result.files(),
         result.changes(),
-        Stream.concat(remarks, result.notes().stream()).toList(),
+        Stream.concat(remarks, Stream.concat(result.notes().stream(), written.stream())).toList(),
         result.findings());
   }
 

@@ -47,10 +47,29 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
     commands.add("kubectl apply -f " + path);
     commands.add(
         "kubectl rollout status statefulset/%s -n %s".formatted(set.name(), set.namespace()));
-    commands.add("setkeeper status %s -n %s".formatted(set.name(), set.namespace()));
-    return "Try it on this machine:\n  setkeeper up -f %s\n\nRun it on the cluster:\n"
-            .formatted(path)
-        + commands.stream().map(it -> "  " + it + cluster + "\n").collect(Collectors.joining());
+    return "Try it on this machine:\n  setkeeper up -f %s\n\n%s\nRun it on the cluster:\n"
+            .formatted(path, takenNames())
+        + commands.stream().map(it -> "  " + it + cluster + "\n").collect(Collectors.joining())
+        + "  %s\n".formatted(onCluster("status"));
+  }
+
+  /** An application of the same name often has these, and kubectl apply would overwrite them. */
+  private String takenNames() {
+    String tls = set.names().secret();
+    String certificate =
+        set.certificates() instanceof CertificateSource.OwnCa ? "" : " certificate/" + tls;
+    return """
+    Check that the names are free. If this lists anything, create the set with another name:
+      kubectl get statefulset/%1$s service/%1$s secret/%2$s%3$s --ignore-not-found -n %4$s%5$s
+    """
+        .formatted(set.name(), tls, certificate, set.namespace(), cluster);
+  }
+
+  /** A command for this set. Without a cluster's name, it would go to the sandbox. */
+  private String onCluster(String verb) {
+    return "setkeeper %s %s -n %s%s"
+        .formatted(
+            verb, set.name(), set.namespace(), cluster.isEmpty() ? " --context CONTEXT" : cluster);
   }
 
   private String application() {
@@ -96,8 +115,10 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
     notes.add(
         switch (set.certificates()) {
           case CertificateSource.OwnCa _ ->
-              "The certificate is valid for %d days. To renew it: setkeeper rotate certificates"
-                  .formatted(CertificateAuthority.CERTIFICATE_LIFE.toDays());
+              "The certificate is valid for %d days. To renew it:\n  %s"
+                  .formatted(
+                      CertificateAuthority.CERTIFICATE_LIFE.toDays(),
+                      onCluster("rotate certificates"));
           case CertificateSource.ManagedCa _ -> "The cluster needs cert-manager.";
           case CertificateSource.Issuer(String kind, String name) ->
               "The cluster needs cert-manager, and a private CA as the %s %s."
@@ -110,8 +131,8 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
         .ifPresent(
             it ->
                 notes.add(
-                    "%s must lead to the pods' Services. To test that: setkeeper uri --external"
-                        .formatted(it)));
+                    "%s must lead to the pods' Services. To test that:\n  %s"
+                        .formatted(it, onCluster("uri --external"))));
     if (options.backup().isPresent()) {
       notes.add(
           "Add the credentials of the storage to the Secret %s-backup in %s."

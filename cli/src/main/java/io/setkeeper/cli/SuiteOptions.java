@@ -134,7 +134,7 @@ final class SuiteOptions {
       Kube kube, SandboxPlace place, MongoSet set, String uri, Duration timeout, PrintWriter out)
       throws InterruptedException {
     port.await(set, place);
-    Optional<Credentials> application = ClientLogin.ofApplication(kube, set);
+    Optional<Credentials> application = ClientLogin.ofApplication(kube, set, database());
     String plain = application.map(user -> ClientLogin.withDatabaseOf(user, uri)).orElse(uri);
     String usable = plain;
     if (set.demandsLogin()) {

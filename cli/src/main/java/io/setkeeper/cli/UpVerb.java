@@ -1,7 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.cli.manifest.Kustomization;
-import io.setkeeper.cli.manifest.SetFolder;
+import io.setkeeper.cli.manifest.SandboxSecrets;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
@@ -162,7 +162,8 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       return List.of(Kustomization.render(kustomization.get(), Environment.ofProcess()));
     }
     Kustomization.refuse(files);
-    return SourceReader.read(
-        files.isEmpty() ? List.of(dist.examples().toString()) : SetFolder.withSecrets(files));
+    return files.isEmpty()
+        ? SourceReader.read(List.of(dist.examples().toString()))
+        : SandboxSecrets.addTo(SourceReader.read(files), files, words()::println);
   }
 }

@@ -83,7 +83,7 @@ final class UriVerb implements Callable<Integer> {
 
   private String uri(SetOption.Opened opened, String members) {
     String uri = database.name().map(name -> ClientUri.withDatabase(members, name)).orElse(members);
-    return login ? ClientLogin.addTo(uri, opened) : uri;
+    return login ? ClientLogin.addTo(uri, opened, database.name()) : uri;
   }
 
   private String members(SetOption.Opened opened) {
@@ -130,7 +130,7 @@ final class UriVerb implements Callable<Integer> {
     if (members.isEmpty()) {
       throw noPods(set);
     }
-    return ConnectionString.inside(set.setName(), members);
+    return ConnectionString.inside(set.setName(), members) + (set.demandsTls() ? "&tls=true" : "");
   }
 
   private static Refusal noPods(MongoSet set) {

@@ -95,6 +95,39 @@ class ClusterVerbsTest {
     assertThat(err.toString()).contains("setkeeper connect -n shop statefulset/mongo");
   }
 
+  private void aSecuredSetWhoseUserHas(String roles) {
+    String set =
+        MONGO
+            .replace("\"rs0\"", "\"rs0\", \"--auth\", \"--tlsMode=requireTLS\"")
+            .replace("\"shop\"", "\"shop\", \"annotations\": {\"setkeeper.io/users\": \"app\"}");
+    api.with("GET " + SETS, "{\"items\": [" + set + "]}")
+        .with("GET " + SETS + "/mongo", set)
+        .with(
+            "GET /api/v1/namespaces/shop/secrets/app",
+            """
+            {"metadata": {"name": "app"},
+             "stringData": {"username": "app", "password": "its", "database": "shop", "roles": "%s"}}
+            """
+                .formatted(roles));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"readWrite,read@test", "readAnyDatabase@admin"})
+  void theConnectionStringHasTlsAndTheDeclaredUser(String roles) throws IOException {
+    aSecuredSetWhoseUserHas(roles);
+
+    assertThat(atCluster("uri", "--login", "--database=test")).as(err.toString()).isZero();
+    assertThat(out.toString()).contains("//app:its@", "/test?replicaSet=rs0&tls=true&");
+  }
+
+  @Test
+  void aDatabaseInWhichTheDeclaredUserHasNoRoleIsRefused() throws IOException {
+    aSecuredSetWhoseUserHas("readWrite");
+
+    isRefused(
+        atCluster("uri", "--login", "--database=test"), "app has no role in the database test");
+  }
+
   @Test
   void aSetIsScaledInItsContextsNamespace() throws IOException {
     api.with("GET " + SETS + "/mongo/scale", "{\"spec\": {\"replicas\": 3}}")

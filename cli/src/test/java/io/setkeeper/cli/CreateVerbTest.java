@@ -2,6 +2,7 @@ package io.setkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.cli.manifest.SandboxSecrets;
 import io.setkeeper.cli.manifest.SetFolder;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.manifests.json.Json;
@@ -11,6 +12,8 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.operations.create.NewSet;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.SourceFile;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
@@ -165,6 +168,78 @@ class CreateVerbTest {
         .map(Json::name)
         .containsExactly("shop-backup", "shop-backup-password");
     assertThat(run("check", folder.toString()).out().strip()).isEqualTo("No faults found");
+  }
+
+  private List<JsonNode> inSandbox(Path... paths) {
+    List<String> names = Stream.of(paths).map(Path::toString).toList();
+    return Manifests.of(
+            SandboxSecrets.addTo(SourceReader.read(names), names, _ -> {}),
+            _ -> true,
+            line -> assertThat(line).doesNotContainIgnoringCase("warning"))
+        .stream()
+        .<JsonNode>map(Manifest::object)
+        .toList();
+  }
+
+  @Test
+  void aSandboxGetsNoLoginOfProductionUnlessTheFileIsNamed() {
+    create("shop " + BACKUP).succeeded();
+    List<String> logins =
+        objects(secrets()).stream()
+            .flatMap(
+                it ->
+                    Stream.of("password", "key")
+                        .flatMap(key -> it.findValuesAsString(key).stream()))
+            .toList();
+
+    List<JsonNode> taken = inSandbox(folder);
+
+    assertThat(taken).isEqualTo(inSandbox(folder));
+    assertThat(taken).map(Json::name).contains("shop-auth", "shop-app", "shop-tls");
+    assertThat(taken.toString())
+        .doesNotContain(logins)
+        .doesNotContain("shop-ca", "RESTIC_", "shop-backup-password");
+    assertThat(inSandbox(folder, secrets()).toString()).contains(logins);
+  }
+
+  @Test
+  void thePrintedCommandsLookForTakenNamesAndNameTheCluster() {
+    assertThat(create("shop -n a --external=m{ordinal}.example.org:27017").succeeded().out())
+        .containsSubsequence(
+            "service/shop secret/shop-tls --ignore-not-found -n a",
+            "kubectl apply",
+            "status shop -n a --context CONTEXT",
+            "rotate certificates shop -n a --context CONTEXT",
+            "uri --external shop -n a --context CONTEXT");
+  }
+
+  @Test
+  void aRestoreNamesTheSecretsThatItDoesNotRead() {
+    create("shop --cert-manager").succeeded();
+
+    Run run =
+        run(
+            "restore",
+            "--from=" + folder.resolve("none"),
+            "--to=latest",
+            "--into=past",
+            "--state=" + folder.resolve("state"),
+            "-f",
+            folder.toString());
+
+    assertThat(run.all()).contains("add -f " + secrets());
+  }
+
+  @Test
+  void addingBackupsCanBeRepeatedAfterAFailureAndReportsAsJson() throws IOException {
+    create("shop --cert-manager").succeeded();
+    String[] words = {"modernize", "--in-place", folder.toString(), BACKUP, IMAGE, "--report=json"};
+    Path obstacle = Files.createFile(folder.resolve("statefulset.yaml.new"));
+    assertThat(run(words).err()).contains("Can't write");
+    Files.delete(obstacle);
+
+    assertThat(Json.parse(run(words).succeeded().err()).path("notes").toString())
+        .contains("kubectl create -f");
   }
 
   @Test

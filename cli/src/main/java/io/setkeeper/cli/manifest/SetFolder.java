@@ -1,5 +1,6 @@
 package io.setkeeper.cli.manifest;
 
+import io.setkeeper.manifests.modernize.Note;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.text.ObjectText;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -15,9 +16,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -36,14 +37,18 @@ public record SetFolder(Path path) {
     return path.resolve("private");
   }
 
-  /** The names of files and folders, and the Secrets of each such folder among them. */
-  public static List<String> withSecrets(List<String> names) {
-    Stream<String> secrets =
-        names.stream()
-            .map(name -> new SetFolder(SourceReader.path(name)).secrets())
-            .filter(Files::isRegularFile)
-            .map(Path::toString);
-    return Stream.concat(names.stream(), secrets).toList();
+  /** The files with Secrets that the named folders have, and that are not among those read. */
+  public static List<String> unreadSecrets(List<String> names, List<SourceFile> read) {
+    List<Path> known =
+        read.stream()
+            .flatMap(it -> it.path().stream())
+            .map(it -> it.toAbsolutePath().normalize())
+            .toList();
+    return names.stream()
+        .map(name -> new SetFolder(SourceReader.path(name)).secrets())
+        .filter(it -> Files.isRegularFile(it) && !known.contains(it.toAbsolutePath().normalize()))
+        .map(Path::toString)
+        .toList();
   }
 
   /**
@@ -71,13 +76,42 @@ public record SetFolder(Path path) {
   }
 
   /**
+   * Overwrites manifests, and moves their new Secrets into the private folder.
+   *
+   * @return what the user must do with those
+   * @throws Refusal if a file can't be written; then no file with Secrets is left
+   */
+  public static List<Note> replace(List<SourceFile> sources, List<Source> texts) {
+    Deque<Path> made = new ArrayDeque<>();
+    try {
+      List<Source> rest = new ArrayList<>();
+      for (int i = 0; i < texts.size(); i++) {
+        rest.add(moveNewSecrets(sources.get(i), texts.get(i), made));
+      }
+      SourceWriter.replace(sources, rest);
+    } catch (Refusal e) {
+      made.stream().map(Path::toFile).forEach(File::delete);
+      throw e;
+    }
+    return made.stream()
+        .map(Path::toString)
+        .map(
+            file ->
+                new Note(
+                    file,
+                    "new Secrets",
+                    "before you apply the manifests, run kubectl create -f " + ShellWord.of(file)))
+        .toList();
+  }
+
+  /**
    * Keeps the Secrets that {@code modernize --backup} has added out of the files to commit. A file
    * in any other folder keeps them.
    *
-   * @param out receives what the user must do with them
+   * @param made receives the file that has them now
    * @return the text without them
    */
-  public static Source moveNewSecrets(SourceFile before, Source after, Consumer<String> out) {
+  private static Source moveNewSecrets(SourceFile before, Source after, Deque<Path> made) {
     SetFolder folder = new SetFolder(before.path().orElseThrow().resolveSibling(""));
     if (!Files.exists(folder.privateFolder().resolve(".gitignore"))) {
       return after;
@@ -93,15 +127,12 @@ public record SetFolder(Path path) {
     }
     Path file = folder.privateFolder().resolve("backup.yaml");
     try {
-      write(file, String.join("", added), new ArrayDeque<>(), mode("rw-------"));
+      write(file, String.join("", added), made, mode("rw-------"));
     } catch (IOException e) {
       throw new Refusal(
           "Can't create %s: %s".formatted(file, e),
           "If it has the Secrets of these backups, name it beside the folder");
     }
-    out.accept(
-        "The new Secrets are in %s. Before you apply the manifests: kubectl create -f %s"
-            .formatted(file, ShellWord.of(file.toString())));
     return new Source(
         after.name(),
         added.stream().reduce(after.text(), (text, secret) -> text.replace(secret, "")));

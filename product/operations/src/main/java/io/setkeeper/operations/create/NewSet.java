@@ -68,7 +68,8 @@ public record NewSet(
     return UserAnnotations.connectionOf(userSecret());
   }
 
-  SetNames names() {
+  /** The names for its certificates. */
+  public SetNames names() {
     return new SetNames(
         namespace(),
         name,

@@ -214,4 +214,21 @@ public record MongoSet(
         demandsLogin,
         claimTemplates);
   }
+
+  /** The same set for a client that never logs in, and so needs neither password nor key. */
+  public MongoSet withoutLogin() {
+    return new MongoSet(
+        namespace,
+        name,
+        setName,
+        replicas,
+        firstOrdinal,
+        service,
+        domain,
+        container,
+        port,
+        demandsTls,
+        false,
+        claimTemplates);
+  }
 }

@@ -80,6 +80,20 @@ class SidecarSecretsTest {
   }
 
   @Test
+  void aClientThatNeverLogsInGetsOnlyTls() throws IOException {
+    String text = SET.replace("OPTION", ANY_CLIENT);
+    api.with("GET /apis/apps/v1/namespaces/shop/statefulsets/db", text);
+    MongoSet set = MongoSet.of(Json.parse(text)).orElseThrow().withoutLogin();
+    try (Kube kube = Kube.open(api.kubeconfig(folder))) {
+      MongodAccess access = new SidecarSecrets(kube).complete(set, MongodAccess.OPEN);
+
+      assertThat(access.tls()).isPresent();
+      assertThat(access.credentials()).isEmpty();
+      assertThat(access.keyFile()).isEmpty();
+    }
+  }
+
+  @Test
   void withVariablesForEverythingNothingIsRead() throws IOException {
     MongodAccess own =
         Access.of(
