@@ -110,8 +110,8 @@ class RebuildTest {
 
   private static List<String> faults(Map<String, String> files, String certificate, String ca) {
     return MemberCertificate.faults(
-        new CertificateText(certificate, files.get(certificate)),
-        new CertificateText(ca, files.get(ca)),
+        new CertificateText(certificate, files.getOrDefault(certificate, "")),
+        new CertificateText(ca, files.getOrDefault(ca, "")),
         List.of("mongo-0.new"),
         Instant.now());
   }
