@@ -28,8 +28,8 @@ import org.bson.BsonInt32;
  * A mongod on a copy of a member's files. Only this machine reaches it, and it requires no login.
  * It deletes no expired documents, which a comparison would miss.
  *
- * <p>It never gets the member's options. Without {@code --shardsvr}, it does not contact the
- * cluster that the files of a shard name.
+ * <p>It never gets the member's options. Without a role, it does not contact the cluster that the
+ * files of a shard or of a config server name.
  *
  * <p>A {@link Watchdog} limits every wait for it.
  */
@@ -94,6 +94,7 @@ public final class CloneMongod implements AutoCloseable {
                 "--nounixsocket",
                 cache.option(),
                 "--setParameter=ttlMonitorEnabled=false",
+                "--setParameter=skipShardingConfigurationChecks=true",
                 "--setParameter=disableLogicalSessionCacheRefresh=true",
                 "--setParameter=diagnosticDataCollectionEnabled=false",
                 "--setParameter=shutdownTimeoutMillisForSignaledShutdown=0"));

@@ -20,9 +20,6 @@ public final class MongodOptions {
    * @param parsed what {@code getCmdLineOpts} returns in the field of this name
    */
   public static Optional<String> obstacle(BsonDocument parsed) {
-    if (at(parsed, "sharding", "clusterRole").equals(new BsonString("configsvr"))) {
-      return Optional.of("its mongod is a config server");
-    }
     if (isOn(at(parsed, "storage", "directoryPerDB"))) {
       return Optional.of("its mongod has the option --directoryperdb");
     }

@@ -12,7 +12,6 @@ class MongodOptionsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{sharding: {clusterRole: 'configsvr'}} | is a config server",
         "{storage: {directoryPerDB: true}} | --directoryperdb",
         "{storage: {wiredTiger: {engineConfig: {directoryForIndexes: true}}}} | DirectoryForIndexes"
       },

@@ -21,9 +21,6 @@ public final class BackupSupport {
     if (member.mount(pod, member.dataFolder()).isEmpty()) {
       return Optional.of("its mongods have their data in no volume");
     }
-    if (member.has("--configsvr")) {
-      return Optional.of("its mongods are config servers");
-    }
     return UNUSUAL_FILES.stream()
         .filter(option -> isOn(member, option))
         .findFirst()

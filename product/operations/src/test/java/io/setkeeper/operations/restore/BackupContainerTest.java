@@ -103,7 +103,6 @@ class BackupContainerTest {
   @ParameterizedTest
   @CsvSource({
     "'\"--dbpath\", \"/elsewhere\"', in no volume",
-    "'\"--configsvr\"', are config servers",
     "'\"--directoryperdb\"', --directoryperdb"
   })
   void aSetThatCantBeBackedUpIsRefused(String options, String why) {
