@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +18,8 @@ import java.util.stream.Collectors;
 
 /**
  * The image of a real mongod from this machine. It contains the program and the libraries that the
- * loader gives it here, and {@code install}, with which pods copy their key file.
+ * loader gives it here, the mongos beside it if there is one, and {@code install}, with which pods
+ * copy their key file.
  */
 final class GivenMongod {
   private static final Path INSTALL = Path.of("/usr/bin/install");
@@ -29,13 +32,19 @@ final class GivenMongod {
   static Root layOut(Order order, Path binary) throws IOException {
     Path root = order.root(Program.MONGOD);
     FileTree.delete(root);
-    Folders.copy(binary, Layout.in(root, Layout.MONGOD + "/bin/mongod"));
+    Map<String, Path> programs = new TreeMap<>(Map.of("mongod", binary, "install", INSTALL));
+    if (Files.isRegularFile(binary.resolveSibling("mongos"))) {
+      programs.put("mongos", binary.resolveSibling("mongos"));
+    }
+    for (Map.Entry<String, Path> program : programs.entrySet()) {
+      Folders.copy(program.getValue(), Layout.in(root, Layout.MONGOD + "/bin/" + program.getKey()));
+    }
     Files.createDirectories(Layout.in(root, "/data/db"));
-    Folders.copy(INSTALL, Layout.in(root, Layout.MONGOD + "/bin/install"));
     Set<String> libraries = new TreeSet<>();
     if (order.base().isEmpty()) {
-      libraries.addAll(copyLibraries(binary, root));
-      libraries.addAll(copyLibraries(INSTALL, root));
+      for (Path program : programs.values()) {
+        libraries.addAll(copyLibraries(program, root));
+      }
       libraries.addAll(MachineBase.layOut(order.machine(), root));
       libraries.addAll(copyForJava(root, libraries));
     }
