@@ -8,10 +8,13 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import java.io.IOException;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.bson.Document;
 
 /**
@@ -37,25 +40,32 @@ public final class WriterMain {
               .getCollection(args[1])
               .withWriteConcern(
                   WriteConcern.MAJORITY.withWTimeout(SELECTION_SECONDS, TimeUnit.SECONDS));
-      Thread reader = Thread.ofPlatform().daemon().start(WriterMain::awaitEndOfInput);
-      Set<Long> acknowledged = new TreeSet<>();
-      for (long number = 0; reader.isAlive(); number++) {
-        if (write(collection, number)) {
-          acknowledged.add(number);
-        }
-        reader.join(pauseMillis);
-      }
-      Set<Long> found = new HashSet<>();
-      collection.find().forEach(document -> found.add(document.getLong("_id")));
-      acknowledged.removeAll(found);
-      acknowledged.forEach(number -> System.out.println("missing " + number));
-      System.out.println("done");
+      run(
+          number -> collection.insertOne(new Document("_id", number)),
+          () -> collection.find().map(it -> it.getLong("_id")).into(new ArrayList<>()),
+          pauseMillis);
     }
   }
 
-  private static boolean write(MongoCollection<Document> collection, long number) {
+  /** Writes numbers until the input ends, and prints the lines that a {@link Writer} reads. */
+  static void run(LongConsumer write, Supplier<List<Long>> readBack, long pauseMillis)
+      throws InterruptedException {
+    Thread reader = Thread.ofPlatform().daemon().start(WriterMain::awaitEndOfInput);
+    Set<Long> acknowledged = new TreeSet<>();
+    for (long number = 0; reader.isAlive(); number++) {
+      if (isAcknowledged(write, number)) {
+        acknowledged.add(number);
+      }
+      reader.join(pauseMillis);
+    }
+    readBack.get().forEach(acknowledged::remove);
+    acknowledged.forEach(number -> System.out.println("missing " + number));
+    System.out.println("done");
+  }
+
+  private static boolean isAcknowledged(LongConsumer write, long number) {
     try {
-      collection.insertOne(new Document("_id", number));
+      write.accept(number);
     } catch (MongoException e) {
       System.out.println("failed " + number + " " + e.toString().replace('\n', ' '));
       return false;
