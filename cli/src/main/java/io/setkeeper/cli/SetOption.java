@@ -9,6 +9,7 @@ import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.StatusReader;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -17,16 +18,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options that choose the replica set for a verb. */
+/** The options that choose the replica set, or the sharded cluster, for a verb. */
 final class SetOption {
+  private static final String CLUSTER = "cluster/";
+
   @Mixin private PlaceOption place = new PlaceOption();
 
   @Parameters(
       arity = "0..1",
       paramLabel = "STATEFULSET",
       description =
-          "The StatefulSet: mongo, or statefulset/mongo. Required if there are several replica"
-              + " sets.")
+          "The StatefulSet: mongo, or statefulset/mongo. A sharded cluster is shop, or"
+              + " cluster/shop. Required if there are several.")
   private Optional<String> name = Optional.empty();
 
   @Option(
@@ -59,6 +62,20 @@ final class SetOption {
       return new OperationTarget(
           kube, place, set, () -> Access.of(Environment.ofProcess()), InstantSource.system());
     }
+  }
+
+  /** An existing sharded cluster, and a client of the API server that has it. */
+  record OpenedCluster(Kube kube, Place place, ShardedCluster cluster) {
+    /** One of its sets. */
+    Opened open(MongoSet set) {
+      return new Opened(kube, place, set);
+    }
+  }
+
+  /** Work that needs a sharded cluster. */
+  @FunctionalInterface
+  interface ClusterWork<T> {
+    T with(OpenedCluster opened) throws InterruptedException;
   }
 
   /** Work that needs a replica set. */
@@ -105,14 +122,55 @@ final class SetOption {
     }
   }
 
+  /** Does one work if the user means a replica set, and the other for a sharded cluster. */
+  <T> T withEither(String rights, Work<T> onSet, ClusterWork<T> onCluster)
+      throws InterruptedException {
+    return place.with(rights, at -> either(at, onSet, onCluster));
+  }
+
+  /** Does the same for work that changes nothing: without a sandbox, in the current context. */
+  <T> T readingEither(String rights, Work<T> onSet, ClusterWork<T> onCluster)
+      throws InterruptedException {
+    return place.reading(rights, at -> either(at, onSet, onCluster));
+  }
+
+  /**
+   * Does the same at a place that is open. A converted set has the name of its cluster: then {@code
+   * mongo} means the cluster, and {@code statefulset/mongo} the set.
+   */
+  <T> T either(PlaceOption.Opened at, Work<T> onSet, ClusterWork<T> onCluster)
+      throws InterruptedException {
+    SetChoice choice = SetChoice.read(at);
+    Optional<ShardedCluster> cluster =
+        explicitCluster(choice)
+            .or(() -> namesStatefulSet() ? Optional.empty() : choice.cluster(named()));
+    return cluster.isPresent()
+        ? onCluster.with(new OpenedCluster(at.kube(), at.place(), cluster.get()))
+        : onSet.with(new Opened(at.kube(), at.place(), choice.set(named())));
+  }
+
   private Opened choose(PlaceOption.Opened at) {
-    String remedy =
-        at.place().isLocal()
-            ? "Create one: setkeeper up; or name its namespace: -n NAMESPACE"
-            : "Name its namespace: -n NAMESPACE; to list all replica sets: setkeeper status -A"
-                + at.place().kubectlOptions();
-    return new Opened(
-        at.kube(), at.place(), MongoSet.choose(at.kube(), at.namespace(), named(), remedy));
+    SetChoice choice = SetChoice.read(at);
+    Optional<ShardedCluster> cluster = explicitCluster(choice);
+    if (cluster.isPresent()) {
+      throw SetChoice.oneSetOnly(cluster.get());
+    }
+    return new Opened(at.kube(), at.place(), choice.set(named()));
+  }
+
+  private Optional<ShardedCluster> explicitCluster(SetChoice choice) {
+    return namesCluster() ? named().map(choice::requireCluster) : Optional.empty();
+  }
+
+  /** Whether the user has written {@code cluster/NAME}. */
+  boolean namesCluster() {
+    return name.or(() -> option).filter(it -> it.startsWith(CLUSTER)).isPresent();
+  }
+
+  /** Whether the user has written {@code statefulset/NAME} or {@code --statefulset}. */
+  boolean namesStatefulSet() {
+    return !namesCluster()
+        && (option.isPresent() || name.filter(it -> it.contains("/")).isPresent());
   }
 
   /** The options that choose the place. */
@@ -120,7 +178,7 @@ final class SetOption {
     return place;
   }
 
-  /** The name of the StatefulSet, if the user gives one. */
+  /** The name of the StatefulSet or the cluster, if the user gives one. */
   Optional<String> named() {
     Optional<String> first = name.map(SetOption::withoutKind);
     Optional<String> second = option.map(SetOption::withoutKind);
@@ -132,6 +190,9 @@ final class SetOption {
   }
 
   private static String withoutKind(String text) {
+    if (text.startsWith(CLUSTER)) {
+      return text.substring(CLUSTER.length());
+    }
     return text.contains("/") ? ObjectArgument.parse(text, Kind.STATEFUL_SET, "").name() : text;
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.model;
 
+import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -7,6 +8,7 @@ import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +26,12 @@ public record StatefulSetObject(JsonNode tree) {
 
   public String name() {
     return Json.name(tree);
+  }
+
+  /** The name of the sharded cluster whose label the StatefulSet has. */
+  public Optional<String> cluster() {
+    return Optional.of(Json.text(tree, "metadata", "labels", ClusterAnnotations.LABEL))
+        .filter(name -> !name.isEmpty());
   }
 
   /** The number of pods that the StatefulSet wants. */

@@ -43,6 +43,7 @@ final class ConfigFile {
           Map.entry("replication.secondaryIndexPrefetch", "--replIndexPrefetch"),
           Map.entry("security.clusterAuthMode", "--clusterAuthMode"),
           Map.entry("security.keyFile", "--keyFile"),
+          Map.entry("sharding.configDB", "--configdb"),
           Map.entry("storage.dbPath", "--dbpath"),
           Map.entry("storage.directoryPerDB", "--directoryperdb"),
           Map.entry("storage.engine", "--storageEngine"),

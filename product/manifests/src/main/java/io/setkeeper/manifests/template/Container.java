@@ -129,6 +129,11 @@ public record Container(String list, int index, JsonNode tree) {
         && MongodCommand.of(this, path -> Optional.empty()).isPresent();
   }
 
+  /** Whether the container runs mongos, as far as its own entry in the manifest shows. */
+  public boolean runsMongos() {
+    return MongodCommand.ofRouter(this, path -> Optional.empty()).isPresent();
+  }
+
   /**
    * Whether the container makes backups, or restores one. It has mongod's image, because only the
    * same mongod can open the files, and runs another program.

@@ -12,7 +12,9 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The mongod of a pod: what its command line and its config file say.
+ * The mongod of a pod: what its command line and its config file say. A mongos takes the same
+ * options for network, login and TLS, so this type describes it too: see {@link
+ * PodTemplate#router}.
  *
  * @param options those of the command line first, because they win over the config file
  * @param gaps what the manifests do not show, in words; empty if they show everything
@@ -68,6 +70,11 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
                             gaps.add(
                                 "its config file %s is not in these manifests".formatted(path))));
     return new Mongod(container, options, gaps);
+  }
+
+  /** The mongos that a container runs, given its files; empty if it runs something else. */
+  public static Optional<Mongod> routerOf(Container container, ContainerFiles files) {
+    return MongodCommand.ofRouter(container, files).map(command -> of(container, command, files));
   }
 
   /** The first option of one of these names. */

@@ -7,13 +7,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The search for mongod in what a container runs. It looks behind wrappers such as {@code numactl},
- * and into shell scripts that the manifests show.
+ * The search for mongod, or mongos, in what a container runs. It looks behind wrappers such as
+ * {@code numactl}, and into shell scripts that the manifests show.
  *
  * @param arguments mongod's arguments, without the program
  * @param gaps what the manifests do not show, in words; empty if they show everything
  */
 record MongodCommand(List<Argument> arguments, List<String> gaps) {
+  private static final String MONGOD = "mongod";
+  private static final String MONGOS = "mongos";
   private static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "ash", "ksh", "zsh");
 
   /** The flags by which the arguments of an unknown image are recognized as mongod's. */
@@ -25,7 +27,6 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
       Set.of(
           "mongo",
           "mongosh",
-          "mongos",
           "mongodump",
           "mongorestore",
           "mongoexport",
@@ -94,7 +95,15 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
     if (!container.hasCommand() && words.getFirst().text().startsWith("-")) {
       return official || hasMongodFlag(words) ? Optional.of(of(words)) : Optional.empty();
     }
-    return new Search(container, files).program(words, DEEPEST);
+    return new Search(MONGOD, container, files).program(words, DEEPEST);
+  }
+
+  /** The command of a container's mongos; empty if the container runs something else. */
+  static Optional<MongodCommand> ofRouter(Container container, ContainerFiles files) {
+    List<Argument> words = container.arguments();
+    return words.isEmpty()
+        ? Optional.empty()
+        : new Search(MONGOS, container, files).program(words, DEEPEST);
   }
 
   private static boolean hasMongodFlag(List<Argument> words) {
@@ -102,20 +111,25 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
         .anyMatch(word -> MONGOD_FLAGS.contains(word.text().replaceFirst("(?s)=.*$", "")));
   }
 
-  /** The search in one container. */
-  private record Search(Container container, ContainerFiles files) {
+  /** The search for one of the two servers in one container. */
+  private record Search(String server, Container container, ContainerFiles files) {
 
     Optional<MongodCommand> program(List<Argument> words, int depth) {
       if (OTHER_TOOLS.contains(name(words.getFirst().text()))) {
         return Optional.empty();
       }
-      int mongod = indexOf(words, "mongod"::equals);
+      // Beside a flag that only mongod has, the word mongos is a value, such as a folder.
+      int mongod =
+          indexOf(
+              words, name -> name.equals(MONGOD) || (name.equals(MONGOS) && !hasMongodFlag(words)));
       int shell = indexOf(words, SHELLS::contains);
       if (shell >= 0 && (mongod < 0 || shell < mongod)) {
         return shell(words.subList(shell + 1, words.size()), depth);
       }
       if (mongod >= 0) {
-        return Optional.of(of(words.subList(mongod + 1, words.size())));
+        return name(words.get(mongod).text()).equals(server)
+            ? Optional.of(of(words.subList(mongod + 1, words.size())))
+            : Optional.empty();
       }
       String program = words.getFirst().text();
       return file(program, words.subList(1, words.size()), depth);
@@ -157,6 +171,9 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
       if (file.isPresent()) {
         Origin origin = new Origin.MountedScript(file.get().configMap(), file.get().key());
         return commands(file.get().text(), arguments, origin, depth);
+      }
+      if (server.equals(MONGOS)) {
+        return Optional.empty();
       }
       if (hasMongodFlag(arguments)) {
         return Optional.of(of(arguments)); // an entry point that passes them on
@@ -219,7 +236,7 @@ record MongodCommand(List<Argument> arguments, List<String> gaps) {
 
     /** Whether a command of a script can be a mongod: by its name, or as a script of its own. */
     private boolean mentions(List<Argument> words) {
-      return indexOf(words, "mongod"::equals) >= 0
+      return indexOf(words, server::equals) >= 0
           || indexOf(words, SHELLS::contains) >= 0
           || hasMongodFlag(words)
           || files.find(words.getFirst().text()).isPresent();

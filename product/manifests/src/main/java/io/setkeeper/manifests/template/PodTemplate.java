@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.template;
 
+import io.setkeeper.core.sharding.ClusterRole;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,32 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
   /** The first mongod, whether it is a member of a replica set or not. */
   public Optional<Mongod> mongod() {
     return mongods().findFirst();
+  }
+
+  /** The first mongos. */
+  public Optional<Mongod> router() {
+    return containers().stream()
+        .filter(container -> !container.isSidecar() && !container.isBackup())
+        .flatMap(
+            container ->
+                Mongod.routerOf(container, new MountedFiles(spec, container, configMaps)).stream())
+        .findFirst();
+  }
+
+  /** The process that clients reach: the member, or else the router. */
+  public Optional<Mongod> server() {
+    return member().or(this::router);
+  }
+
+  /** What the pods are in a sharded cluster; empty for a plain replica set, and for other pods. */
+  public Optional<ClusterRole> role() {
+    Optional<Mongod> member = member();
+    if (member.isEmpty()) {
+      return router().map(_ -> ClusterRole.ROUTER);
+    }
+    return member
+        .filter(it -> it.has("--configsvr", "--shardsvr"))
+        .map(it -> it.has("--configsvr") ? ClusterRole.CONFIG : ClusterRole.SHARD);
   }
 
   private Stream<Mongod> mongods() {

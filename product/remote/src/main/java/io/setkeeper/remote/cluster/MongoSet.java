@@ -71,7 +71,7 @@ public record MongoSet(
         .map(member -> of(new StatefulSetObject(statefulSet), member));
   }
 
-  private static MongoSet of(StatefulSetObject statefulSet, Mongod member) {
+  static MongoSet of(StatefulSetObject statefulSet, Mongod member) {
     SetScope scope = SetScopes.of(statefulSet);
     return new MongoSet(
         scope.namespace(),
@@ -97,12 +97,12 @@ public record MongoSet(
   }
 
   /**
-   * The port of a pod's mongod.
+   * The port of a pod's mongod or mongos.
    *
    * @param configMaps those of the pod's namespace; mongod's config file may be in one
    */
   public static Optional<Integer> portOf(JsonNode pod, ConfigMaps configMaps) {
-    return new PodObject(pod).template(configMaps).member().map(Mongod::port);
+    return new PodObject(pod).template(configMaps).server().map(Mongod::port);
   }
 
   /** The replica sets in a namespace. */
@@ -120,7 +120,12 @@ public record MongoSet(
    */
   public static MongoSet choose(
       Kube kube, String namespace, Optional<String> named, String remedy) {
-    List<MongoSet> sets = in(kube, namespace);
+    return choose(kube, namespace, in(kube, namespace), named, remedy);
+  }
+
+  /** Does the same among the sets that were read from the namespace. */
+  public static MongoSet choose(
+      Kube kube, String namespace, List<MongoSet> sets, Optional<String> named, String remedy) {
     if (sets.isEmpty() && isMissing(kube, namespace)) {
       throw new Refusal("There is no namespace '%s'".formatted(namespace), remedy);
     }
