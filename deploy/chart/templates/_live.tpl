@@ -48,7 +48,25 @@ it, so that number counts as unchanged when it comes back.
 {{- $applied := dict "chart" .Chart.Name "image" (include "setkeeper.image" .) "tls" (include "setkeeper.wantedTls" . | fromJson) -}}
 {{- $_ := set $applied "replicas" (.Values.replicas | default .Live.applied.replicas | default (include "setkeeper.replicas" .) | int) -}}
 {{- $_ := merge $applied (include "setkeeper.appliedAccess" . | fromJson) -}}
+{{- with include "setkeeper.before" (list . $applied) }}{{ $_ := set $applied "before" (fromJson .) }}{{ end -}}
 chart.setkeeper.io/applied-values: {{ toJson $applied | quote }}
+{{- end -}}
+{{- end }}
+
+{{/*
+What clients could rely on before this upgrade, as JSON; empty if it changes none of that. A rollback may return to it. An upgrade
+that has failed counts as a part of the next one. Takes the root and the new applied values.
+*/}}
+{{- define "setkeeper.before" -}}
+{{- $release := (first .).Release -}}
+{{- with $before := (first .).Live.applied -}}
+{{- if .before -}}
+{{- $record := lookup "v1" "Secret" $release.Namespace (printf "sh.helm.release.v1.%s.v%d" $release.Name (sub $release.Revision 1)) -}}
+{{- if eq (dig "metadata" "labels" "status" "" $record) "failed" }}{{ $before = .before }}{{ end -}}
+{{- end -}}
+{{- $both := list -}}
+{{- range list $before (last $) }}{{ $both = append $both (pick . "setkeeper.io/users" "setkeeper.io/external" "issuer" "tls" | toJson) }}{{ end -}}
+{{- if ne (first $both) (last $both) }}{{ first $both }}{{ end -}}
 {{- end -}}
 {{- end }}
 

@@ -30,18 +30,54 @@ data:
 {{- if (first .).Live.hasCluster }}{{ lookup "v1" "Secret" (first .).Release.Namespace (last .) | toJson }}{{ else }}{}{{ end -}}
 {{- end }}
 
+{{/* "true" if the running set mounts a Secret. Takes the root and its name. */}}
+{{- define "setkeeper.isMounted" -}}
+{{- $names := list -}}
+{{- range dig "spec" "template" "spec" "volumes" list (first .).Live.set }}{{ $names = append $names (dig "secret" "secretName" "" .) }}{{ end -}}
+{{- if has (last .) $names }}true{{ end -}}
+{{- end }}
+
 {{/* Stops if running members mount a Secret that is lost. Takes the root and its name. */}}
 {{- define "setkeeper.requireUnused" -}}
-{{- range dig "spec" "template" "spec" "volumes" list (first .).Live.set -}}
-{{- if and (eq (dig "secret" "secretName" "" .) (last $)) (gt (dig "status" "readyReplicas" 0 (first $).Live.set | int) 0) -}}
+{{- if and (include "setkeeper.isMounted" .) (gt (dig "status" "readyReplicas" 0 (first .).Live.set | int) 0) -}}
 {{- fail (printf "the Secret %s/%s is missing, and the running members would refuse a pod with a new one. Create it again from your copy; or delete all pods of the set, and upgrade again" (first $).Release.Namespace (last $)) -}}
+{{- end -}}
+{{- end }}
+
+{{/*
+Stops if a Secret has the name of a generated one, and belongs to something else. Takes `root`, the `secret`, the `entries` that
+the pods need, the annotation that is the `mark` of a generated one, and the `value` that names a Secret of the user.
+*/}}
+{{- define "setkeeper.requireOwn" -}}
+{{- $name := .secret.metadata.name -}}
+{{- $start := printf "the Secret %s/%s exists, and" .root.Release.Namespace $name -}}
+{{- $remedy := "If something else uses it, give the set another name with nameOverride. Otherwise delete it" -}}
+{{- range .entries -}}
+{{- if not (dig "data" . "" $.secret) }}{{ fail (printf "%s lacks the entry %s, which the members need. %s" $start . $remedy) }}{{ end -}}
+{{- end -}}
+{{- if not (or (dig "metadata" "annotations" .mark "" .secret) (include "setkeeper.isMounted" (list .root $name))) -}}
+{{- fail (printf "%s the chart has not made it. To use it as it is, set %s=%s. %s" $start .value $name $remedy) -}}
+{{- end -}}
+{{- end }}
+
+{{/* Stops if cert-manager would overwrite a Secret of something else. Takes the root, and the name of Certificate and Secret. */}}
+{{- define "setkeeper.requireNoRival" -}}
+{{- with include "setkeeper.liveSecret" . | fromJson -}}
+{{- $marks := .metadata.annotations | default dict -}}
+{{- $set := include "setkeeper.name" (first $) -}}
+{{- $isIssued := eq (get $marks "cert-manager.io/certificate-name") (last $) -}}
+{{- $isGenerated := or (eq (get $marks "setkeeper.io/ca-of") $set) (eq (get $marks "setkeeper.io/ca-secret") (print $set "-ca")) -}}
+{{- if not (or $isIssued $isGenerated) -}}
+{{- fail (printf "the Secret %s/%s exists, and cert-manager would overwrite its key. If something else uses it, give the set another name with nameOverride. Otherwise delete it" (first $).Release.Namespace (last $)) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
 
 {{- define "setkeeper.generateLogin" -}}
 {{- $name := include "setkeeper.authSecret" . -}}
-{{- if not (include "setkeeper.liveSecret" (list . $name) | fromJson) -}}
+{{- with include "setkeeper.liveSecret" (list . $name) | fromJson -}}
+{{- include "setkeeper.requireOwn" (dict "root" $ "secret" . "entries" (list "username" "password" "key") "mark" "chart.setkeeper.io/generated" "value" "auth.secret") -}}
+{{- else -}}
 {{- include "setkeeper.requireUnused" (list . $name) }}
 {{ include "setkeeper.generated" (dict "root" . "name" $name "entries" (dict "username" "setkeeper" "password" (randAlphaNum 32) "key" (randAlphaNum 1008))) }}
 {{- end -}}
@@ -52,7 +88,9 @@ data:
 {{- $set := include "setkeeper.name" . -}}
 {{- $name := include "setkeeper.tlsSecret" . -}}
 {{- $caName := print $set "-ca" -}}
-{{- if not (include "setkeeper.liveSecret" (list . $name) | fromJson) -}}
+{{- with include "setkeeper.liveSecret" (list . $name) | fromJson -}}
+{{- include "setkeeper.requireOwn" (dict "root" $ "secret" . "entries" (list "tls-combined.pem" "ca.crt") "mark" "setkeeper.io/ca-secret" "value" "tls.secret") -}}
+{{- else -}}
 {{- $ca := dict -}}
 {{- with include "setkeeper.liveSecret" (list . $caName) | fromJson -}}
 {{- if ne (dig "metadata" "annotations" "setkeeper.io/ca-of" "" .) $set -}}
@@ -77,17 +115,36 @@ NAME-alt that a rotation has chosen. The sidecars drop no user whose Secret is m
 */}}
 {{- define "setkeeper.generateUser" -}}
 {{- $live := include "setkeeper.liveSecret" (list .root .name) | fromJson -}}
-{{- if and $live (not (dig "metadata" "annotations" "chart.setkeeper.io/generated" "" $live)) -}}
-{{- fail (printf "the Secret %s/%s exists, and the chart has not made it. To use it as it is, give that user only secret: %[2]s. Otherwise give the user another key" .root.Release.Namespace .name) -}}
+{{- if and $live (not (and (dig "metadata" "annotations" "chart.setkeeper.io/generated" "" $live) (dig "data" "database" "" $live))) -}}
+{{- fail (printf "the Secret %s/%s exists, and the chart has not made it for a user. To use it as it is, give that user only secret: %[2]s. Otherwise give the user another key" .root.Release.Namespace .name) -}}
 {{- end -}}
 {{- $present := dict -}}
 {{- range $key, $text := $live.data }}{{ $_ := set $present $key (b64dec $text) }}{{ end -}}
 {{- $entries := deepCopy $present -}}
+{{- if not $present.password }}{{ $_ := merge $entries (include "setkeeper.lostLogin" . | fromJson) }}{{ end -}}
 {{- range $key, $text := .entries -}}
-{{- if not (and (eq $key "username") (eq (get $present $key) (print $text "-alt"))) }}{{ $_ := set $entries $key $text }}{{ end -}}
+{{- if not (and (eq $key "username") (eq (get $entries $key) (print $text "-alt"))) }}{{ $_ := set $entries $key $text }}{{ end -}}
 {{- end -}}
-{{- $_ := set $entries "password" ($present.password | default (randAlphaNum 32)) -}}
+{{- $_ := set $entries "password" ($entries.password | default (randAlphaNum 32)) -}}
 {{- if not (deepEqual $entries $present) }}
 {{ include "setkeeper.generated" (dict "root" .root "name" .name "entries" $entries "replaces" $live "labels" ($live.metadata).labels "annotations" ($live.metadata).annotations) }}
 {{- end -}}
+{{- end }}
+
+{{/*
+The login of a user whose Secret has none, as JSON; an empty object for a new user. The connection Secret has the login that the
+applications use. Takes `root`, and the `name` of the user's Secret.
+*/}}
+{{- define "setkeeper.lostLogin" -}}
+{{- $login := dict -}}
+{{- if has .name (regexFindAll "[^,\\s]+" (dig "metadata" "annotations" "setkeeper.io/users" "" .root.Live.set) -1) -}}
+{{- $connection := include "setkeeper.liveSecret" (list .root (print .name "-connection")) | fromJson -}}
+{{- range $key, $text := pick ($connection.data | default dict) "username" "password" }}{{ $_ := set $login $key (b64dec $text) }}{{ end -}}
+{{- /* The StatefulSet's generation stays, so only the revision makes this work once. */ -}}
+{{- $token := print "new-passwords/" .root.Release.Revision -}}
+{{- if and (not $login.password) (ne (.root.Values.confirm | default "") $token) -}}
+{{- fail (printf "the password in the Secret %s/%s is lost, and %[2]s-connection has no copy. A new one would lock the user's applications out. Create the Secret again from your copy; or set confirm=%[3]s for a new password, and restart them" .root.Release.Namespace .name $token) -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $login -}}
 {{- end }}

@@ -8,10 +8,12 @@
 {{- if not ($.Capabilities.APIVersions.Has "cert-manager.io/v1") }}
 {{- fail "the cluster has no cert-manager (cert-manager.io/v1). Install cert-manager 1.15 or later; or set tls.generate=true instead, and the chart makes a CA itself" }}
 {{- end }}
+{{- include "setkeeper.requireNoRival" (list $ (print $name "-tls")) }}
 {{- /* The sidecars load no certificate that lacks a name of the former one. */}}
 {{- $names = concat $names (dig "spec" "dnsNames" list (lookup "cert-manager.io/v1" "Certificate" $.Release.Namespace (print $name "-tls"))) | uniq }}
 {{- end }}
 {{- if not (or $.Values.tls.issuer $.Values.tls.clusterIssuer) }}
+{{- include "setkeeper.requireNoRival" (list $ (print $name "-ca")) }}
 ---
 apiVersion: cert-manager.io/v1
 kind: Issuer

@@ -133,4 +133,29 @@ class AccessGuardTest {
     assertThatThrownBy(() -> Chart.render("mongo", "1.31.0", split(values)))
         .hasMessageContaining(message);
   }
+
+  @Test
+  void aRollbackLearnsWhichUsersTheLastUpgradeThatWorkedHad() {
+    String[] both = {"users.a.secret=ann", "users.b.secret=bob"};
+    Release release = Release.installed(both[0]).upgrade(both);
+    String record = "sh.helm.release.v1.mongo.v1";
+
+    assertThat(usersBefore(release)).isEqualTo("ann");
+    assertThat(usersBefore(release.upgrade(both))).isEmpty();
+    release
+        .with("Secret", record, "{}")
+        .object("Secret " + record)
+        .withObject("/metadata/labels")
+        .put("status", "failed");
+    assertThat(usersBefore(release.upgrade(both))).isEqualTo("ann");
+  }
+
+  private static String usersBefore(Release release) {
+    String applied =
+        release
+            .statefulSet()
+            .at("/metadata/annotations/chart.setkeeper.io~1applied-values")
+            .asString();
+    return Documents.parse(applied).at("/before/setkeeper.io~1users").asString("");
+  }
 }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The test of the keys and passwords that the chart makes. */
@@ -76,12 +78,47 @@ class GeneratedSecretsTest {
         .hasMessageContaining("shop/mongo-auth is missing");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "mongo-app, replicas=3, the chart has not made it",
+    "mongo-auth, replicas=3, lacks the entry username",
+    "mongo-tls, replicas=3, lacks the entry tls-combined.pem",
+    "mongo-tls, tls.issuer=vault, cert-manager would overwrite",
+    "mongo-ca, tls.certManager=true, cert-manager would overwrite"
+  })
+  void aSecretOfSomebodyElseIsNeitherUsedNorReplaced(String name, String value, String message) {
+    Release release =
+        Release.ofOlderChart(values("withoutCluster=omit", value))
+            .withoutStatefulSet()
+            .with("Secret", name, "{}");
+
+    assertThatThrownBy(() -> release.upgrade(values(value))).hasMessageContainingAll(name, message);
+  }
+
   @Test
-  void aSecretOfSomebodyElseIsNotReplaced() {
-    Release release = installed().with("Secret", "mongo-app", "{}");
+  void aLoginOfSomebodyElseIsUsedOnlyIfTheMembersHaveItAlready() {
+    Release release = Release.ofOlderChart("auth.generate=true", "withoutCluster=generate");
+    ObjectNode login = secret(release, "mongo-auth");
+    login.withObject("metadata").remove("annotations");
+
+    assertThat(secret(release.upgrade("auth.generate=true"), "mongo-auth")).isSameAs(login);
+    assertThatThrownBy(() -> release.withoutStatefulSet().upgrade("auth.generate=true"))
+        .hasMessageContaining("set auth.secret=mongo-auth");
+  }
+
+  @Test
+  void aUserWhoseSecretIsLostGetsANewPasswordOnlyOnRequest() {
+    Release release = installed();
+    ObjectNode data =
+        secret(release, "mongo-app").withObject("data").put("username", encoded("app-alt"));
+    release.objects().remove("Secret mongo-app");
 
     assertThatThrownBy(() -> release.upgrade(values()))
-        .hasMessageContaining("the chart has not made it");
+        .hasMessageContaining("confirm=new-passwords/2");
+    assertThat(release.upgrade(values("confirm=new-passwords/2")).objects())
+        .containsKey("Secret mongo-app");
+    secret(release, "mongo-app-connection").set("data", data);
+    assertThat(secret(release.upgrade(values()), "mongo-app").path("data")).isEqualTo(data);
   }
 
   @Test

@@ -41,7 +41,11 @@ record Release(Map<String, ObjectNode> objects, String notes) {
   }
 
   ObjectNode statefulSet() {
-    return requireNonNull(objects.get("StatefulSet mongo"));
+    return object("StatefulSet mongo");
+  }
+
+  ObjectNode object(String kindAndName) {
+    return requireNonNull(objects.get(kindAndName), kindAndName);
   }
 
   ObjectNode mongod() {

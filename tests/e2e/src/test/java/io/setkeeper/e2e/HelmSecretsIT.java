@@ -62,7 +62,10 @@ class HelmSecretsIT {
       List<String> rotated = keys(set);
       assertThat(rotated).doesNotContainAnyElementsOf(first);
 
-      release.upgrade("users.app.roles={dbOwner}").succeeded();
+      release.kubectl("delete secret mongo-app");
+      release
+          .upgrade("users.app.roles={dbOwner},users.audit.database=app,users.audit.roles={read}")
+          .succeeded();
       awaitApplication(set, "dbOwner");
       release.helm().ok("rollback", "mongo", "1");
       release.helm().ok("uninstall", "mongo");

@@ -19,6 +19,7 @@ import tools.jackson.databind.JsonNode;
  * @param release the name of the Helm release
  * @param image mongod's image
  * @param storageClass empty for the cluster's default
+ * @param issuer the name of cert-manager's issuer; empty without one
  * @param declared see {@link #declaredIn}
  */
 record Revision(
@@ -29,6 +30,7 @@ record Revision(
     LoginMode login,
     String size,
     String storageClass,
+    String issuer,
     Set<String> declared) {
   /** Reads the JSON that the chart's hooks.yaml writes. */
   static Revision parse(String json) {
@@ -41,6 +43,7 @@ record Revision(
         login(fields),
         Json.text(fields, "size"),
         Json.text(fields, "storageClass"),
+        Json.text(fields, "issuer", "name"),
         declaredIn(fields));
   }
 
@@ -62,9 +65,6 @@ record Revision(
         .forEach(it -> declared.add("the Secret " + it));
     if (!List.of("", ExternalAccess.NONE).contains(Json.text(fields, Annotations.EXTERNAL))) {
       declared.add("the Services for clients outside");
-    }
-    if (Json.has(fields, "issuer")) {
-      declared.add("the Certificate of the issuer " + Json.text(fields, "issuer", "name"));
     }
     return declared;
   }

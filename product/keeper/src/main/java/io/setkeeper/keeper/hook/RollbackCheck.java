@@ -1,7 +1,7 @@
 package io.setkeeper.keeper.hook;
 
+import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.kubernetes.SetObjects;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -22,10 +22,12 @@ import tools.jackson.databind.JsonNode;
  * use it for. So a setting may come back while a pod still has it. Such a pod shows that the data
  * opens with the former release, because the FCV rises only when all members run the new one. It
  * also shows that the former mode of TLS still works beside the others.
+ *
+ * <p>An upgrade can also fail without a rollout, such as when a load balancer gets no address. The
+ * hook can't see that. So the users and routes that the last upgrade has added may always go, and
+ * its issuer and mode of TLS while no member relies on them.
  */
 record RollbackCheck(SetObjects set, Revision revision) {
-  private static final String APPLIED_VALUES = "chart.setkeeper.io/applied-values";
-
   /** A sentence for each reason; empty if the rollback may go on. */
   List<String> objections() {
     List<String> objections = new ArrayList<>();
@@ -45,6 +47,7 @@ record RollbackCheck(SetObjects set, Revision revision) {
         .ifPresent(objections::add);
     present
         .filter(_ -> !isAnywhere(it -> it.tlsMode() == revision.tlsMode()))
+        .filter(it -> !undoesUnusedMode(it.tlsMode()))
         .map(
             it ->
                 "It would change the mode of TLS from %s to %s."
@@ -60,15 +63,38 @@ record RollbackCheck(SetObjects set, Revision revision) {
                     case REQUIRED -> "on";
                   }));
     }
-    Fields.optional(set.statefulSet().tree(), "metadata", "annotations", APPLIED_VALUES).stream()
-        .flatMap(applied -> Revision.declaredIn(Json.parse(applied)).stream())
-        .filter(it -> !revision.declared().contains(it))
-        .forEach(it -> objections.add("It would remove %s.".formatted(it)));
+    removed().forEach(it -> objections.add("It would remove %s.".formatted(it)));
     set.statefulSet().claimTemplates().stream()
         .limit(1)
         .flatMap(claim -> volumes(claim).stream())
         .forEach(objections::add);
     return objections;
+  }
+
+  /** What the revision lacks, and clients or members rely on. */
+  private List<String> removed() {
+    AppliedValues applied = AppliedValues.of(set.statefulSet());
+    List<String> removed = new ArrayList<>(applied.declared());
+    removed.retainAll(applied.before().declared());
+    removed.removeAll(revision.declared());
+    boolean mayGo = applied.before().issuer().equals(revision.issuer()) && !reliesOnTls();
+    if (!List.of("", revision.issuer()).contains(applied.issuer()) && !mayGo) {
+      removed.add("the Certificate of the issuer " + applied.issuer());
+    }
+    return removed;
+  }
+
+  private boolean undoesUnusedMode(TlsMode present) {
+    AppliedValues applied = AppliedValues.of(set.statefulSet());
+    return applied.has(present) && applied.before().has(revision.tlsMode()) && !reliesOnTls();
+  }
+
+  /** Whether a pod of the present template works, and connects to the others with TLS. */
+  private boolean reliesOnTls() {
+    return ofTemplate().filter(it -> it.tlsMode().compareTo(TlsMode.ALLOW) > 0).isPresent()
+        && set.pods().stream()
+            .anyMatch(
+                it -> it.isReady() && it.revision().equals(set.statefulSet().updateRevision()));
   }
 
   /** Kubernetes would refuse the StatefulSet, after Helm has changed the other objects. */

@@ -92,16 +92,49 @@ class RollbackCheckTest {
             .put("setkeeper.io/users", "ann,bob")
             .put("setkeeper.io/external", "db-{ordinal}.example.org")
             .toString();
+
+    assertThat(objections(check, applied))
+        .containsExactly(
+            "It would remove the Secret bob-connection.",
+            "It would remove the Services for clients outside.");
+  }
+
+  @Test
+  void whatTheLastUpgradeHasAddedMayGo() {
+    String applied =
+        """
+        {"setkeeper.io/users": "ann,bob", "setkeeper.io/external": "db-{ordinal}.example.org",
+         "before": {"setkeeper.io/users": "ann"}}
+        """;
+
+    assertThat(objections(check(REVISION, POD), applied))
+        .containsExactly("It would remove the Secret ann-connection.");
+  }
+
+  @Test
+  void aNewIssuerMayGoUntilAMemberWorksWithItsCertificate() {
+    String applied =
+        """
+        {"issuer": {"name": "vault"}, "tls": {"mode": "requireTLS"}, "before": {"tls": {"mode": "disabled"}}}
+        """;
+    String revision = REVISION.replace("requireTLS", "disabled");
+    var ready = Json.parse(POD);
+    ready.withArray("/status/conditions").addObject().put("type", "Ready").put("status", "True");
+
+    assertThat(objections(check(revision, POD), applied)).isEmpty();
+    assertThat(objections(check(revision, ready.toString()), applied))
+        .containsExactly(
+            "It would change the mode of TLS from requireTLS to disabled.",
+            "It would remove the Certificate of the issuer vault.");
+  }
+
+  private static List<String> objections(RollbackCheck check, String applied) {
     check
         .set()
         .statefulSet()
         .tree()
         .withObject("/metadata/annotations")
         .put("chart.setkeeper.io/applied-values", applied);
-
-    assertThat(check.objections())
-        .containsExactly(
-            "It would remove the Secret bob-connection.",
-            "It would remove the Services for clients outside.");
+    return check.objections();
   }
 }
