@@ -38,7 +38,7 @@ public record PodTls(StateFolder state, String namespace, PodTemplate template) 
    */
   public Optional<TlsSettings> settings(String pod) {
     return template
-        .member()
+        .server()
         .filter(mongod -> mongod.tlsMode().connectsWithTls())
         .flatMap(
             mongod ->

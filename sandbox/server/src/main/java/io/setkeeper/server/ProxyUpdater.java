@@ -27,7 +27,9 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The updater that opens and closes proxies as the pods that run a mongod come and go. */
+/**
+ * The updater that opens and closes proxies as the pods that run a mongod or a mongos come and go.
+ */
 final class ProxyUpdater implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProxyUpdater.class);
 
@@ -140,7 +142,7 @@ final class ProxyUpdater implements AutoCloseable {
     }
   }
 
-  /** The address of a pod that runs a mongod and has a Service. */
+  /** The address of a pod that runs a mongod or a mongos, and has a Service. */
   private Optional<MemberAddress> address(JsonNode pod) {
     String service = Json.text(pod, "spec", "subdomain");
     if (service.isEmpty()) {

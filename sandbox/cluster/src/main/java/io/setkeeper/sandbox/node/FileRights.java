@@ -4,6 +4,7 @@ import io.setkeeper.manifests.check.KeyFileAccess;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.sandbox.kinds.Kinds;
 import java.util.Optional;
@@ -47,9 +48,11 @@ record FileRights(ObjectNode pod, Environment.Objects objects) {
   }
 
   private Optional<KeyFileAccess> keyFile() {
-    return new PodObject(pod)
-        .template(name -> objects.find(Kinds.CONFIG_MAP, name))
+    PodTemplate template =
+        new PodObject(pod).template(name -> objects.find(Kinds.CONFIG_MAP, name));
+    return template
         .mongod()
+        .or(template::router)
         .filter(_ -> !isRestored())
         .map(mongod -> new KeyFileAccess(pod.path("spec"), mongod));
   }

@@ -17,14 +17,16 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The arguments of a container's mongod, adapted to a current mongod that shares the machine with
- * others. The entries of its config file become arguments, too.
+ * The arguments of a container's mongod or mongos, adapted to a current release that shares the
+ * machine with others. The entries of its config file become arguments, too.
  *
  * @param arguments the arguments, without the program
- * @param dataFolder the folder for {@code --dbpath}
+ * @param dataFolder the folder for {@code --dbpath}; empty for a mongos
  * @param warnings messages about options that were left out
  */
-record MongodArguments(List<String> arguments, Path dataFolder, List<String> warnings) {
+record MongodArguments(List<String> arguments, Optional<Path> dataFolder, List<String> warnings) {
+  private static final String ROUTER_QUIESCE = "mongosShutdownTimeoutMillisForSignaledShutdown";
+
   /** The options that the node sets itself, and those that it has no use for. */
   private static final Set<String> OURS =
       Set.of(
@@ -45,7 +47,9 @@ record MongodArguments(List<String> arguments, Path dataFolder, List<String> war
           "systemLog.destination");
 
   static MongodArguments of(ContainerRequest request, boolean standIn) {
-    Mongod mongod = read(request);
+    Container container = container(request);
+    Optional<Mongod> router = Mongod.routerOf(container, path -> file(request, path));
+    Mongod mongod = router.orElseGet(() -> read(request, container));
     List<String> kept = new ArrayList<>();
     List<String> refused = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
@@ -70,15 +74,26 @@ record MongodArguments(List<String> arguments, Path dataFolder, List<String> war
         option.arguments().forEach(word -> kept.add(relocated(word, request)));
       }
     }
-    Path data = dataFolder(request, mongod.dataFolder());
-    kept.addAll(List.of("--dbpath", data.toString(), "--bind_ip", request.address()));
+    Optional<Path> data =
+        router.isPresent()
+            ? Optional.empty()
+            : Optional.of(dataFolder(request, mongod.dataFolder()));
+    data.ifPresent(folder -> kept.addAll(List.of("--dbpath", folder.toString())));
+    kept.addAll(List.of("--bind_ip", request.address()));
     if (!standIn) {
-      nativeOnly(kept);
+      // By default all servers would share /tmp/mongodb-27017.sock, and the path of a folder in the
+      // sandbox may be too long for a socket.
+      kept.add("--nounixsocket");
+      kept.addAll(router.isPresent() ? quickShutdown(kept) : smallCache(kept));
     }
     return new MongodArguments(List.copyOf(kept), data, warnings(refused, unknown, mongod.gaps()));
   }
 
-  private static Mongod read(ContainerRequest request) {
+  boolean areOfRouter() {
+    return dataFolder.isEmpty();
+  }
+
+  private static Container container(ContainerRequest request) {
     ObjectNode container =
         Json.object().put("name", request.container()).put("image", request.image());
     request.command().forEach(Json.list(container, "command")::add);
@@ -88,8 +103,12 @@ record MongodArguments(List<String> arguments, Path dataFolder, List<String> war
         .forEach(
             (name, value) ->
                 Json.list(container, "env").addObject().put("name", name).put("value", value));
+    return new Container("containers", 0, container);
+  }
+
+  private static Mongod read(ContainerRequest request, Container container) {
     Mongod mongod =
-        Mongod.of(new Container("containers", 0, container), path -> file(request, path))
+        Mongod.of(container, path -> file(request, path))
             .orElseThrow(() -> cannotRun(request, String.join(" ", words(request))));
     if (mongod.options().isEmpty() && !mongod.gaps().isEmpty()) {
       throw cannotRun(request, String.join(" ", words(request)));
@@ -105,7 +124,7 @@ record MongodArguments(List<String> arguments, Path dataFolder, List<String> war
 
   private static CannotRunException cannotRun(ContainerRequest request, String what) {
     return new CannotRunException(
-        "container %s of image %s runs \"%s\", but the sandbox can run only mongod from this image: set the container's command to mongod and its arguments"
+        "container %s of image %s runs \"%s\", but the sandbox can run only mongod and mongos from this image: set the container's command to mongod and its arguments"
             .formatted(request.container(), request.image(), what));
   }
 
@@ -123,15 +142,21 @@ record MongodArguments(List<String> arguments, Path dataFolder, List<String> war
             });
   }
 
-  private static void nativeOnly(List<String> arguments) {
-    // By default all mongods would share /tmp/mongodb-27017.sock, and the path of a folder in the
-    // sandbox may be too long for a socket.
-    arguments.add("--nounixsocket");
-    if (arguments.stream().noneMatch(a -> a.startsWith("--wiredTigerCacheSizeGB"))) {
-      // The default is half of the machine's memory, which suits a mongod that has the machine to
-      // itself.
-      arguments.addAll(List.of("--wiredTigerCacheSizeGB", "0.25"));
-    }
+  /**
+   * The default is half of the machine's memory, which suits a mongod that has the machine to
+   * itself.
+   */
+  private static List<String> smallCache(List<String> arguments) {
+    return arguments.stream().anyMatch(it -> it.startsWith("--wiredTigerCacheSizeGB"))
+        ? List.of()
+        : List.of("--wiredTigerCacheSizeGB", "0.25");
+  }
+
+  /** A mongos runs on for 15 s after SIGTERM. Drivers on the same machine leave it at once. */
+  private static List<String> quickShutdown(List<String> arguments) {
+    return arguments.stream().anyMatch(it -> it.contains(ROUTER_QUIESCE))
+        ? List.of()
+        : List.of("--setParameter", ROUTER_QUIESCE + "=1000");
   }
 
   private static List<String> warnings(

@@ -1,6 +1,7 @@
 package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.system.Poll;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ record Probe(
     Duration timeout,
     int successes,
     int failures) {
+  private static final Duration GLANCE = Duration.ofMillis(100);
 
   /** The container's probe in this field, if it has one. */
   static Optional<Probe> of(ObjectNode container, String field) {
@@ -41,6 +43,23 @@ record Probe(
 
   private static Duration seconds(ObjectNode probe, int otherwise, String field) {
     return Duration.ofSeconds(Fields.number(probe, otherwise, field));
+  }
+
+  /**
+   * Returns as soon as a TCP probe would succeed, at the latest after the time for its failures.
+   * Kubernetes may also probe the readiness of a container more often until it is ready.
+   *
+   * @return the probe for the time after that
+   */
+  Probe afterPortOpens(ActionTarget target) throws InterruptedException {
+    if (!(action instanceof Action.TcpSocket)) {
+      return this;
+    }
+    Thread.sleep(initialDelay);
+    var _ =
+        Poll.of(GLANCE, period.multipliedBy(failures))
+            .until(() -> action.run(target, timeout).isEmpty());
+    return new Probe(action, Duration.ZERO, period, timeout, successes, failures);
   }
 
   /**

@@ -21,6 +21,8 @@ final class Probes implements AutoCloseable {
     void observed(boolean started, boolean ready);
   }
 
+  private static final String READINESS = "Readiness";
+
   private final ObjectNode container;
   private final ActionTarget target;
   private final Observer observer;
@@ -60,7 +62,7 @@ final class Probes implements AutoCloseable {
     readiness.ifPresent(
         p ->
             spawn(
-                "Readiness",
+                READINESS,
                 p,
                 () -> observer.observed(true, true),
                 () -> observer.observed(true, false)));
@@ -78,7 +80,12 @@ final class Probes implements AutoCloseable {
 
   private synchronized void spawn(String kind, Probe probe, Runnable good, Runnable bad) {
     if (!closed) {
-      threads.add(Threads.start(kind, () -> probe.run(target, why -> warn(kind, why), good, bad)));
+      threads.add(
+          Threads.start(
+              kind,
+              () ->
+                  (kind.equals(READINESS) ? probe.afterPortOpens(target) : probe)
+                      .run(target, why -> warn(kind, why), good, bad)));
     }
   }
 

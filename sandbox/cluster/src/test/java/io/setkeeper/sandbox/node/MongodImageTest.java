@@ -56,6 +56,31 @@ class MongodImageTest {
   }
 
   @Test
+  void aRouterRunsTheMongosOfTheReleaseThatALinkLeadsTo(@TempDir Path folder) throws IOException {
+    Path release = Files.createDirectory(folder.toRealPath().resolve("8.0"));
+    Path link =
+        Files.createSymbolicLink(
+            folder.resolve("mongod"), Files.createFile(release.resolve("mongod")));
+    MongodImage image = new MongodImage(List.of(link.toString()), false);
+    ContainerRequest router =
+        request("mongos", "--configdb=c/c-0", "--bind_ip_all", "--keyFile=/etc/keys/key");
+    assertThatThrownBy(() -> image.launch(router)).hasMessageContaining("no mongos beside " + link);
+
+    Files.copy(Path.of("/bin/sh"), release.resolve("mongos"));
+    assertThat(String.join(" ", image.launch(router).command()))
+        .isEqualTo(
+            release
+                + "/mongos --configdb=c/c-0 --keyFile=/p/keys/key --bind_ip 127.79.1.10 --nounixsocket"
+                + " --setParameter mongosShutdownTimeoutMillisForSignaledShutdown=1000");
+  }
+
+  @Test
+  void theStandInRefusesARouter() {
+    assertThatThrownBy(() -> STAND_IN.launch(request("mongos", "--configdb=c/c-0")))
+        .hasMessageContaining("--mongod 8.0");
+  }
+
+  @Test
   void aConfiguredCacheSizeIsKept() {
     assertThat(NATIVE.launch(request("mongod", "--wiredTigerCacheSizeGB=1")).command())
         .contains("--wiredTigerCacheSizeGB=1")
