@@ -2,12 +2,14 @@ package io.setkeeper.cli;
 
 import io.setkeeper.cli.manifest.SetFolder;
 import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.remote.Refusal;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -98,6 +100,7 @@ final class CreateVerb implements Callable<Integer> {
           "With these options, %s has a fault: %s".formatted(first.object(), first.problem()),
           first.remedy());
     }
+    requireFreeNames(set, files);
     folder.write(files);
     streams.print(new NextSteps(set, folder, rules.cluster()).text(files));
     return ExitCode.OK;
@@ -137,6 +140,15 @@ final class CreateVerb implements Callable<Integer> {
           "--backup needs three members, because a copy locks one of them", "Use --replicas 3");
     }
     return set;
+  }
+
+  private void requireFreeNames(NewSet set, SetFiles files) {
+    List<Source> all = new ArrayList<>(files.manifests());
+    all.add(new Source("secrets.yaml", files.secrets()));
+    String remedy =
+        "Take another name: setkeeper create %s-db --database %s"
+            .formatted(name, set.user().database());
+    rules.liveChecks(all, set.namespace()).ifPresent(checks -> checks.requireFreeNames(remedy));
   }
 
   private NewSet.User user() {

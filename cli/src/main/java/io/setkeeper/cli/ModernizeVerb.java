@@ -4,7 +4,9 @@ import io.setkeeper.cli.manifest.Kustomization;
 import io.setkeeper.cli.manifest.SetFolder;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.cli.manifest.SourceWriter;
+import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.manifests.check.Finding;
+import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Joined;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Note;
@@ -78,8 +80,14 @@ final class ModernizeVerb implements Callable<Integer> {
         SourceReader.read(paths).stream()
             .collect(Collectors.partitioningBy(file -> Kustomization.is(file.path())));
     List<SourceFile> manifests = read.getOrDefault(false, List.of());
+    ModernizeOptions options = rules.options();
     Result result =
-        Modernizer.modernize(manifests.stream().map(SourceFile::source).toList(), rules.options());
+        Modernizer.modernize(manifests.stream().map(SourceFile::source).toList(), options);
+    if (options.network().external().flatMap(ExternalAccess::pattern).isPresent()) {
+      rules
+          .liveChecks(result.files(), options.namespace())
+          .ifPresent(LiveChecks::requireProtectedPods);
+    }
     List<Note> written = write(manifests, read.getOrDefault(true, List.of()), result.files());
     PrintWriter err = streams.err();
     Report.lines(withRemarks(result, manifests, written), report).forEach(err::println);

@@ -3,10 +3,12 @@ package io.setkeeper.cli;
 import io.setkeeper.manifests.model.BackupWish;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.operations.rotate.NewPassword;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.manifest.Manifests;
 import java.util.List;
@@ -136,10 +138,22 @@ final class RuleOptions {
     }
   }
 
+  private boolean namesCluster() {
+    return context.isPresent() || kubeconfig.file().isPresent();
+  }
+
+  /** The checks of files against the cluster. Empty if the options name none. */
+  Optional<LiveChecks> liveChecks(List<Source> files, String defaultNamespace) {
+    return namesCluster()
+        ? Optional.of(
+            LiveChecks.of(KubeContext.read(kubeconfig.file(), context), files, defaultNamespace))
+        : Optional.empty();
+  }
+
   /** What the options ask for. If they name a cluster, it is read. */
   ModernizeOptions options() {
     Optional<ClusterFacts> cluster =
-        context.isPresent() || kubeconfig.file().isPresent()
+        namesCluster()
             ? Optional.of(ClusterFacts.ask(kubeconfig.file(), context, storageClass))
             : Optional.empty();
     String sidecar = image.orElseGet(() -> "setkeeper/keeper:" + Dist.ofProcess().version());

@@ -15,6 +15,7 @@ import io.setkeeper.manifests.model.NetworkWish;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.network.ExternalServices;
+import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
 import java.util.ArrayList;
@@ -68,8 +69,13 @@ public final class ExternalRoutes implements Rule.OfSet {
 
   /** What the files do not show of TLS and an enforced login; empty if they show both. */
   public static Optional<Protection.Lack> lacks(DeclaredSet set) {
-    boolean tls = set.member().tlsMode() != TlsMode.DISABLED;
-    boolean login = set.member().loginMode() == LoginMode.REQUIRED;
+    return lacks(set.member());
+  }
+
+  /** The same for the options of a mongod. */
+  public static Optional<Protection.Lack> lacks(Mongod mongod) {
+    boolean tls = mongod.tlsMode() != TlsMode.DISABLED;
+    boolean login = mongod.loginMode() == LoginMode.REQUIRED;
     return new Protection(login, tls, Set.of()).lack();
   }
 
