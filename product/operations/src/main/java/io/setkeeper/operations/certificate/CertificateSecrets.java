@@ -17,7 +17,7 @@ public final class CertificateSecrets {
   public static final String CA_SECRET = "setkeeper.io/ca-secret";
 
   /** The annotation of a CA's Secret that names the StatefulSet for which it was made. */
-  private static final String CA_OF = "setkeeper.io/ca-of";
+  public static final String CA_OF = "setkeeper.io/ca-of";
 
   public static final String CERTIFICATE = "tls.crt";
   public static final String KEY = "tls.key";

@@ -25,6 +25,8 @@ final class Contents {
   private final List<? extends JsonNode> given;
   private final Map<Entry, Map<String, String>> made = new LinkedHashMap<>();
 
+  private final Map<Entry, Map<String, String>> annotations = new HashMap<>();
+
   Contents(List<? extends JsonNode> given) {
     this.given = List.copyOf(given);
   }
@@ -56,6 +58,11 @@ final class Contents {
         values.putIfAbsent(entry.key(), value);
       }
     }
+  }
+
+  /** Annotates the entry's object, if that is made. */
+  void annotate(Entry entry, String name, String value) {
+    annotations.computeIfAbsent(entry.whole(), _ -> new TreeMap<>()).put(name, value);
   }
 
   Optional<String> value(Entry entry) {
@@ -116,6 +123,9 @@ final class Contents {
 
   private ObjectNode object(Entry whole) {
     ObjectNode object = Meta.create("v1", whole.kind().kind(), "", whole.object());
+    annotations
+        .getOrDefault(whole, Map.of())
+        .forEach((name, value) -> Json.with(object, "metadata", "annotations").put(name, value));
     ObjectNode data = object.putObject("data");
     values(whole)
         .forEach(

@@ -4,6 +4,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.operations.certificate.CertificateAuthority;
+import io.setkeeper.operations.certificate.CertificateSecrets;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Base64;
@@ -63,14 +64,15 @@ record NewFiles(PodEntries pod, Contents contents, List<AccessFile> files) {
   /**
    * Makes the certificates, if they are lost.
    *
+   * @param owner the name of the set, after which the Secret of the CA is named
    * @param user the subject of the sidecar's certificate, if it logs in with that
    * @return the entry with the new authority
    */
-  Optional<Entry> fillTls(Instant now, List<String> hosts, Optional<String> user) {
+  Optional<Entry> fillTls(String owner, Instant now, List<String> hosts, Optional<String> user) {
     if (!areLost(AccessFile::isForTls)) {
       return Optional.empty();
     }
-    // Its key is not stored, so it signs nothing later.
+
     CertificateAuthority issuer = CertificateAuthority.create(now);
     CertificateText member = issuer.issue("CN=member,O=restored replica set", hosts, now);
     CertificateText client = user.map(subject -> issuer.issue(subject, hosts, now)).orElse(member);
@@ -90,7 +92,33 @@ record NewFiles(PodEntries pod, Contents contents, List<AccessFile> files) {
         contents.offer(ca.with("tls.key"), member.keyText());
       }
     }
+    renewable().filter(_ -> user.isEmpty()).ifPresent(members -> keep(issuer, owner, members));
     return of(AccessFile.Use.AUTHORITY).findFirst();
+  }
+
+  /** The entry with the members' certificate, unless a renewal would leave another copy behind. */
+  private Optional<Entry> renewable() {
+    return of(AccessFile.Use.MEMBER)
+        .findFirst()
+        .filter(own -> own.kind() == Kind.SECRET)
+        .filter(
+            own ->
+                Stream.concat(of(AccessFile.Use.MEMBER), of(AccessFile.Use.CLIENT))
+                    .allMatch(own::equals))
+        .filter(own -> of(AccessFile.Use.CLIENT_KEY).allMatch(own::equals));
+  }
+
+  /** Stores the CA where {@code rotate certificates} finds it. No pod may get its key. */
+  private void keep(CertificateAuthority issuer, String owner, Entry members) {
+    Entry ca = new Entry(Kind.SECRET, owner + "-ca", "");
+    Entry free =
+        contents.has(ca) || pod.refersTo(Kind.SECRET.kind(), ca.object())
+            ? new Entry(Kind.SECRET, owner + "-restored-ca", "")
+            : ca;
+    CertificateSecrets.apart(issuer.text())
+        .forEach((key, text) -> contents.offer(free.with(key), text));
+    contents.annotate(free, CertificateSecrets.CA_OF, owner);
+    contents.annotate(members, CertificateSecrets.CA_SECRET, free.object());
   }
 
   private Stream<Entry> of(AccessFile.Use use) {

@@ -93,7 +93,7 @@ public final class Rebuild {
     made.fillKey();
     Optional<String> subject =
         NewLogin.first(variables, NewLogin.USER).filter(_ -> NewLogin.isByCertificate(variables));
-    Optional<Entry> authority = made.fillTls(wish.now(), wish.hosts().apply(set()), subject);
+    Optional<Entry> authority = made.fillTls(name, wish.now(), wish.hosts().apply(set()), subject);
     List<Entry> needed = new ArrayList<>(made.entries());
     config.ifPresent(needed::add);
     if (wish.isLocal()) {

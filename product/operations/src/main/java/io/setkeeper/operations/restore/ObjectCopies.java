@@ -5,6 +5,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.rule.ExternalPolicy;
 import io.setkeeper.manifests.users.UserObjects;
+import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
@@ -83,12 +84,23 @@ record ObjectCopies(JsonNode original, String namespace, Optional<String> accoun
     copy.put("apiVersion", type.apiVersion()).put("kind", type.kind());
     switch (type) {
       case SERVICE -> makeHeadless(copy);
-      case SECRET -> ConnectionCopy.redirect(copy, namespace);
+      case SECRET -> {
+        ConnectionCopy.redirect(copy, namespace);
+        keepCaMarks(object, copy);
+      }
       case NAMESPACE -> keepPodSecurity(copy);
       case ROLE_BINDING -> bindOnlyThePods(copy);
       default -> {}
     }
     return copy;
+  }
+
+  /** With these, {@code rotate certificates} renews the certificate of the restored set. */
+  private static void keepCaMarks(JsonNode secret, ObjectNode copy) {
+    for (String name : List.of(CertificateSecrets.CA_SECRET, CertificateSecrets.CA_OF)) {
+      Fields.optional(secret, "metadata", "annotations", name)
+          .ifPresent(value -> Json.with(copy, "metadata", "annotations").put(name, value));
+    }
   }
 
   private static void dropMarks(JsonNode object, String field) {

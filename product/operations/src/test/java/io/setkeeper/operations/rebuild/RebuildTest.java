@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.history.StoredSet;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.CertificateText;
 import io.setkeeper.mongodb.MemberCertificate;
+import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
@@ -164,6 +166,7 @@ class RebuildTest {
             "rolebinding/mongo-setkeeper",
             "configmap/mongod",
             "secret/login",
+            "secret/mongo-ca",
             "secret/tls",
             "secret/mongo-restore-repository");
   }
@@ -240,6 +243,33 @@ class RebuildTest {
     assertThat(files).containsOnlyKeys("ca.crt", "tls.pem");
     assertThat(faults(files, "tls.pem", "ca.crt")).isEmpty();
     assertThat(rebuilt.files()).isEqualTo(Map.of("MONGO_TLS_CA", files.get("ca.crt")));
+  }
+
+  @Test
+  void theNewCaIsKeptWhereARenewalFindsIt() {
+    Rebuilt rebuilt = rebuild(false);
+
+    JsonNode ca =
+        secret(rebuilt, Meta.annotation(secret(rebuilt, "tls"), CertificateSecrets.CA_SECRET));
+    String members = values(rebuilt, Kind.SECRET, "tls").getOrDefault("tls.pem", "");
+    assertThat(CertificateSecrets.authorityIn(ca).hasIssued(new CertificateText("", members)))
+        .isTrue();
+    assertThat(Meta.annotation(ca, CertificateSecrets.CA_OF)).isEqualTo("mongo");
+  }
+
+  @Test
+  void anotherSecretWithTheNameOfTheCaStays() {
+    existing = "{apiVersion: v1, kind: Secret, metadata: {name: mongo-ca}, stringData: {a: b}}";
+
+    assertThat(values(rebuild(false), Kind.SECRET, "mongo-restored-ca")).containsKey("tls.key");
+  }
+
+  private static JsonNode secret(Rebuilt rebuilt, String name) {
+    return rebuilt.original().around().stream()
+        .filter(it -> it.ref().name().equals(name))
+        .findFirst()
+        .orElseThrow()
+        .object();
   }
 
   @Test

@@ -7,9 +7,11 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -92,5 +94,20 @@ class ObjectCopiesTest {
     assertThat(closed.of(List.of(ObjectCopies.manifest(Kind.NETWORK_POLICY, policy)))).isEmpty();
     assertThat(RestoreManifests.needs(open, Ref.to(Kind.SERVICE, "shop", "mongo-0-external")))
         .isFalse();
+  }
+
+  @Test
+  void aCertificateStillNamesTheSecretOfItsCa() {
+    ObjectNode secret = Meta.create("v1", "Secret", "shop", "tls");
+    Json.with(secret, "metadata", "annotations")
+        .put(CertificateSecrets.CA_SECRET, "ca")
+        .put("meta.helm.sh/release-name", "shop");
+
+    List<Manifest> copies =
+        new ObjectCopies(Json.object(), "new", Optional.empty())
+            .of(List.of(ObjectCopies.manifest(Kind.SECRET, secret)));
+
+    assertThat(Fields.strings(copies.getFirst().object(), "metadata", "annotations"))
+        .isEqualTo(Map.of(CertificateSecrets.CA_SECRET, "ca"));
   }
 }
