@@ -44,10 +44,18 @@ public final class Faults {
     thaw(pod);
   }
 
-  /** Deletes a pod without a grace period. */
+  /**
+   * Kills the processes of a pod, and deletes it. They are stopped first: a deletion begins with
+   * SIGTERM, on which a primary hands over.
+   */
   public void kill(String pod) {
-    kube.get().deleteNow(ref(pod));
-    frozen.remove(pod);
+    freeze(pod);
+    try {
+      kube.get().deleteNow(ref(pod));
+    } finally {
+      Objects.requireNonNullElse(frozen.remove(pod), List.<ProcessHandle>of())
+          .forEach(ProcessHandle::destroyForcibly);
+    }
   }
 
   /** Deletes a pod with its grace period. */
