@@ -4,6 +4,7 @@ import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.remote.connect.Connect;
 import io.setkeeper.remote.connect.ConnectReporter;
 import io.setkeeper.remote.connect.Ports;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,7 +23,8 @@ import picocli.CommandLine.Option;
     name = "connect",
     description = {
       "Opens a proxy on this machine for each member of a replica set in a cluster, and prints the"
-          + " connection string for clients on this machine.",
+          + " connection string for clients on this machine. A sharded cluster gets a proxy for"
+          + " each router.",
       "Each proxy is a port on 127.0.0.1. All traffic goes through the API server's port-forward."
           + " Clients follow the set through failovers and scaling.",
       "Runs until Ctrl-C. With -- COMMAND, it runs that command with the connection string in"
@@ -37,7 +40,7 @@ import picocli.CommandLine.Option;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "130:stopped by Ctrl-C; with a command, the exit code is the command's",
-      "1:no mongod reported a replica set in time",
+      "1:no mongod reported a replica set in time, or no router answered",
       "2:failed; the message says why"
     })
 final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
@@ -88,10 +91,37 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
           "--login needs a command",
           "Add -- COMMAND; setkeeper uri --login prints the user and the password");
     }
-    return set.withCluster(ClusterRights.TO_CONNECT, this::connect);
+    try (PlaceOption.Opened opened = set.place().openCluster()) {
+      return opened.run(
+          ClusterRights.TO_CONNECT, at -> set.either(at, this::toSet, this::toRouters));
+    }
   }
 
-  private Integer connect(SetOption.Opened opened) throws InterruptedException {
+  private int toSet(SetOption.Opened opened) throws InterruptedException {
+    ClientEndpoint.bypassWarning(opened, "connect").ifPresent(streams.err()::println);
+    return connect(
+        opened, (access, ports) -> Connect.open(opened.kube(), opened.set(), access, ports));
+  }
+
+  private int toRouters(SetOption.OpenedCluster opened) throws InterruptedException {
+    ShardedCluster cluster = opened.cluster();
+    ClientEndpoint endpoint = ClientEndpoint.of(cluster);
+    if (cluster.routers().size() > 1) {
+      streams
+          .err()
+          .printf(
+              "%s has several StatefulSets of routers. The proxies lead to those of %s.%n",
+              cluster, endpoint.servers().name());
+    }
+    return connect(
+        opened.open(endpoint.users()),
+        (access, ports) ->
+            Connect.toRouters(opened.kube(), cluster.name(), endpoint.servers(), access, ports));
+  }
+
+  /** Serves clients, with the TLS and the users of the opened set. */
+  private int connect(SetOption.Opened opened, BiFunction<MongodAccess, Ports, Connect> opener)
+      throws InterruptedException {
     Ports ports = new Ports(port);
     MongodAccess access =
         Access.at(opened.place(), opened.set().withoutLogin(), Environment.ofProcess());
@@ -104,7 +134,7 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
               + " to read the members' Secret");
     }
     ConnectReporter reporter = reporter();
-    try (Connect connect = Connect.open(opened.kube(), opened.set(), access, ports)) {
+    try (Connect connect = opener.apply(access, ports)) {
       String uri = connect.untilReady(timeout, reporter);
       reporter.ready();
       OpenProxies proxies = new OpenProxies(connect, reporter);

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -9,6 +10,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.external.ExternalWarnings;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,7 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "scale",
     description = {
-      "Sets the number of a StatefulSet's pods. The replica set's members follow.",
+      "Sets the number of a StatefulSet's pods. The replica set's members follow. It also scales"
+          + " the routers of a sharded cluster.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -43,13 +46,23 @@ final class ScaleVerb implements Callable<Integer> {
   private int scale(PlaceOption.Opened opened) {
     Ref ref = ObjectArgument.parse(target, Kind.STATEFUL_SET, opened.namespace());
     ObjectNode statefulSet = (ObjectNode) ObjectArgument.require(opened.kube(), ref).deepCopy();
-    if (MongoSet.of(statefulSet).isEmpty()) {
+    boolean areRouters =
+        MongoSet.template(opened.kube(), statefulSet)
+            .role()
+            .equals(Optional.of(ClusterRole.ROUTER));
+    if (!areRouters && MongoSet.of(statefulSet).isEmpty()) {
       throw new Refusal(
           "%s in namespace '%s' has no mongod --replSet".formatted(ref, ref.namespace()),
           "Its pods are not members of a replica set: scale it with kubectl");
     }
     opened.kube().scale(ref, replicas);
     streams.println(ref + " scaled");
+    if (areRouters) {
+      streams
+          .err()
+          .println("Drivers discover no routers: give the clients the new string of setkeeper uri");
+      return ExitCode.OK;
+    }
     List<String> names = outsideNames(statefulSet);
     Json.with(statefulSet, "spec").put("replicas", replicas);
     outsideNames(statefulSet).stream()

@@ -5,7 +5,10 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.proxy.ConnectionString;
 import io.setkeeper.proxy.MemberAddress;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.remote.connect.RouterUri;
 import io.setkeeper.server.ClientUri;
 import io.setkeeper.server.SandboxPlace;
 import java.util.List;
@@ -20,8 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "uri",
     description = {
-      "Prints the connection string of a replica set. In the sandbox, it is for any client on this"
-          + " machine.",
+      "Prints the connection string of a replica set, or of the routers of a sharded cluster. In the"
+          + " sandbox, it is for any client on this machine.",
       "In a cluster, its names resolve only inside the cluster. For this machine: setkeeper"
           + " connect.",
       ClusterRights.WHICH_CLUSTER_TO_READ
@@ -68,14 +71,38 @@ final class UriVerb implements Callable<Integer> {
         throw new Refusal(
             "--internal can't be combined with --external or --horizon", "Give one of them");
       }
-      return option.reading(ClusterRights.TO_READ, this::printExternal);
+      return option.readingEither(
+          ClusterRights.TO_READ, this::printExternal, UriVerb::refuseExternal);
     }
     streams.println(
-        option.reading(ClusterRights.TO_NAME_MEMBERS, opened -> uri(opened, members(opened))));
+        option.readingEither(
+            ClusterRights.TO_NAME_MEMBERS, opened -> uri(opened, members(opened)), this::routers));
     return ExitCode.OK;
   }
 
+  private static int refuseExternal(SetOption.OpenedCluster opened) {
+    throw new Refusal(
+        "--external and --horizon are for replica sets, and %s is a sharded cluster"
+            .formatted(opened.cluster().name()),
+        "Routers need no horizons: give each its own Service, and list those addresses. For this machine: setkeeper connect");
+  }
+
+  private String routers(SetOption.OpenedCluster opened) {
+    ShardedCluster cluster = opened.cluster();
+    ClientEndpoint endpoint = ClientEndpoint.of(cluster);
+    if (!internal && !opened.place().isLocal()) {
+      hint(opened.kube(), endpoint);
+    }
+    Optional<String> routers =
+        !internal && opened.place() instanceof SandboxPlace sandbox
+            ? sandbox.connection(cluster)
+            : RouterUri.inside(cluster);
+    return uri(
+        opened.open(endpoint.users()), routers.orElseThrow(() -> RouterUri.noRouter(cluster)));
+  }
+
   private int printExternal(SetOption.Opened opened) {
+    ClientEndpoint.bypassWarning(opened, "uri").ifPresent(streams.err()::println);
     ExternalUri outside = ExternalUri.read(opened, horizon);
     streams.println(uri(opened, outside.text()));
     return outside.check(streams.err()) ? ExitCode.OK : ExitCode.NOT_HEALTHY;
@@ -87,33 +114,29 @@ final class UriVerb implements Callable<Integer> {
   }
 
   private String members(SetOption.Opened opened) {
+    ClientEndpoint.bypassWarning(opened, "uri").ifPresent(streams.err()::println);
     MongoSet set = opened.set();
     List<String> pods = set.pods(opened.kube()).stream().map(Json::name).toList();
     if (opened.place() instanceof SandboxPlace sandbox) {
       return internal ? inside(set, pods) : outside(sandbox, set, pods);
     }
     if (!internal) {
-      hint(set);
-      ClientLogin.firstSecret(opened.kube(), set)
-          .map(UserAnnotations::connectionOf)
-          .ifPresent(
-              secret ->
-                  streams
-                      .err()
-                      .println(
-                          "For a pod, the Secret %s has the complete string.".formatted(secret)));
+      hint(opened.kube(), ClientEndpoint.of(set));
     }
     return inside(set, pods);
   }
 
   /** Goes to standard error, because scripts read the connection string from standard output. */
-  private void hint(MongoSet set) {
+  private void hint(Kube kube, ClientEndpoint endpoint) {
     streams
         .err()
         .printf(
-            "These names resolve inside the cluster. For this machine: setkeeper connect -n %s"
-                + " statefulset/%s%n",
-            set.namespace(), set.name());
+            "These names resolve inside the cluster. For this machine: setkeeper connect -n %s %s%n",
+            endpoint.servers().namespace(), endpoint.argument());
+    ClientLogin.firstSecret(kube, endpoint.users())
+        .map(UserAnnotations::connectionOf)
+        .map("For a pod, the Secret %s has the complete string."::formatted)
+        .ifPresent(streams.err()::println);
   }
 
   private static String outside(SandboxPlace sandbox, MongoSet set, List<String> pods) {

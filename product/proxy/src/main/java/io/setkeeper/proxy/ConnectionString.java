@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * MongoDB connection strings for a replica set. Members are listed in their natural order, so the
- * same set always gives the same string.
+ * MongoDB connection strings for a replica set or for routers. Members are listed in their natural
+ * order, so the same set always gives the same string.
  */
 public final class ConnectionString {
   private ConnectionString() {}
@@ -24,8 +24,7 @@ public final class ConnectionString {
    * @throws IllegalArgumentException if there are none
    */
   public static String outside(String set, Map<MemberAddress, Integer> proxies) {
-    return render(
-        set, new TreeMap<>(proxies).values().stream().map(port -> Ports.ADDRESS + ":" + port));
+    return ofRouterProxies(proxies) + option(set);
   }
 
   /**
@@ -35,15 +34,28 @@ public final class ConnectionString {
    * @throws IllegalArgumentException if there are none
    */
   public static String inside(String set, Collection<MemberAddress> members) {
-    return render(set, members.stream().sorted().map(MemberAddress::toString));
+    return ofRouters(members) + option(set);
   }
 
-  private static String render(String set, Stream<String> hosts) {
+  /** The connection string for the proxies of routers, at least one. It names no replica set. */
+  public static String ofRouterProxies(Map<MemberAddress, Integer> proxies) {
+    return render(new TreeMap<>(proxies).values().stream().map(port -> Ports.ADDRESS + ":" + port));
+  }
+
+  /** The connection string with the routers' own host names, at least one. */
+  public static String ofRouters(Collection<MemberAddress> routers) {
+    return render(routers.stream().sorted().map(MemberAddress::toString));
+  }
+
+  private static String option(String set) {
+    return "?replicaSet=" + URLEncoder.encode(set, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  private static String render(Stream<String> hosts) {
     String seeds = hosts.collect(joining(","));
     if (seeds.isEmpty()) {
       throw new IllegalArgumentException("A connection string needs at least one member");
     }
-    String name = URLEncoder.encode(set, StandardCharsets.UTF_8).replace("+", "%20");
-    return "mongodb://" + seeds + "/?replicaSet=" + name;
+    return "mongodb://" + seeds + "/";
   }
 }

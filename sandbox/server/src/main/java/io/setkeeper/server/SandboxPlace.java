@@ -12,6 +12,8 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.SetLogin;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.remote.connect.RouterUri;
 import io.setkeeper.server.manifest.Manifests;
 import java.util.HashMap;
 import java.util.List;
@@ -89,7 +91,21 @@ public record SandboxPlace(StateFolder folder, Environment environment, Optional
     return Optional.of(proxies(set, pods))
         .filter(proxies -> !proxies.isEmpty())
         .map(proxies -> ConnectionString.outside(set.setName(), proxies))
-        .map(uri -> database.map(name -> ClientUri.withDatabase(uri, name)).orElse(uri));
+        .map(this::withDatabase);
+  }
+
+  /** The connection string of a sharded cluster; empty if no router has a proxy. */
+  public Optional<String> connection(ShardedCluster cluster) {
+    Map<MemberAddress, Integer> proxies = ProxyFile.read(folder.proxies());
+    proxies.keySet().retainAll(RouterUri.addresses(cluster));
+    return Optional.of(proxies)
+        .filter(it -> !it.isEmpty())
+        .map(ConnectionString::ofRouterProxies)
+        .map(this::withDatabase);
+  }
+
+  private String withDatabase(String uri) {
+    return database.map(name -> ClientUri.withDatabase(uri, name)).orElse(uri);
   }
 
   /** The ports of these pods' proxies. */

@@ -24,8 +24,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The open proxies of one replica set. They follow its members as these come and go. Used by one
- * thread.
+ * The open proxies of one replica set, or of the routers of a sharded cluster. They follow its
+ * members as these come and go. Used by one thread.
  */
 public final class Connect implements AutoCloseable {
   /**
@@ -35,6 +35,10 @@ public final class Connect implements AutoCloseable {
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
   private final MongoSet set;
+
+  /** The sharded cluster whose routers the pods are; empty for a replica set. */
+  private final Optional<String> cluster;
+
   private final Optional<TlsSockets> tls;
   private final Forwards forwards;
   private final PodInformer watch;
@@ -45,13 +49,15 @@ public final class Connect implements AutoCloseable {
   private final Semaphore wakeup = new Semaphore(0);
   private ProxiesSnapshot view = ProxiesSnapshot.BLANK;
 
-  private Connect(Kube kube, MongoSet set, MongodAccess access, Ports ports) {
+  private Connect(
+      Kube kube, Optional<String> cluster, MongoSet set, MongodAccess access, Ports ports) {
     this.set = set;
+    this.cluster = cluster;
     this.tls = access.tls().map(TlsSockets::new);
     this.watch = watch(kube, set, wakeup::release);
     this.forwards = new Forwards(kube, set.namespace());
     this.listening = new HelloListeners(set, forwards, access, wakeup::release);
-    this.missingPods = new MissingPods(forwards::failure);
+    this.missingPods = new MissingPods(forwards::failure, cluster.isPresent());
     this.proxies = ports.proxies();
     this.ports = ports;
   }
@@ -66,7 +72,13 @@ public final class Connect implements AutoCloseable {
    * @throws IllegalArgumentException if a file that {@code access} names is not valid
    */
   public static Connect open(Kube kube, MongoSet set, MongodAccess access, Ports ports) {
-    return new Connect(kube, set, access, ports);
+    return new Connect(kube, Optional.empty(), set, access, ports);
+  }
+
+  /** Does the same for a StatefulSet with the routers of a sharded cluster. */
+  public static Connect toRouters(
+      Kube kube, String cluster, MongoSet routers, MongodAccess access, Ports ports) {
+    return new Connect(kube, Optional.of(cluster), routers, access, ports);
   }
 
   private static PodInformer watch(Kube kube, MongoSet set, Runnable onChange) {
@@ -127,7 +139,10 @@ public final class Connect implements AutoCloseable {
     }
     Map<String, News> heard = listening.heard();
     Optional<Membership> membership =
-        Membership.of(set, pods, heard, before.membership()).or(before::membership);
+        cluster
+            .map(name -> Membership.ofRouters(name, set, pods, heard, before.membership()))
+            .orElseGet(() -> Membership.of(set, pods, heard, before.membership()))
+            .or(before::membership);
     membership.ifPresent(this::open);
     return new ProxiesSnapshot(
         membership,
@@ -160,7 +175,7 @@ public final class Connect implements AutoCloseable {
 
   private boolean haveAllAnswered() {
     Map<String, News> heard = listening.heard();
-    return view.membership().flatMap(Membership::primary).isPresent()
+    return (cluster.isPresent() || view.membership().flatMap(Membership::primary).isPresent())
         && watch.pods().orElseGet(List::of).stream()
             .filter(Pod::running)
             .allMatch(pod -> heard.containsKey(pod.name()));
@@ -189,8 +204,11 @@ public final class Connect implements AutoCloseable {
             ? "there is no pod"
             : String.join("; ", view.away().entrySet().stream().map(Object::toString).toList());
     return Refusal.notHealthy(
-        "No mongod of statefulset/%s reported a replica set within %d s: %s"
-            .formatted(set.name(), timeout.toSeconds(), why),
+        cluster.isPresent()
+            ? "No router of statefulset/%s answered within %d s: %s"
+                .formatted(set.name(), timeout.toSeconds(), why)
+            : "No mongod of statefulset/%s reported a replica set within %d s: %s"
+                .formatted(set.name(), timeout.toSeconds(), why),
         "Check setkeeper explain, or wait longer: --timeout");
   }
 

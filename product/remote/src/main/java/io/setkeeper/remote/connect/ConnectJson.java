@@ -14,7 +14,10 @@ final class ConnectJson {
   static ObjectNode of(ProxiesSnapshot view) {
     Membership membership = view.membership().orElseThrow();
     ObjectNode json = JsonMapper.shared().createObjectNode();
-    json.put("set", membership.set());
+    json.put("set", membership.areRouters() ? null : membership.set());
+    if (membership.areRouters()) {
+      json.put("cluster", membership.set());
+    }
     json.put("uri", view.uri().orElse(""));
     json.put("primary", membership.primary().map(membership::name).orElse(null));
     var members = json.putArray("members");

@@ -84,7 +84,10 @@ final class ConnectText {
 
   private static Optional<String> primary(ProxiesSnapshot before, ProxiesSnapshot now) {
     Optional<String> was = before.membership().map(ConnectText::primary);
-    return now.membership().map(ConnectText::primary).filter(is -> !was.equals(Optional.of(is)));
+    return now.membership()
+        .filter(it -> !it.areRouters())
+        .map(ConnectText::primary)
+        .filter(is -> !was.equals(Optional.of(is)));
   }
 
   private static String primary(Membership membership) {

@@ -16,18 +16,21 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * The members that a replica set reports to its clients, and their pods. Pure.
+ * The members that a replica set reports to its clients, or the routers of a sharded cluster, and
+ * their pods. Pure.
  *
- * @param set the replica set's name
+ * @param set the name of the replica set, or of the sharded cluster
  * @param pods each member's pod; empty for a member that is not a pod of the StatefulSet
  * @param primary empty if the set has none
  */
 record Membership(
     String set,
     NavigableMap<MemberAddress, Optional<String>> pods,
-    Optional<MemberAddress> primary) {
+    Optional<MemberAddress> primary,
+    boolean areRouters) {
 
   /**
    * The order in which answers are trusted: the primary's first, then the one with the newest
@@ -35,6 +38,35 @@ record Membership(
    */
   private static final Comparator<News.Hello> TRUST =
       comparing(News.Hello::writable).thenComparingInt(News.Hello::configVersion);
+
+  /** The members of a replica set. */
+  Membership(
+      String set,
+      NavigableMap<MemberAddress, Optional<String>> pods,
+      Optional<MemberAddress> primary) {
+    this(set, pods, primary, false);
+  }
+
+  /**
+   * The routers of a cluster; empty while none answers. A router whose pod is gone stays, because
+   * the clients have its port in their connection strings.
+   */
+  static Optional<Membership> ofRouters(
+      String cluster,
+      MongoSet set,
+      Collection<Pod> pods,
+      Map<String, News> heard,
+      Optional<Membership> before) {
+    if (heard.values().stream().noneMatch(News.Hello.class::isInstance)) {
+      return Optional.empty();
+    }
+    NavigableMap<MemberAddress, Optional<String>> routers = new TreeMap<>();
+    before.map(Membership::pods).ifPresent(routers::putAll);
+    Stream.concat(
+            RouterUri.pods(set), pods.stream().filter(pod -> !pod.terminating()).map(Pod::name))
+        .forEach(pod -> routers.put(address(HostPort.parse(set.host(pod))), Optional.of(pod)));
+    return Optional.of(new Membership(cluster, routers, Optional.empty(), true));
+  }
 
   /**
    * The membership that the mongods report; empty if none of them reports a replica set.

@@ -14,7 +14,7 @@ import java.util.function.BinaryOperator;
  *
  * @param failure the reason why a pod can't be reached, given the pod's name and the client's error
  */
-record MissingPods(BinaryOperator<String> failure) {
+record MissingPods(BinaryOperator<String> failure, boolean areRouters) {
 
   /**
    * The unreachable pods, with the reasons.
@@ -44,7 +44,7 @@ record MissingPods(BinaryOperator<String> failure) {
 
   private Optional<String> why(Pod pod, Map<String, News> heard, Map<String, String> before) {
     if (!pod.running()) {
-      return Optional.of("its mongod is not running");
+      return Optional.of(areRouters ? "its mongos is not running" : "its mongod is not running");
     }
     News news = heard.get(pod.name());
     if (news == null) {
@@ -52,7 +52,7 @@ record MissingPods(BinaryOperator<String> failure) {
     }
     return switch (news) {
       case News.Hello hello ->
-          hello.set().isPresent()
+          areRouters || hello.set().isPresent()
               ? Optional.empty()
               : Optional.of("it is not in a replica set yet");
       case News.Silence(String why) -> Optional.of(failure.apply(pod.name(), why));

@@ -28,6 +28,10 @@ record ProxiesSnapshot(
   Optional<String> uri() {
     return membership
         .filter(_ -> !proxies.isEmpty())
-        .map(known -> ConnectionString.outside(known.set(), proxies));
+        .map(
+            known ->
+                known.areRouters()
+                    ? ConnectionString.ofRouterProxies(proxies)
+                    : ConnectionString.outside(known.set(), proxies));
   }
 }

@@ -64,6 +64,37 @@ class MembershipTest {
   }
 
   @Test
+  void routersKeepTheirPlaceWhileTheirPodsAreAway() {
+    Map<String, News> heard =
+        Map.of(
+            "mongo-0",
+            new News.Hello(
+                Optional.empty(), 0, Optional.empty(), List.of(), Optional.empty(), true));
+    Optional<Membership> grown =
+        Membership.ofRouters("shop", SET, List.of(pod(3, "10.0.0.7")), heard, Optional.empty());
+
+    assertThat(
+            Membership.ofRouters("shop", SET, List.of(), heard, grown)
+                .orElseThrow()
+                .pods()
+                .values())
+        .map(Optional::orElseThrow)
+        .containsExactly("mongo-0", "mongo-1", "mongo-2", "mongo-3");
+  }
+
+  @Test
+  void routersAreNotOfferedBeforeOneAnswers() {
+    assertThat(
+            Membership.ofRouters(
+                "shop",
+                SET,
+                List.of(pod(0, "10.0.0.7")),
+                Map.of("mongo-0", new News.Silence("refused")),
+                Optional.empty()))
+        .isEmpty();
+  }
+
+  @Test
   void aMemberBelongsToThePodOfItsNameEvenIfThatDoesNotExist() {
     Membership membership =
         of(

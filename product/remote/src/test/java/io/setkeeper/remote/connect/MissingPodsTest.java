@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class MissingPodsTest {
-  private static final MissingPods ABSENCES = new MissingPods((pod, why) -> "forwarded: " + why);
+  private static final MissingPods ABSENCES =
+      new MissingPods((pod, why) -> "forwarded: " + why, false);
   private static final News IN_SET = hello(Optional.of("rs0"));
   private static final News ALONE = hello(Optional.empty());
 

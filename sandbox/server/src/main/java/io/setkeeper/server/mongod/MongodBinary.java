@@ -69,7 +69,8 @@ final class MongodBinary {
     }
   }
 
-  private static String ask(Path binary) {
+  /** The output of {@code --version}. */
+  static String ask(Path binary) {
     try {
       Subprocess.Result result =
           new Subprocess(List.of(binary.toString(), "--version")).timeout(TIMEOUT).run();

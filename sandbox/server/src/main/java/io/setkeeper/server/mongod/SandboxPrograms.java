@@ -1,10 +1,13 @@
 package io.setkeeper.server.mongod;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.upgrade.UpgradeReason;
 import io.setkeeper.operations.upgrade.UpgradeTarget;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.server.Releases;
 import io.setkeeper.server.SandboxPlace;
 import java.util.Optional;
@@ -24,7 +27,18 @@ public record SandboxPrograms(SandboxPlace sandbox, Optional<String> chosen, Con
     releases.add(
         real(
             resolve(MongodMemory.word(sandbox.folder(), Optional.empty(), sandbox.environment()))));
-    releases.add(program(release, target));
+    MongodProgram.Native next = program(release, target);
+    if (hasRouters()) {
+      Mongos.require(next, sandbox.environment());
+    }
+    releases.add(next);
+  }
+
+  private boolean hasRouters() {
+    try (Kube kube = Kube.open(sandbox.folder().kubeconfig())) {
+      return kube.list(Kind.STATEFUL_SET, "").stream()
+          .anyMatch(it -> MongoSet.template(kube, it).router().isPresent());
+    }
   }
 
   private MongodProgram.Native program(MongoVersion release, UpgradeTarget target) {

@@ -1,0 +1,16 @@
+package io.setkeeper.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.mongodb.Credentials;
+import org.junit.jupiter.api.Test;
+
+class ClientUriTest {
+  @Test
+  void aStringWithoutOptionsGetsItsFirstDatabaseAndALogin() {
+    String shop = ClientUri.withDatabase("mongodb://a:1,b:2/", "shop");
+    assertThat(
+            ClientUri.withLogin(ClientUri.withDatabase(shop, "other"), Credentials.of("me", "a?b")))
+        .isEqualTo("mongodb://me:a%3Fb@a:1,b:2/shop?authSource=admin");
+  }
+}
