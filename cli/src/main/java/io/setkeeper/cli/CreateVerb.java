@@ -3,6 +3,7 @@ package io.setkeeper.cli;
 import io.setkeeper.cli.manifest.SetFolder;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.manifests.rule.ExternalRoutes;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.SetFiles;
@@ -23,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "create",
     description = {
-      "Writes the manifests of a new replica set for production: with a login, TLS, and a user"
-          + " for your application.",
+      "Writes the manifests of a new replica set or sharded cluster for production: with a login,"
+          + " TLS, and a user for your application.",
       "It changes no cluster. The Secrets go into a file of their own, which Git ignores."
     },
     mixinStandardHelpOptions = true,
@@ -41,7 +42,8 @@ final class CreateVerb implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NAME",
-      description = "The name of the StatefulSet, of its Service and of the replica set.")
+      description =
+          "The name of the StatefulSet, of its Service and of the replica set; or of the sharded cluster.")
   private String name = "";
 
   @Option(
@@ -65,8 +67,10 @@ final class CreateVerb implements Callable<Integer> {
   @Option(
       names = "--roles",
       paramLabel = "ROLES",
-      description = "Its roles, such as dbOwner,read@reports. The default is readWrite.")
-  private String roles = "readWrite";
+      description =
+          "Its roles, such as dbOwner,read@reports. The default is readWrite, and with --shards"
+              + " also enableSharding.")
+  private Optional<String> roles = Optional.empty();
 
   @Option(
       names = "--image-pull-secret",
@@ -81,6 +85,7 @@ final class CreateVerb implements Callable<Integer> {
   private String domain = NewSet.DEFAULT_DOMAIN;
 
   @Mixin private MemberOptions members = new MemberOptions();
+  @Mixin private NewClusterOptions cluster = new NewClusterOptions();
   @Mixin private CertificateOptions certificates = new CertificateOptions();
   @Mixin private RuleOptions rules = new RuleOptions();
 
@@ -112,15 +117,20 @@ final class CreateVerb implements Callable<Integer> {
     pullSecrets.forEach(
         it -> require("--image-pull-secret", it, SUBDOMAIN, "the name of a Secret"));
     rules.check();
+    Optional<NewSet.Sharding> sharding = cluster.sharding(name);
     NewSet set =
         new NewSet(
             name,
             domain,
             members.members(),
-            user(),
+            user(roles.orElse(sharding.isPresent() ? "readWrite,enableSharding" : "readWrite")),
             certificates.source(),
             pullSecrets,
-            rules.options());
+            rules.options(),
+            sharding);
+    if (sharding.isPresent() && set.options().network().external().isPresent()) {
+      throw ExternalRoutes.refusalFor(name);
+    }
     require("--namespace", set.namespace(), LABEL, "up to 63 lower-case letters, digits and '-'");
     if (KnownImages.isMongod(set.options().image())) {
       throw new Refusal(
@@ -151,15 +161,15 @@ final class CreateVerb implements Callable<Integer> {
     rules.liveChecks(all, set.namespace()).ifPresent(checks -> checks.requireFreeNames(remedy));
   }
 
-  private NewSet.User user() {
+  private NewSet.User user(String granted) {
     String own = database.orElse(name);
     if (List.of("admin", "config", "local").contains(own.toLowerCase(Locale.ROOT))) {
       throw new Refusal(
           "The database %s is MongoDB's own".formatted(own),
           "Name another one for the application: --database DATABASE");
     }
-    require("--roles", roles, ".*\\w.*", "at least one role, such as readWrite");
-    return new NewSet.User(user.orElse(name + "-app"), own, roles);
+    require("--roles", granted, ".*\\w.*", "at least one role, such as readWrite");
+    return new NewSet.User(user.orElse(name + "-app"), own, granted);
   }
 
   private static void require(String option, String value, String pattern, String allowed) {

@@ -3,6 +3,7 @@ package io.setkeeper.cli;
 import io.setkeeper.cli.manifest.SetFolder;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.operations.certificate.CertificateAuthority;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.create.NewSet;
@@ -25,16 +26,32 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
 
   private String written(SetFiles files) {
     NewSet.Members members = set.members();
-    return "Wrote the replica set %s for the namespace %s: %s of %s, with a login and TLS.\n"
+    return "Wrote the %s %s for the namespace %s: %s of %s, with a login and TLS.\n"
             .formatted(
+                set.sharding().isPresent() ? "sharded cluster" : "replica set",
                 set.name(),
                 set.namespace(),
-                Plural.of(members.replicas(), "member"),
+                pods(),
                 members.image())
         + files.manifests().stream()
             .map(file -> "  " + folder.path().resolve(file.name()) + "\n")
             .collect(Collectors.joining())
         + "  %s (passwords and keys; Git ignores it)\n".formatted(folder.secrets());
+  }
+
+  private String pods() {
+    int replicas = set.members().replicas();
+    String members = Plural.of(replicas, "member");
+    return set.sharding()
+        .map(
+            it ->
+                "%s with %s, %s and %s"
+                    .formatted(
+                        Plural.of(it.shards(), "shard"),
+                        members,
+                        Plural.of(Math.min(ClusterParts.CONFIG_SERVERS, replicas), "config server"),
+                        Plural.of(it.routers(), "router")))
+        .orElse(members);
   }
 
   private String commands() {
@@ -45,8 +62,12 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
     }
     commands.add("kubectl create -f " + ShellWord.of(folder.secrets().toString()));
     commands.add("kubectl apply -f " + path);
-    commands.add(
-        "kubectl rollout status statefulset/%s -n %s".formatted(set.name(), set.namespace()));
+    set.statefulSets()
+        .forEach(
+            name ->
+                commands.add(
+                    "kubectl rollout status statefulset/%s -n %s"
+                        .formatted(name, set.namespace())));
     return "Try it on this machine:\n  setkeeper up -f %s\n\n%s\nRun it on the cluster:\n"
             .formatted(path, takenNames())
         + commands.stream().map(it -> "  " + it + cluster + "\n").collect(Collectors.joining())
@@ -60,9 +81,16 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
         set.certificates() instanceof CertificateSource.OwnCa ? "" : " certificate/" + tls;
     return """
     Check that the names are free. If this lists anything, create the set with another name:
-      kubectl get statefulset/%1$s service/%1$s secret/%2$s%3$s --ignore-not-found -n %4$s%5$s
+      kubectl get %1$s secret/%2$s%3$s --ignore-not-found -n %4$s%5$s
     """
-        .formatted(set.name(), tls, certificate, set.namespace(), cluster);
+        .formatted(
+            set.statefulSets().stream()
+                .map("statefulset/%1$s service/%1$s"::formatted)
+                .collect(Collectors.joining(" ")),
+            tls,
+            certificate,
+            set.namespace(),
+            cluster);
   }
 
   /** A command for this set. Without a cluster's name, it would go to the sandbox. */
@@ -140,7 +168,17 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
       notes.add(
           "Keep a copy of that file outside the cluster. Nobody can read the backups without it.");
     } else {
-      notes.add("The set has no backups. To add them: " + modernize + " --backup REPOSITORY");
+      notes.add(
+          "The %s has no backups. To add them: %s --backup REPOSITORY"
+              .formatted(set.sharding().isPresent() ? "cluster" : "set", modernize));
+    }
+    if (set.sharding().filter(it -> it.routers() == 1).isPresent()) {
+      notes.add("With one router, all requests fail whenever its pod is away.");
+    }
+    if (set.sharding().isPresent()) {
+      notes.add(
+          "A collection stays on one shard until you shard it: docs/sharding.md#choose-a-shard-key");
+      notes.add("To grow later: setkeeper add shard -f " + ShellWord.of(folder.path().toString()));
     }
     return notes;
   }

@@ -28,4 +28,24 @@ public final class PodSelector {
         ? Optional.of(Fields.strings(selector, "matchLabels"))
         : Optional.empty();
   }
+
+  /**
+   * Whether a label selector, with its expressions, matches these labels. An empty one does not.
+   */
+  public static boolean selects(JsonNode selector, Map<String, String> labels) {
+    return !selector.isEmpty()
+        && Fields.matches(Fields.strings(selector, "matchLabels"), labels)
+        && Fields.objects(selector, "matchExpressions").stream().allMatch(it -> holds(it, labels));
+  }
+
+  private static boolean holds(JsonNode expression, Map<String, String> labels) {
+    Optional<String> value = Optional.ofNullable(labels.get(Json.text(expression, "key")));
+    boolean isListed = value.filter(Fields.texts(expression, "values")::contains).isPresent();
+    return switch (Json.text(expression, "operator")) {
+      case "In" -> isListed;
+      case "NotIn" -> !isListed;
+      case "Exists" -> value.isPresent();
+      default -> value.isEmpty();
+    };
+  }
 }

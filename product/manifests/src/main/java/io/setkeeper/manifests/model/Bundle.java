@@ -98,6 +98,26 @@ public final class Bundle {
         .flatMap(item -> sets.computeIfAbsent(item, set -> DeclaredSet.of(set, this)).stream());
   }
 
+  /** The StatefulSets of routers that have the label of a sharded cluster. */
+  public Stream<DeclaredSet> routers() {
+    return items("StatefulSet")
+        .filter(item -> new StatefulSetObject(item.tree()).cluster().isPresent())
+        .flatMap(item -> DeclaredSet.ofRouters(item, this).stream());
+  }
+
+  /** The replica sets, and then the routers. */
+  public Stream<DeclaredSet> setsAndRouters() {
+    return Stream.concat(sets(), routers());
+  }
+
+  /** All parts of the sharded cluster that one of them belongs to; none for a plain set. */
+  public Stream<DeclaredSet> clusterOf(DeclaredSet part) {
+    return part.cluster().isEmpty()
+        ? Stream.empty()
+        : setsAndRouters()
+            .filter(it -> it.cluster().equals(part.cluster()) && together(it.item(), part.item()));
+  }
+
   /**
    * The objects as their containers see them: variables from the ConfigMaps and Secrets in the
    * files are written out. The result can't be edited.

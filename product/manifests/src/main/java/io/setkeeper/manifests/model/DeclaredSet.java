@@ -1,7 +1,10 @@
 package io.setkeeper.manifests.model;
 
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -16,7 +19,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A StatefulSet whose pods are the members of a replica set.
+ * A StatefulSet whose pods are the members of a replica set. {@link #ofRouters} gives routers the
+ * same view, for the rules and checks that apply to them too.
  *
  * @param member what its mongod does
  * @param keeper the first container that maintains the set, old or new; empty if it is maintained
@@ -35,9 +39,7 @@ public record DeclaredSet(
    * The replica set of a StatefulSet. Empty if its pods do not run MongoDB, or form no replica set.
    */
   public static Optional<DeclaredSet> of(Item item, Bundle bundle) {
-    PodTemplate template =
-        new StatefulSetObject(item.tree())
-            .template(name -> bundle.find("ConfigMap", name, item).map(Item::tree));
+    PodTemplate template = template(item, bundle);
     return template.member().map(member -> of(item, template, member));
   }
 
@@ -52,6 +54,43 @@ public record DeclaredSet(
         template.sidecars().stream().findFirst(),
         labels,
         selector.isEmpty() ? labels : selector);
+  }
+
+  /** The routers of a StatefulSet. Empty if its pods run no mongos, or also a member. */
+  public static Optional<DeclaredSet> ofRouters(Item item, Bundle bundle) {
+    PodTemplate template = template(item, bundle);
+    return template
+        .router()
+        .filter(_ -> template.member().isEmpty())
+        .map(router -> of(item, template, router));
+  }
+
+  private static PodTemplate template(Item item, Bundle bundle) {
+    return new StatefulSetObject(item.tree())
+        .template(name -> bundle.find("ConfigMap", name, item).map(Item::tree));
+  }
+
+  /** The name of the sharded cluster whose label the StatefulSet has. */
+  public Optional<String> cluster() {
+    return new StatefulSetObject(item.tree()).cluster();
+  }
+
+  /** Whether it has the label of a sharded cluster, and this role. */
+  public boolean is(ClusterRole role) {
+    return cluster().isPresent() && template.role().equals(Optional.of(role));
+  }
+
+  /**
+   * Whether clients reach it only through routers. Those of a converted set may not have moved yet.
+   */
+  public boolean isBehindRouters() {
+    return (is(ClusterRole.CONFIG) || is(ClusterRole.SHARD))
+        && !Meta.annotation(item.tree(), ClusterAnnotations.DIRECT_CLIENTS).equals("true");
+  }
+
+  /** The name of the Secret with the repository. The sets of a cluster share it. */
+  public String backupSecret() {
+    return cluster().orElse(name()) + "-backup";
   }
 
   private static SortedMap<String, String> sorted(Map<String, String> labels) {
@@ -119,6 +158,9 @@ public record DeclaredSet(
 
   /** The port of the sidecars; 0 if they do not listen. */
   public int keeperPort() {
+    if (is(ClusterRole.ROUTER)) {
+      return 0;
+    }
     return keeper
         .flatMap(k -> k.variable("SETKEEPER_HTTP_PORT"))
         .filter(port -> port.matches("\\d{1,5}"))

@@ -49,6 +49,14 @@ public record StatefulSetObject(JsonNode tree) {
     return Json.text(tree, "spec", "serviceName");
   }
 
+  /** The domain of the pods' names, as the sidecar's variable has it, or else the usual one. */
+  public String domain() {
+    return template(ConfigMaps.NONE).sidecars().stream()
+        .flatMap(sidecar -> sidecar.variable("KUBERNETES_CLUSTER_DOMAIN").stream())
+        .findFirst()
+        .orElse("cluster.local");
+  }
+
   /** The labels by which the StatefulSet selects its pods. */
   public Map<String, String> selector() {
     return Fields.strings(tree, "spec", "selector", "matchLabels");

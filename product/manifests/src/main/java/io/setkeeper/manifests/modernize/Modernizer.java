@@ -70,6 +70,20 @@ public final class Modernizer {
         Checks.run(Scope.ofFiles(after, options.kubernetes())));
   }
 
+  /**
+   * Applies some rules to a file that Setkeeper has made. The result has no notes and no findings.
+   */
+  public static Result applyOnly(List<Rule> rules, Source source, ModernizeOptions options) {
+    Bundle given =
+        new Bundle(List.of(ParsedFile.of(source.name(), source.text())), options.namespace());
+    Modernizer modernizer = new Modernizer(options);
+    Bundle after = given;
+    for (Rule rule : rules) {
+      after = modernizer.apply(rule, after);
+    }
+    return new Result(texts(given, after), modernizer.changes, List.of(), List.of());
+  }
+
   /** Applies a rule until it has no step left. */
   private Bundle apply(Rule rule, Bundle before) {
     Bundle after = before;

@@ -24,6 +24,7 @@ final class Notes {
     after
         .items("StatefulSet")
         .filter(item -> DeclaredSet.of(item, after).isEmpty())
+        .filter(item -> after.routers().noneMatch(routers -> routers.item().equals(item)))
         .map(item -> Note.of(item, "runs no mongod with --replSet: left as it is"))
         .forEach(notes::add);
     before.sets().flatMap(set -> Adoption.names(set).stream()).forEach(notes::add);
@@ -45,6 +46,9 @@ final class Notes {
       Adoption.service(before, after, set).ifPresent(notes::add);
       NetworkNotes.of(before, after, set, options).forEach(notes::add);
     }
+    after
+        .routers()
+        .forEach(routers -> Adoption.service(before, after, routers).ifPresent(notes::add));
     return notes;
   }
 
@@ -99,8 +103,8 @@ final class Notes {
                     set.item(),
                     hadOne
                         ? "it has backups already, so --backup changes nothing"
-                        : "the password of its backups is in the Secret %1$s-backup-password. Nobody can read them without it: keep a copy outside the cluster, and don't commit the file. Add the credentials of the storage to the Secret %1$s-backup"
-                            .formatted(set.name())));
+                        : "the password of its backups is in the Secret %1$s-password. Nobody can read them without it: keep a copy outside the cluster, and don't commit the file. Add the credentials of the storage to the Secret %1$s"
+                            .formatted(set.backupSecret())));
   }
 
   private static Optional<Note> policy(DeclaredSet set, Bundle after) {

@@ -99,7 +99,7 @@ public final class Requirements {
    */
   public static void checkSets(Bundle bundle) {
     Bundle seen = bundle.withVariables();
-    if (seen.sets().findAny().isEmpty() && new UnmanagedSets(seen).findings().isEmpty()) {
+    if (seen.setsAndRouters().findAny().isEmpty() && new UnmanagedSets(seen).findings().isEmpty()) {
       seen.items("StatefulSet").forEach(item -> checkStandalone(item, seen));
       checkKinds(seen);
       throw new UnusableManifest(

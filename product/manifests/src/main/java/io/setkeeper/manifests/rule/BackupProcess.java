@@ -2,6 +2,7 @@ package io.setkeeper.manifests.rule;
 
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.backup.BackupContainer;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.BackupWish;
 import io.setkeeper.manifests.model.Bundle;
@@ -44,11 +45,8 @@ final class BackupProcess implements Rule.OfSet {
             set,
             "initContainers",
             List.of(BackupContainer.installation(image(set, wish, options)))));
-    boolean hasSecret = bundle.find("Secret", Names.of("Secret", set), set.item()).isPresent();
-    List<String> secrets =
-        hasSecret
-            ? List.of(Names.of("Secret", set))
-            : List.of(Names.of("Secret", set), password(set));
+    List<String> present = presentSecrets(set, bundle);
+    List<String> secrets = present.isEmpty() ? List.of(set.backupSecret(), password(set)) : present;
     edits.addAll(
         append(
             set,
@@ -57,7 +55,7 @@ final class BackupProcess implements Rule.OfSet {
     List<ObjectNode> volumes = new ArrayList<>(BackupContainer.volumes());
     wish.ca().map(BackupContainer::caVolume).ifPresent(volumes::add);
     edits.addAll(append(set, "volumes", volumes));
-    if (!hasSecret) {
+    if (present.isEmpty()) {
       edits.add(new Edit.AddObjects(List.of(storage(set, wish), password(set, wish))));
     }
     return new Step(
@@ -65,6 +63,23 @@ final class BackupProcess implements Rule.OfSet {
         edits,
         "container backup, and Secret %s with the repository".formatted(Names.of("Secret", set)),
         "requested with --backup: it makes backups, and proves that they can be restored");
+  }
+
+  /** The Secrets that another set of the same cluster uses, or else those that the files have. */
+  private static List<String> presentSecrets(DeclaredSet set, Bundle bundle) {
+    List<String> shared =
+        bundle
+            .clusterOf(set)
+            .flatMap(other -> BackupContainer.in(other.item().tree()).stream())
+            .limit(1)
+            .flatMap(backup -> Fields.objects(backup, "envFrom").stream())
+            .flatMap(source -> Fields.optional(source, "secretRef", "name").stream())
+            .toList();
+    return shared.isEmpty()
+        ? Stream.of(set.backupSecret(), password(set))
+            .takeWhile(name -> bundle.find("Secret", name, set.item()).isPresent())
+            .toList()
+        : shared;
   }
 
   private static String image(DeclaredSet set, BackupWish wish, ModernizeOptions options) {

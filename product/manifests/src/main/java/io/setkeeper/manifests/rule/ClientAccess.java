@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
@@ -11,6 +12,7 @@ import io.setkeeper.manifests.network.Mesh;
 import io.setkeeper.manifests.network.Port;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -25,14 +27,21 @@ import java.util.stream.Stream;
 public final class ClientAccess {
   private static final String CLIENTS =
       """
-        policyTypes:
-        - Ingress
-        ingress:
         - from:
           - podSelector: {}
           - namespaceSelector:
               matchLabels:
                 setkeeper.io/client: "true"
+          ports:
+          - port: PORT
+      """;
+
+  private static final String CLUSTER =
+      """
+        - from:
+          - podSelector:
+              matchLabels:
+                LABEL
           ports:
           - port: PORT
       """;
@@ -99,13 +108,40 @@ public final class ClientAccess {
         .toList();
   }
 
+  /**
+   * Whether a new policy lets only the pods of a sharded cluster reach mongod. Pods that have yet
+   * to get its label may be running, and would be cut off from each other.
+   */
+  static boolean isForClusterOnly(DeclaredSet set) {
+    return set.isBehindRouters() && set.labels().containsKey(ClusterAnnotations.LABEL);
+  }
+
+  /** The first rules. Their text ends with mongod's port, so that more ports can follow. */
+  private static String rules(DeclaredSet set) {
+    String port = Integer.toString(set.port());
+    if (!isForClusterOnly(set)) {
+      return CLIENTS.replace("PORT", port);
+    }
+    String metrics =
+        set.keeperPort() == 0
+            ? ""
+            : "  # The sidecar's metrics.\n"
+                + CLIENTS.replace("PORT", Integer.toString(set.keeperPort()));
+    return metrics
+        + CLUSTER
+            .replace("PORT", port)
+            .replace(
+                "LABEL",
+                Yaml.map(Map.of(ClusterAnnotations.LABEL, set.cluster().orElseThrow()), 0));
+  }
+
   static String policy(DeclaredSet set, ModernizeOptions options) {
     StringBuilder text =
         new StringBuilder(Names.head("networking.k8s.io/v1", "NetworkPolicy", set))
             .append("spec:\n  podSelector:\n    matchLabels:\n")
             .append(Yaml.map(set.ownLabels(), 6))
-            .append("\n")
-            .append(CLIENTS.replace("PORT", Integer.toString(set.port())));
+            .append("\n  policyTypes:\n  - Ingress\n  ingress:\n")
+            .append(rules(set));
     if (set.keeperPort() != 0) {
       text.append("    - port: %d\n".formatted(set.keeperPort()));
     }

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
@@ -40,7 +41,7 @@ final class CompanionObjects implements Rule.OfSet {
               "Service %s, which follows the primary",
               "for clients that can't follow a replica set by themselves; it selects by the label"
                   + " setkeeper.io/role, which the sidecar sets",
-              RelatedObjects::hasPrimaryService,
+              RelatedObjects::needsNoPrimaryService,
               RelatedObjects::primaryService),
           new Companion(
               "PodDisruptionBudget",
@@ -53,6 +54,30 @@ final class CompanionObjects implements Rule.OfSet {
               "NetworkPolicy %s",
               "only pods in the same namespace, and in namespaces with the label"
                   + " setkeeper.io/client: \"true\", can connect to mongods and sidecars; label the"
+                  + " namespaces of your clients",
+              (set, bundle) ->
+                  ClientAccess.isForClusterOnly(set) || ClientAccess.needsNoPolicy(set, bundle),
+              ClientAccess::policy),
+          new Companion(
+              "NetworkPolicy",
+              "NetworkPolicy %s",
+              "only the pods of the sharded cluster can connect to these mongods; a client that bypasses the routers can lose its writes",
+              ClientAccess::needsNoPolicy,
+              ClientAccess::policy));
+
+  private static final List<Companion> OF_ROUTERS =
+      List.of(
+          new Companion(
+              "PodDisruptionBudget",
+              "PodDisruptionBudget %s, one pod at a time",
+              "a drain must not stop all routers",
+              RelatedObjects::hasBudget,
+              RelatedObjects::budget),
+          new Companion(
+              "NetworkPolicy",
+              "NetworkPolicy %s",
+              "only pods in the same namespace, and in namespaces with the label"
+                  + " setkeeper.io/client: \"true\", can connect to the routers; label the"
                   + " namespaces of your clients",
               ClientAccess::needsNoPolicy,
               ClientAccess::policy));
@@ -80,7 +105,8 @@ final class CompanionObjects implements Rule.OfSet {
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
-    return ALL.stream()
+    List<Companion> companions = set.is(ClusterRole.ROUTER) ? OF_ROUTERS : ALL;
+    return companions.stream()
         .filter(companion -> !companion.exists.test(set, bundle))
         .map(companion -> companion.step(set, options));
   }

@@ -2,6 +2,7 @@ package io.setkeeper.manifests.rule;
 
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.Protection;
@@ -40,6 +41,12 @@ public final class ExternalRoutes implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     NetworkWish wish = options.network();
+    if (set.cluster().isPresent() && wish.external().flatMap(ExternalAccess::pattern).isPresent()) {
+      throw refusalFor(set.cluster().get());
+    }
+    if (set.is(ClusterRole.ROUTER)) {
+      return Stream.empty();
+    }
     if (wish.external().isEmpty()) {
       return lacks(set).isPresent() ? Stream.empty() : added(set, bundle, wish);
     }
@@ -53,6 +60,14 @@ public final class ExternalRoutes implements Rule.OfSet {
             added(set, bundle, wish),
             ExternalPolicy.due(set, bundle, access))
         .flatMap(it -> it);
+  }
+
+  /** The refusal of {@code --external} for a sharded cluster. */
+  public static UnusableManifest refusalFor(String cluster) {
+    return new UnusableManifest(
+        "--external gives the members of a replica set outside addresses, and %s is a sharded cluster"
+            .formatted(cluster),
+        "Omit it. For clients outside, give each router a Service: docs/external.md#sharded-clusters");
   }
 
   /** The annotation and the pods of a set. */

@@ -11,7 +11,7 @@ final class Names {
     return switch (kind) {
       case "ServiceAccount" -> account(set);
       case "Service" -> set.name() + "-primary";
-      case "Secret" -> set.name() + "-backup";
+      case "Secret" -> set.backupSecret();
       case "PodDisruptionBudget", "NetworkPolicy" -> set.name();
       default -> set.addedName();
     };

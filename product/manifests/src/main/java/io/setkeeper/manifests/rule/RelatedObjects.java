@@ -40,11 +40,12 @@ public final class RelatedObjects {
         .isPresent();
   }
 
-  static boolean hasPrimaryService(DeclaredSet set, Bundle bundle) {
-    return of("Service", set, bundle)
-        .filter(service -> leadsTo(set, service))
-        .flatMap(service -> service.text().selector().stream())
-        .anyMatch(wanted -> "primary".equals(wanted.get(SidecarContract.ROLE)));
+  static boolean needsNoPrimaryService(DeclaredSet set, Bundle bundle) {
+    return set.isBehindRouters()
+        || of("Service", set, bundle)
+            .filter(service -> leadsTo(set, service))
+            .flatMap(service -> service.text().selector().stream())
+            .anyMatch(wanted -> "primary".equals(wanted.get(SidecarContract.ROLE)));
   }
 
   static String primaryService(DeclaredSet set, ModernizeOptions options) {

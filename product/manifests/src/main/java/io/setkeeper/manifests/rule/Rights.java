@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -66,7 +67,11 @@ final class Rights {
           resources: [events]
           verbs: [get, create, patch]
         """
-            .replace("SET", set.name());
+            .replace("SET", set.name())
+        + (set.is(ClusterRole.CONFIG)
+            ? "# Finds the shards and the routers of the cluster.\n- "
+                + CoordinatorRights.RULE.indent(2).stripLeading()
+            : "");
   }
 
   static boolean hasBinding(DeclaredSet set, Bundle bundle) {

@@ -25,17 +25,33 @@ public interface Rule {
     return (bundle, options) -> bundle.sets().flatMap(set -> rule.due(set, bundle, options));
   }
 
+  /** The same, and also to the routers of sharded clusters. */
+  static Rule withRouters(OfSet rule) {
+    return (bundle, options) ->
+        bundle.setsAndRouters().flatMap(set -> rule.due(set, bundle, options));
+  }
+
+  /** The rules that give a new part of a sharded cluster its objects. They change no container. */
+  List<Rule> AROUND_A_PART =
+      List.of(
+          each(new ServiceAccountRule()),
+          withRouters(new Spread()),
+          withRouters(new CompanionObjects()),
+          each(new UserRights()),
+          withRouters(new PolicyAdditions()),
+          each(new BackupSnapshots()));
+
   /** All rules, in the order in which they are applied. */
   List<Rule> ALL =
       List.of(
           new ApiVersions(),
-          each(new SelectorRule()),
+          withRouters(new SelectorRule()),
           each(new DistinctLabel()),
-          each(new HeadlessService()),
+          withRouters(new HeadlessService()),
           each(new ClaimClasses()),
           new RemovedProvisioners(),
           each(new RefusedOptions()),
-          each(new BindAll()),
+          withRouters(new BindAll()),
           each(new FailoverParameters()),
           each(new SidecarContainer()),
           each(new SidecarVariables()),
@@ -48,14 +64,16 @@ public interface Rule {
           each(new PreStopGate()),
           each(new LastLogLines()),
           each(new ServiceAccountRule()),
-          each(new Spread()),
-          each(new CompanionObjects()),
-          each(new ExternalRoutes()),
+          withRouters(new Spread()),
+          withRouters(new CompanionObjects()),
+          withRouters(new ClusterLabel()),
+          each(new CoordinatorRights()),
+          withRouters(new ExternalRoutes()),
           each(new UserRights()),
-          each(new PolicyAdditions()),
+          withRouters(new PolicyAdditions()),
           each(new BackupProcess()),
           each(new BackupOnNode()),
           each(new BackupSnapshots()),
-          each(new RestrictedNamespace()),
+          withRouters(new RestrictedNamespace()),
           each(new NativeSidecar()));
 }

@@ -69,8 +69,8 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
       return router().map(_ -> ClusterRole.ROUTER);
     }
     return member
-        .filter(it -> it.has("--configsvr", "--shardsvr"))
-        .map(it -> it.has("--configsvr") ? ClusterRole.CONFIG : ClusterRole.SHARD);
+        .flatMap(it -> it.option("--configsvr", "--shardsvr"))
+        .map(it -> it.flag().equals("--configsvr") ? ClusterRole.CONFIG : ClusterRole.SHARD);
   }
 
   private Stream<Mongod> mongods() {

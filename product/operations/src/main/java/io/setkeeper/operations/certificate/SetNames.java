@@ -3,9 +3,12 @@ package io.setkeeper.operations.certificate;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.network.ExternalServices;
+import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,21 +21,81 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record SetNames(
     String namespace, String statefulSet, String service, String domain, List<String> outside) {
+  /**
+   * A cluster's certificate covers so many shards more than it has, so that growing needs no new
+   * one.
+   */
+  public static final int SPARE_SHARDS = 16;
+
   public SetNames {
     outside = List.copyOf(outside);
   }
 
-  /** Reads the names of a running set, with those that its access from outside needs. */
+  /**
+   * The names of a sharded cluster, which has one certificate. The cluster's name takes the place
+   * of the StatefulSet's, and the routers' Service that of the governing one.
+   *
+   * @param shards the Services of its shards
+   */
+  public static SetNames ofCluster(
+      String namespace, String cluster, String domain, List<String> shards) {
+    PartNames parts = new PartNames(cluster);
+    int next = parts.nextShard(shards);
+    List<String> members =
+        Stream.of(
+                Stream.of(parts.config()),
+                shards.stream(),
+                IntStream.range(next, next + SPARE_SHARDS).mapToObj(parts::shard))
+            .flatMap(it -> it)
+            .map(service -> wildcard(service, namespace, domain))
+            .toList();
+    return new SetNames(namespace, cluster, parts.router(), domain, members);
+  }
+
+  /** The same for a running cluster, whatever its parts are called. */
+  public static SetNames ofCluster(ShardedCluster cluster) {
+    String domain = cluster.parts().getFirst().set().domain();
+    return ofCluster(
+            cluster.namespace(),
+            cluster.name(),
+            domain,
+            cluster.shards().stream().map(MongoSet::service).toList())
+        .with(
+            cluster.parts().stream()
+                .map(it -> wildcard(it.set().service(), cluster.namespace(), domain))
+                .toList());
+  }
+
+  /** The name that covers all pods of a governing Service. */
+  public static String wildcard(String service, String namespace, String domain) {
+    return "*.%s.%s.svc.%s".formatted(service, namespace, domain);
+  }
+
+  /** The same with further host names. */
+  public SetNames with(List<String> hosts) {
+    return new SetNames(
+        namespace,
+        statefulSet,
+        service,
+        domain,
+        Stream.concat(outside.stream(), hosts.stream()).toList());
+  }
+
+  /**
+   * Reads the names of a running set, or of its sharded cluster, with those that its access from
+   * outside needs.
+   */
   public static SetNames of(OperationTarget target) {
     MongoSet set = target.set();
     StatefulSetObject object =
         new StatefulSetObject(target.kube().find(set.ref()).orElseThrow(set::gone));
-    return new SetNames(
-        set.namespace(),
-        set.name(),
-        set.service(),
-        set.domain(),
-        new ExternalServices(object).certificateNames());
+    return object
+        .cluster()
+        .flatMap(_ -> ShardedCluster.of(target.kube(), set))
+        .map(SetNames::ofCluster)
+        .orElseGet(
+            () -> new SetNames(set.namespace(), set.name(), set.service(), set.domain(), List.of()))
+        .with(new ExternalServices(object).certificateNames());
   }
 
   /** The Secret that the members mount. */

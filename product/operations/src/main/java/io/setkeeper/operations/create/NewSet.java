@@ -3,9 +3,13 @@ package io.setkeeper.operations.create;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.certificate.SetNames;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What a user asks of a new replica set.
@@ -14,6 +18,7 @@ import java.util.List;
  * @param domain the cluster's domain
  * @param pullSecrets the Secrets with which the nodes pull the images
  * @param options the namespace, and what the rules of {@code modernize} add
+ * @param sharding makes it a sharded cluster of that name, whose shards each have these members
  */
 public record NewSet(
     String name,
@@ -22,7 +27,8 @@ public record NewSet(
     User user,
     CertificateSource certificates,
     List<String> pullSecrets,
-    ModernizeOptions options) {
+    ModernizeOptions options,
+    Optional<Sharding> sharding) {
   /** The release of a new set. The chart and deploy/mongodb-8.0 have the same. */
   public static final String DEFAULT_IMAGE = "mongo:8.0.23";
 
@@ -44,6 +50,9 @@ public record NewSet(
    * @param roles as in {@code readWrite, read@other}
    */
   public record User(String name, String database, String roles) {}
+
+  /** The numbers of shards and of routers. */
+  public record Sharding(int shards, int routers) {}
 
   public NewSet {
     pullSecrets = List.copyOf(pullSecrets);
@@ -68,8 +77,25 @@ public record NewSet(
     return UserAnnotations.connectionOf(userSecret());
   }
 
+  /** The names of its StatefulSets, in the order in which they become ready. */
+  public List<String> statefulSets() {
+    PartNames parts = new PartNames(name);
+    return sharding.isEmpty()
+        ? List.of(name)
+        : Stream.concat(Stream.of(parts.config(), parts.router()), shards().stream()).toList();
+  }
+
+  private List<String> shards() {
+    return IntStream.range(0, sharding.map(Sharding::shards).orElse(0))
+        .mapToObj(new PartNames(name)::shard)
+        .toList();
+  }
+
   /** The names for its certificates. */
   public SetNames names() {
+    if (sharding.isPresent()) {
+      return SetNames.ofCluster(namespace(), name, domain, shards());
+    }
     return new SetNames(
         namespace(),
         name,

@@ -3,6 +3,7 @@ package io.setkeeper.operations.create;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.modernize.Comments;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Result;
 import io.setkeeper.manifests.modernize.Source;
@@ -22,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The files of a new replica set: the {@link BaseManifest} after the rules of {@code modernize},
- * and new Secrets.
+ * and new Secrets. {@link ClusterFiles} makes a sharded cluster of them.
  *
  * @param manifests the files to commit. kubectl applies them by name, and the StatefulSet's is the
  *     last
@@ -33,6 +34,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
   /** The name of the sidecar's user. */
   private static final String ADMINISTRATOR = "setkeeper";
 
+  static final String CERTIFICATES = "certificates.yaml";
   private static final String DIVIDER = "---\n";
 
   private static final String SECRETS_HEAD =
@@ -53,12 +55,17 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
    * @throws UnusableManifest if a rule can't fulfil the request
    */
   public static SetFiles of(NewSet set, Instant now) {
+    SetFiles files = ofReplicaSet(set, now);
+    return set.sharding().map(it -> ClusterFiles.of(set, it, files)).orElse(files);
+  }
+
+  private static SetFiles ofReplicaSet(NewSet set, Instant now) {
     BaseManifest base = new BaseManifest(set);
     Source logins = new Source("secrets.yaml", auth(set) + DIVIDER + user(set));
     Result result =
         Modernizer.modernize(
             List.of(new Source("statefulset.yaml", base.text()), logins), set.options());
-    Comments comments = new Comments(result.changes());
+    Comments comments = new Comments(result.changes(), Comments.OF_SETS);
     Map<String, String> texts = new TreeMap<>(Map.of(logins.name(), SECRETS_HEAD + logins.text()));
     BiConsumer<JsonNode, String> add =
         (object, text) ->
@@ -92,7 +99,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
   private static String fileOf(JsonNode object) {
     return switch (Json.text(object, "kind")) {
       case "ServiceAccount", "Role", "RoleBinding", "Secret" -> "access.yaml";
-      case "Issuer", "Certificate" -> "certificates.yaml";
+      case "Issuer", "Certificate" -> CERTIFICATES;
       case "Service", "NetworkPolicy" -> "network.yaml";
       default -> "statefulset.yaml";
     };

@@ -2,9 +2,9 @@ package io.setkeeper.operations.restore;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.PodSelector;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -33,20 +33,6 @@ record SharedLabels(JsonNode restored) {
   }
 
   private static boolean selects(JsonNode statefulSet, Map<String, String> labels) {
-    JsonNode selector = Json.at(statefulSet, "spec", "selector");
-    return !selector.isEmpty()
-        && Fields.matches(Fields.strings(selector, "matchLabels"), labels)
-        && Fields.objects(selector, "matchExpressions").stream().allMatch(it -> holds(it, labels));
-  }
-
-  private static boolean holds(JsonNode expression, Map<String, String> labels) {
-    Optional<String> value = Optional.ofNullable(labels.get(Json.text(expression, "key")));
-    boolean isListed = value.filter(Fields.texts(expression, "values")::contains).isPresent();
-    return switch (Json.text(expression, "operator")) {
-      case "In" -> isListed;
-      case "NotIn" -> !isListed;
-      case "Exists" -> value.isPresent();
-      default -> value.isEmpty();
-    };
+    return PodSelector.selects(Json.at(statefulSet, "spec", "selector"), labels);
   }
 }

@@ -1,0 +1,88 @@
+package io.setkeeper.manifests.modernize;
+
+import io.setkeeper.manifests.text.ObjectText;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The comments for what the rules of {@code modernize} have added to a new set. Pure.
+ *
+ * @param fields the comment for each field or option that gets one
+ */
+public record Comments(List<ObjectChange> changes, Map<String, String> fields) {
+  private static final Pattern FIELD =
+      Pattern.compile(
+          "(?m)^( +)(?:- )?(name: backup(?=\n +image)|[\\w./]+(?=:)|\"--port|\"--setParameter=oplogNetwork)");
+
+  /** For a replica set. */
+  public static final Map<String, String> OF_SETS =
+      Map.of(
+          "publishNotReadyAddresses", "A member must be reachable before its pod is ready.",
+          "terminationGracePeriodSeconds",
+              "The time for a primary to hand over, and for mongod to shut down.",
+          "affinity", "Spreads the members over nodes and zones, if there are enough.",
+          "\"--setParameter=oplogNetwork",
+              "With these two, a secondary soon gives up a primary whose machine has died.",
+          "lifecycle",
+              "mongod stops only when the sidecar allows it: after a handover, or after its"
+                  + " removal.",
+          "terminationMessagePolicy",
+              "If mongod fails, the sidecar reads the reason from the pod's status.",
+          "name: backup", "Makes the backups and proves them. It must have mongod's image.");
+
+  /** For config servers and shards. */
+  public static final Map<String, String> OF_CLUSTER_SETS =
+      Stream.of(
+              OF_SETS,
+              Map.of(
+                  "\"--port",
+                      "The role changes the default port, and for config servers also the folder.",
+                  "setkeeper.io/users",
+                      "The Secrets that declare the cluster's users. After you add one, run setkeeper modernize --in-place.",
+                  "sandbox.setkeeper.io/backups",
+                      "setkeeper up leaves any backups out, so that no laptop writes to their repository.",
+                  "volumeClaimTemplates",
+                      "The volumes outlive the StatefulSet. To change their size or class, run setkeeper resize first."))
+          .flatMap(it -> it.entrySet().stream())
+          .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+
+  /** For routers. */
+  public static final Map<String, String> OF_ROUTERS =
+      Map.of(
+          "terminationGracePeriodSeconds",
+              "After SIGTERM, mongos gives its clients 15 seconds to move to another router.",
+          "affinity", "Spreads the routers over nodes and zones, if there are enough.",
+          "readinessProbe",
+              "mongos opens its port only when it has reached the config servers, so it has no liveness probe.");
+
+  /** The text of an object without its divider, with the reasons for it and for its fields. */
+  public String addTo(ObjectText object) {
+    Pattern addition =
+        Pattern.compile(
+            "adds %s %s(?![-\\w])".formatted(object.kind(), Pattern.quote(object.name())));
+    String head =
+        changes.stream()
+            .filter(change -> addition.matcher(change.what()).lookingAt())
+            .findFirst()
+            .map(change -> sentences(change.why()))
+            .orElse("");
+    return head
+        + FIELD
+            .matcher(object.text().replaceFirst("^---\n", ""))
+            .replaceAll(
+                field ->
+                    fields.containsKey(field.group(2))
+                        ? "$1# " + fields.get(field.group(2)) + "\n$0"
+                        : "$0");
+  }
+
+  private static String sentences(String reason) {
+    return Stream.of(reason.split("; ", -1))
+        .map(
+            part -> "# %s%s.\n".formatted(Character.toUpperCase(part.charAt(0)), part.substring(1)))
+        .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,165 @@
+package io.setkeeper.manifests.sharding;
+
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.manifests.backup.BackupContainer;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Pods;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.model.ToolAnnotations;
+import io.setkeeper.manifests.option.OptionEditor;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The changes that turn a copy of the model's pod into a config server or a shard's member.
+ *
+ * <p>The new set must start empty: with a copy of another shard's files, it would take that shard's
+ * place in the cluster. So whatever fills a volume is left out.
+ */
+record MemberPod(ClusterParts parts, ClusterRole role) {
+  private static final Set<String> IDENTITY =
+      Set.of("--replSet", "--configsvr", "--shardsvr", "--port", "--dbpath");
+  private static final Set<String> SIZES = Set.of("--wiredTigerCacheSizeGB", "--oplogSize");
+  private static final List<String> CONFIG_SERVER = List.of("CONFIG_SVR", "MONGO_CONFIG_SVR");
+  private static final String FIRST_START = "MONGO_INITDB_";
+
+  ObjectNode fill(ObjectNode part) {
+    ObjectNode pod = (ObjectNode) part.at(Pods.POD);
+    Mongod mongod = parts.mongodIn(pod);
+    requireOwnVolume(pod, mongod);
+    // The model's config file stays in use, and sizes in it need the model's resources.
+    boolean isSmall =
+        role == ClusterRole.CONFIG
+            && mongod.options().stream()
+                .noneMatch(it -> it.isFromConfigFile() && SIZES.contains(it.flag()));
+    ObjectNode container = withOptions(pod, mongod, Json.name(part), isSmall);
+    Json.list(pod, "containers").set(mongod.container().index(), container);
+    dropInitialData(pod, container);
+    List<ObjectNode> claims =
+        new StatefulSetObject(parts.model())
+            .claimTemplates().stream().map(MemberPod::emptyClaim).toList();
+    claims.forEach(claim -> Json.list(Json.with(part, "spec"), "volumeClaimTemplates").add(claim));
+    if (isSmall) {
+      SmallParts.capResources(container);
+      claims.forEach(SmallParts::capStorage);
+    }
+    Fields.optional(parts.model(), "spec", "podManagementPolicy")
+        .ifPresent(policy -> Json.with(part, "spec").put("podManagementPolicy", policy));
+    parts.copyAnnotations(
+        part,
+        ToolAnnotations.STORAGE_CLASS,
+        ToolAnnotations.SANDBOX_BACKUPS,
+        Annotations.ELECTION_TIMEOUT);
+    setVariables(new StatefulSetObject(part));
+    return part;
+  }
+
+  private void requireOwnVolume(JsonNode pod, Mongod mongod) {
+    if (mongod
+        .mount(pod, mongod.dataFolder())
+        .map(Mongod.Mount::volume)
+        .filter(it -> !it.isMissingNode() && !it.has("emptyDir") && !it.has("ephemeral"))
+        .isPresent()) {
+      throw parts.unusable(
+          "the new pods would share the volume with its data",
+          "Keep the data in a volume from volumeClaimTemplates");
+    }
+  }
+
+  /**
+   * Port and folder are pinned, because a role changes their defaults. These options win over a
+   * config file.
+   */
+  private ObjectNode withOptions(JsonNode pod, Mongod mongod, String name, boolean isSmall) {
+    if (mongod.options().stream()
+        .anyMatch(it -> !it.known() && List.of("--port", "--dbpath").contains(it.flag()))) {
+      throw parts.hiddenOptions("mongod's port or folder is known only when it runs");
+    }
+    List<List<String>> options =
+        List.of(
+            List.of("--replSet", name),
+            List.of(role == ClusterRole.CONFIG ? "--configsvr" : "--shardsvr"),
+            List.of("--port", Integer.toString(mongod.port())),
+            List.of("--dbpath", mongod.dataFolder()));
+    return (ObjectNode)
+        new OptionEditor(new PodTemplate(pod, parts.configMaps()), mongod)
+            .replace(
+                flag -> IDENTITY.contains(flag) || (isSmall && SIZES.contains(flag)),
+                options,
+                Set.of())
+            .orElseThrow(
+                () -> parts.hiddenOptions("a script that can't be edited safely starts mongod"));
+  }
+
+  /**
+   * Drops a restore, and what the image's entry point does at the first start. The sidecar creates
+   * its user itself.
+   */
+  private static void dropInitialData(ObjectNode pod, ObjectNode mongod) {
+    remove(pod, "initContainers", BackupContainer::makesBackups);
+    remove(
+        mongod,
+        "volumeMounts",
+        it -> Json.text(it, "mountPath").startsWith("/docker-entrypoint-initdb.d"));
+    remove(mongod, "env", it -> Json.text(it, "name").startsWith(FIRST_START));
+    Stream.of("startupProbe", "readinessProbe", "livenessProbe")
+        .filter(probe -> mongod.path(probe).toString().contains(FIRST_START))
+        .forEach(mongod::remove);
+  }
+
+  private static ObjectNode emptyClaim(ObjectNode model) {
+    ObjectNode claim = model.deepCopy().retain("metadata", "spec");
+    Json.with(claim, "metadata").retain("name", "annotations");
+    Json.with(claim, "spec").remove(List.of("dataSource", "dataSourceRef", "volumeName"));
+    return claim;
+  }
+
+  private void setVariables(StatefulSetObject part) {
+    PodTemplate template = part.template(parts.configMaps());
+    Container sidecar =
+        template.sidecars().stream()
+            .findFirst()
+            .orElseThrow(
+                () -> parts.unusable("its pods have no sidecar", "Add it: setkeeper modernize"));
+    set(sidecar, SidecarContract.POD_LABELS, SidecarContract.text(part.selector()));
+    set(sidecar, SidecarContract.SERVICE, part.service());
+    if (role == ClusterRole.CONFIG) {
+      set(sidecar, CONFIG_SERVER, "true");
+    } else {
+      remove(sidecar.tree(), "env", it -> CONFIG_SERVER.contains(Json.text(it, "name")));
+    }
+    for (Container backup : template.containers().stream().filter(Container::isBackup).toList()) {
+      String namespace =
+          backup.hasVariable("SETKEEPER_NAMESPACE") ? "$(SETKEEPER_NAMESPACE)" : parts.namespace();
+      set(backup, List.of(SidecarContract.BACKUP_OF), namespace + "/" + part.name());
+    }
+  }
+
+  /** Sets a variable under each of its names that the container has, or else under the first. */
+  private static void set(Container container, List<String> names, String value) {
+    ArrayNode variables = Json.list((ObjectNode) container.tree(), "env");
+    if (names.stream().noneMatch(container::hasVariable)) {
+      variables.addObject().put("name", names.getFirst());
+    }
+    Fields.objects(variables).stream()
+        .filter(it -> names.contains(Json.text(it, "name")))
+        .forEach(it -> it.put("value", value).remove("valueFrom"));
+  }
+
+  private static void remove(JsonNode parent, String list, Predicate<JsonNode> unwanted) {
+    if (parent.path(list) instanceof ArrayNode items) {
+      items.removeIf(unwanted);
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.setkeeper.manifests.sharding;
+
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.backup.SnapshotObjects;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.KubernetesVersion;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.NetworkWish;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.modernize.Comments;
+import io.setkeeper.manifests.modernize.Modernizer;
+import io.setkeeper.manifests.modernize.Result;
+import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.manifests.rule.Rule;
+import io.setkeeper.manifests.rule.Yaml;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.text.ParsedFile;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A StatefulSet of {@link ClusterParts} with the objects that {@code modernize} would put around
+ * it: Service, rights, budget and NetworkPolicy. It has no password and no key.
+ *
+ * @param name the file's name, such as {@code shop-config.yaml}
+ * @param text the objects in the order of their creation; the StatefulSet is the last
+ */
+public record PartFile(String name, String text) {
+  /** The file for any version of Kubernetes from 1.21 on. */
+  public static PartFile of(JsonNode statefulSet) {
+    return of(statefulSet, Optional.empty(), List.of());
+  }
+
+  /**
+   * The file for a version of Kubernetes.
+   *
+   * @param ports further ports that the NetworkPolicy allows
+   */
+  public static PartFile of(
+      JsonNode statefulSet, Optional<KubernetesVersion> kubernetes, List<Integer> ports) {
+    StatefulSetObject part = new StatefulSetObject(statefulSet);
+    PodTemplate pod = part.template(ConfigMaps.NONE);
+    Optional<String> snapshots =
+        pod.containers().stream()
+            .flatMap(it -> it.variable(SnapshotObjects.CLASS).stream())
+            .findFirst();
+    ModernizeOptions options =
+        new ModernizeOptions(
+            "",
+            false,
+            kubernetes,
+            Optional.empty(),
+            Json.namespace(statefulSet),
+            Optional.empty(),
+            snapshots,
+            Optional.empty(),
+            new NetworkWish(false, false, ports));
+    String name = part.name() + ".yaml";
+    String base =
+        "---\n# Gives each pod its stable name.\n%s\n---\n# %s\n%s\n"
+            .formatted(
+                Yaml.block(service(part)),
+                purpose(pod.role().orElseThrow()),
+                Yaml.block(statefulSet));
+    Result result = Modernizer.applyOnly(Rule.AROUND_A_PART, new Source(name, base), options);
+    Comments comments =
+        new Comments(
+            result.changes(),
+            pod.router().isPresent() ? Comments.OF_ROUTERS : Comments.OF_CLUSTER_SETS);
+    boolean hasAccount = pod.spec().has("serviceAccountName");
+    return new PartFile(
+        name,
+        ParsedFile.of(name, result.files().getFirst().text()).objects().stream()
+            .filter(it -> !(hasAccount && it.kind().equals("ServiceAccount")))
+            .map(comments::addTo)
+            .collect(Collectors.joining("---\n")));
+  }
+
+  private static String purpose(ClusterRole role) {
+    return switch (role) {
+      case CONFIG ->
+          "The config servers. The sidecar of their primary also adds and removes the shards.";
+      case SHARD -> "A shard. Before you delete it, move its data away: setkeeper drain shard.";
+      case ROUTER -> "The routers. Clients connect to these pods, and name each of them.";
+    };
+  }
+
+  private static ObjectNode service(StatefulSetObject part) {
+    ObjectNode service = Meta.create("v1", "Service", Json.namespace(part.tree()), part.service());
+    ObjectNode spec =
+        service.putObject("spec").put("clusterIP", "None").put("publishNotReadyAddresses", true);
+    spec.putArray("ports")
+        .addObject()
+        .put("name", "mongodb")
+        .put("port", part.template(ConfigMaps.NONE).server().orElseThrow().port());
+    part.selector().forEach(spec.putObject("selector")::put);
+    return service;
+  }
+
+  /** The objects, as new trees. */
+  public List<ObjectNode> objects() {
+    return ParsedFile.of(name, text).trees().stream()
+        .map(it -> (ObjectNode) it.deepCopy())
+        .toList();
+  }
+
+  public Source source() {
+    return new Source(name, text);
+  }
+}

@@ -1,0 +1,104 @@
+package io.setkeeper.manifests.sharding;
+
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.PodSelector;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Pods;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A StatefulSet with a copy of the model's pod, under another name and other labels.
+ *
+ * <p>No Service, budget or sidecar of the model may select the new pods, and Helm or Argo CD must
+ * not take the object for theirs. So only labels with the prefix of another tool stay, such as a
+ * mesh's.
+ */
+record PartFrame(ClusterParts parts, String name) {
+  private static final String APPLICATION = "app.kubernetes.io/name";
+  private static final Pattern OF_THE_MODEL =
+      Pattern.compile(
+          "[^/]*|([^/]*\\.)?(app\\.kubernetes\\.io|setkeeper\\.io|helm\\.sh|argoproj\\.io|fluxcd\\.io)/.*");
+
+  ObjectNode of(int replicas) {
+    ObjectNode part = Meta.create("apps/v1", "StatefulSet", parts.namespace(), name);
+    Json.with(part, "metadata", "labels").put(ClusterAnnotations.LABEL, parts.cluster());
+    ObjectNode spec = part.putObject("spec").put("serviceName", name).put("replicas", replicas);
+    spec.set("selector", selector());
+    ObjectNode metadata = Json.with(spec, "template", "metadata").set("labels", labels());
+    JsonNode annotations = Json.at(parts.model(), "spec", "template", "metadata", "annotations");
+    if (!annotations.isEmpty()) {
+      metadata.set("annotations", annotations.deepCopy());
+    }
+    ObjectNode pod = (ObjectNode) parts.model().at(Pods.POD).deepCopy();
+    Json.with(spec, "template").set("spec", pod);
+    spread(pod);
+    dropOwnAccount(pod);
+    return part;
+  }
+
+  private ObjectNode selector() {
+    boolean isTaken =
+        new StatefulSetObject(parts.model()).selector().equals(Map.of(APPLICATION, "mongodb"));
+    ObjectNode selector = Json.object();
+    selector
+        .putObject("matchLabels")
+        .put(APPLICATION, isTaken ? "mongodb-sharded" : "mongodb")
+        .put("app.kubernetes.io/instance", name);
+    return selector;
+  }
+
+  private ObjectNode labels() {
+    ObjectNode labels =
+        Json.with(selector(), "matchLabels").put(ClusterAnnotations.LABEL, parts.cluster());
+    Map<String, String> selecting = new StatefulSetObject(parts.model()).selector();
+    modelLabels()
+        .forEach(
+            (key, value) -> {
+              if (!selecting.containsKey(key) && !OF_THE_MODEL.matcher(key).matches()) {
+                labels.put(key, value);
+              }
+            });
+    return labels;
+  }
+
+  private Map<String, String> modelLabels() {
+    return Fields.strings(parts.model(), "spec", "template", "metadata", "labels");
+  }
+
+  /** The rules that keep the model's pods apart now keep the new ones apart. */
+  private void spread(ObjectNode pod) {
+    Map<String, String> own = Fields.strings(labels());
+    for (JsonNode rules :
+        List.of(
+            Json.at(pod, "affinity", "podAntiAffinity"), pod.path("topologySpreadConstraints"))) {
+      for (JsonNode term : rules.findParents("labelSelector")) {
+        JsonNode wanted = term.path("labelSelector");
+        if (PodSelector.selects(wanted, modelLabels()) && !PodSelector.selects(wanted, own)) {
+          ((ObjectNode) term).set("labelSelector", selector());
+        }
+      }
+    }
+  }
+
+  /**
+   * An account of the user's stays: it may pull the images, or be the login at the backups'
+   * storage.
+   */
+  private void dropOwnAccount(ObjectNode pod) {
+    String account =
+        Fields.optional(pod, "serviceAccountName").orElse(Json.text(pod, "serviceAccount"));
+    pod.put("serviceAccountName", account).remove("serviceAccount");
+    if (List.of("", "default", DeclaredSet.recordName(Json.name(parts.model())))
+        .contains(account)) {
+      pod.remove("serviceAccountName");
+    }
+  }
+}
