@@ -113,6 +113,9 @@ public record Agent(Settings settings, Path work) {
                 catalogue::backups,
                 work.resolve("description"));
         threads.add(start("describe", describer::run));
+        TopologyWriter topology =
+            new TopologyWriter(settings, mongod, repository, catalogue, work.resolve("topology"));
+        threads.add(start("topology", () -> topology.run(archiver::active)));
         threads.add(start("sweep", snapshots::sweep));
         watch(mongods, role);
       } finally {

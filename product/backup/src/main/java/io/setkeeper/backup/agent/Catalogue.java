@@ -6,6 +6,7 @@ import io.setkeeper.backup.history.Proof;
 import io.setkeeper.backup.history.Stretch;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.backup.Topology;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +26,7 @@ final class Catalogue {
   private String trouble = "";
   private String snapshotFault = "";
   private CopyProgress progress = CopyProgress.NONE;
+  private Optional<Topology> topology = Optional.empty();
   private boolean onDuty;
 
   /**
@@ -105,6 +107,12 @@ final class Catalogue {
     report();
   }
 
+  /** Notes the shards of the cluster whose config servers these are. */
+  synchronized void hasTopology(Topology now) {
+    topology = Optional.of(now);
+    report();
+  }
+
   /** Notes how far the present copy has come. */
   synchronized void hasProgress(UnaryOperator<CopyProgress> change) {
     progress = change.apply(progress);
@@ -138,6 +146,7 @@ final class Catalogue {
         current.map(backups::earlier).orElse(List.of()),
         snapshotFault,
         period,
-        progress);
+        progress,
+        topology);
   }
 }

@@ -77,7 +77,13 @@ final class Copier {
     this.retries = new Retries(schedule.every(), work.resolve("failed-copies"));
     this.orders = new CopyOrders(settings.sidecar().map(SidecarClient::new));
     this.tidying =
-        new Tidying(settings.keep(), schedule.zone(), repository, catalogue, retries::isUnfinished);
+        new Tidying(
+            settings.keep(),
+            schedule.zone(),
+            repository,
+            catalogue,
+            retries::isUnfinished,
+            () -> MongodOptions.role(mongod).isPresent());
   }
 
   /** Copies whenever a copy is due and that is this process's duty, until it is interrupted. */
@@ -171,7 +177,7 @@ final class Copier {
 
   /** The manifests may have any option: not every container comes from {@code modernize}. */
   private void checkOptions() {
-    MongodOptions.obstacle(run("getCmdLineOpts").getDocument("parsed", new BsonDocument()))
+    MongodOptions.obstacle(MongodOptions.of(mongod))
         .ifPresent(
             why -> {
               throw new BackupFailure("this set can't be backed up: " + why);

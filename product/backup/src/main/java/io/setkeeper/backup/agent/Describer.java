@@ -7,6 +7,7 @@ import io.setkeeper.backup.Reason;
 import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.history.Description;
 import io.setkeeper.backup.history.Descriptions;
+import io.setkeeper.backup.mongod.MongodOptions;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.repository.Inventory;
 import io.setkeeper.backup.repository.Repository;
@@ -20,8 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bson.BsonDocument;
-import org.bson.BsonInt32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,7 +96,8 @@ final class Describer {
   }
 
   private void describe(String set) throws IOException, InterruptedException {
-    String content = DescriptionText.of(statefulSet(), settings.environment(), options());
+    String content =
+        DescriptionText.of(statefulSet(settings), settings.environment(), MongodOptions.of(mongod));
     release = release.or(() -> Versions.release(settings.program()));
     String digest = DescriptionText.digest(content, release);
     long copied = backups.get().newest(set).map(copy -> copy.at().seconds()).orElse(0L);
@@ -137,14 +137,8 @@ final class Describer {
     }
   }
 
-  private BsonDocument options() {
-    return mongod
-        .getDatabase("admin")
-        .runCommand(new BsonDocument("getCmdLineOpts", new BsonInt32(1)), BsonDocument.class)
-        .getDocument("parsed", new BsonDocument());
-  }
-
-  private String statefulSet() throws IOException {
+  /** Asks the sidecar for the StatefulSet. */
+  static String statefulSet(Settings settings) throws IOException {
     URI sidecar =
         settings.sidecar().orElseThrow(() -> new BackupFailure("the sidecar does not listen"));
     SidecarClient.Answer answer = new SidecarClient(sidecar).post(SidecarPaths.STATEFUL_SET, "");

@@ -144,8 +144,13 @@ record Prover(
       if (earlier.isPresent()) {
         return earlier.get();
       }
+      Optional<String> ofCluster =
+          expected.hasClusterMetadata()
+              ? new ClusterProof(repository).fault(plan.limit().second())
+              : Optional.empty();
       return RestoreRoom.obstacle(repository, own, volume.getAsLong(), folder)
           .or(() -> RestoreRoom.obstacle(plan.limit().second(), peak.get(), volume.getAsLong()))
+          .or(() -> ofCluster)
           .map(why -> Proof.ONLY_SPACE + why)
           .orElse("");
     } catch (BackupFailure | MongoException | GivenUp e) {

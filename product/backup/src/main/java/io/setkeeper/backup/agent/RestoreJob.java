@@ -8,6 +8,7 @@ import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.history.Copy;
 import io.setkeeper.backup.history.Plan;
 import io.setkeeper.backup.mongod.CloneMongod;
+import io.setkeeper.backup.mongod.ClusterRewrite;
 import io.setkeeper.backup.mongod.FurtherMembers;
 import io.setkeeper.backup.mongod.Restoration;
 import io.setkeeper.backup.mongod.ShardedData;
@@ -17,8 +18,10 @@ import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.backup.repository.Listener;
 import io.setkeeper.backup.repository.Repository;
+import io.setkeeper.backup.sharding.ClusterAddresses;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,6 +92,10 @@ public record RestoreJob(Settings settings, Path work, Consumer<String> out) {
       }
       Files.createDirectories(data);
       if (settings.isRestored()) {
+        if (Files.exists(mark) && ClusterAddresses.in(settings.environment()).isPresent()) {
+          throw new BackupFailure(
+              "the restore of this volume has not ended, so its files may have the original cluster's addresses. Give the member an empty volume");
+        }
         Files.deleteIfExists(mark);
         out.accept("The replica set was restored before");
         return;
@@ -201,11 +208,21 @@ public record RestoreJob(Settings settings, Path work, Consumer<String> out) {
   private void replay(Fetched fetched, HostPort host) throws InterruptedException {
     Restoration restoration =
         new Restoration(settings.program(), settings.data(), Supervision.telling(out));
+    OpTime copied = fetched.plan().copy().at();
+    Optional<ClusterRewrite> cluster =
+        ClusterAddresses.in(settings.environment())
+            .map(to -> new ClusterRewrite(to, settings.isReadOnly(), out));
     try (CloneMongod recovered =
-        restoration.recoverForMember(fetched.plan().copy().at(), fetched)) {
+        cluster.isPresent()
+            ? restoration.recoverForCluster(copied, fetched, cluster.get())
+            : restoration.recoverForMember(copied, fetched)) {
       new SidecarUser(recovered).admit(settings.access().credentials()).ifPresent(out);
       out.accept("Checking the collections");
-      restoration.settle(recovered, host, settings.isReadOnly());
+      if (cluster.isPresent()) {
+        restoration.settleInCluster(recovered, host, cluster.get());
+      } else {
+        restoration.settle(recovered, host, settings.isReadOnly());
+      }
     }
     new FurtherMembers(settings.program(), settings.data()).add(settings.environment());
   }

@@ -1,5 +1,6 @@
 package io.setkeeper.backup.agent;
 
+import com.mongodb.MongoException;
 import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.backup.history.Copy;
 import io.setkeeper.backup.repository.Repository;
@@ -26,6 +27,7 @@ final class Tidying {
   private final Repository repository;
   private final Catalogue catalogue;
   private final BooleanSupplier isUnfinished;
+  private final BooleanSupplier isSharded;
   private Instant tidied = Instant.EPOCH;
 
   /**
@@ -33,18 +35,21 @@ final class Tidying {
    *
    * @param zone decides where a day ends
    * @param isUnfinished whether the last copy or its proof was not completed
+   * @param isSharded whether the set belongs to a sharded cluster
    */
   Tidying(
       Retention kept,
       ZoneId zone,
       Repository repository,
       Catalogue catalogue,
-      BooleanSupplier isUnfinished) {
+      BooleanSupplier isUnfinished,
+      BooleanSupplier isSharded) {
     this.kept = kept;
     this.zone = zone;
     this.repository = repository;
     this.catalogue = catalogue;
     this.isUnfinished = isUnfinished;
+    this.isSharded = isSharded;
   }
 
   /** Deletes old backups once an hour. It frees their space only if there is no copy. */
@@ -62,10 +67,11 @@ final class Tidying {
 
   private void tidy(String set, Instant now, boolean prune) throws InterruptedException {
     try {
-      if (!catalogue.backups().dispensable(set, now, kept, zone).isEmpty()) {
+      boolean sharded = isSharded.getAsBoolean();
+      if (!catalogue.backups().dispensable(set, now, kept, zone, sharded).isEmpty()) {
         dropMissingCopies(set);
       }
-      List<String> ids = catalogue.backups().dispensable(set, now, kept, zone);
+      List<String> ids = catalogue.backups().dispensable(set, now, kept, zone, sharded);
       try {
         repository.delete(ids, prune);
       } catch (BackupFailure e) {
@@ -81,7 +87,7 @@ final class Tidying {
         // The repository may have had no room for the last copy.
         repository.prune();
       }
-    } catch (BackupFailure e) {
+    } catch (BackupFailure | MongoException e) {
       LOG.warn("Old backups can't be deleted: {}", e.getMessage());
     }
   }

@@ -233,17 +233,24 @@ public record Backups(List<Copy> copies, List<Stretch> stretches, List<Proof> pr
    *
    * @param current the replica set that is being backed up
    * @param zone decides where a day ends
+   * @param isSharded whether the set belongs to a sharded cluster
    */
-  public List<String> dispensable(String current, Instant now, Retention kept, ZoneId zone) {
+  public List<String> dispensable(
+      String current, Instant now, Retention kept, ZoneId zone, boolean isSharded) {
     Backups own = only(current);
     long begin = now.minus(kept.period()).getEpochSecond();
     return Stream.concat(
-            new Expiry(own, begin, kept, zone).ids().stream(),
+            new Expiry(own, begin, kept, zone, isSharded).ids().stream(),
             own.proofs.reversed().stream()
                 .skip(1)
                 .filter(it -> !own.lastSuccess().equals(Optional.of(it)))
                 .map(Proof::id))
         .toList();
+  }
+
+  /** The same for a set that is in no sharded cluster. */
+  public List<String> dispensable(String current, Instant now, Retention kept, ZoneId zone) {
+    return dispensable(current, now, kept, zone, false);
   }
 
   /** The same if no copy is kept beyond a period. */

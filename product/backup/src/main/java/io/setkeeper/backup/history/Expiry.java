@@ -31,10 +31,13 @@ import java.util.stream.Stream;
  *   kept:            2─          4─────5──────     if 2 is the last of its week
  * </pre>
  *
+ * <p>The sets of a sharded cluster are copied at different seconds, and restored to one. So their
+ * older copies stay with the oplog up to the end of their day.
+ *
  * @param own the backups of the set
  * @param begin the first second of the period
  */
-record Expiry(Backups own, long begin, Retention retention, ZoneId zone) {
+record Expiry(Backups own, long begin, Retention retention, ZoneId zone, boolean isSharded) {
   /** The names of what can be deleted. Copies come first: none must stay without its oplog. */
   List<String> ids() {
     Archive archive = new Archive(own.stretches());
@@ -47,7 +50,7 @@ record Expiry(Backups own, long begin, Retention retention, ZoneId zone) {
     Set<Copy> older =
         chosen(own.copies().stream().filter(copy -> ownSecond(archive, copy).isPresent()).toList());
     Set<Stretch> staying = new HashSet<>();
-    older.forEach(copy -> ownSecond(archive, copy).map(Plan::stretches).ifPresent(staying::addAll));
+    older.forEach(copy -> kept(archive, copy).map(Plan::stretches).ifPresent(staying::addAll));
     List<Stretch> needed = archive.needed();
     needed.stream().filter(stretch -> !isOld(stretch, first)).forEach(staying::add);
     needed.reversed().stream().limit(1).forEach(staying::add);
@@ -78,6 +81,19 @@ record Expiry(Backups own, long begin, Retention retention, ZoneId zone) {
       }
     }
     return List.copyOf(last.values());
+  }
+
+  private Optional<Plan> kept(Archive archive, Copy copy) {
+    if (!isSharded) {
+      return ownSecond(archive, copy);
+    }
+    long midnight =
+        LocalDate.ofInstant(Instant.ofEpochSecond(copy.at().seconds()), zone)
+            .plusDays(1)
+            .atStartOfDay(zone)
+            .toEpochSecond();
+    return archive.plan(
+        copy, Limit.endOf(Math.min(midnight, archive.reach(copy.at()).seconds()) - 1));
   }
 
   private static Optional<Plan> ownSecond(Archive archive, Copy copy) {

@@ -9,7 +9,10 @@ import io.setkeeper.mongodb.backup.ProofResult;
  * @param set the {@code replicaSetId}
  */
 public record Proof(String id, String set, ProofResult result) {
-  /** The beginning of a fault that is about the space for a restore, and not about the backups. */
+  /**
+   * The beginning of a fault that is about the space for a restore or about other sets, and not
+   * about these backups.
+   */
   public static final String ONLY_SPACE = "the data is identical, but ";
 
   /** Whether it found the backups themselves sound. */

@@ -10,10 +10,18 @@ import java.util.stream.Stream;
  *
  * @param of the StatefulSet, as {@code namespace/name}
  * @param descriptions those of all its replica sets
+ * @param topologies the names of the saved topologies of config servers, the oldest first
  */
-public record StoredSet(String of, Backups backups, List<Description> descriptions) {
+public record StoredSet(
+    String of, Backups backups, List<Description> descriptions, List<String> topologies) {
+  /** Any set but config servers. */
+  public StoredSet(String of, Backups backups, List<Description> descriptions) {
+    this(of, backups, descriptions, List.of());
+  }
+
   public StoredSet {
     descriptions = List.copyOf(descriptions);
+    topologies = List.copyOf(topologies);
   }
 
   /** The namespace that the StatefulSet was in. */

@@ -1,8 +1,10 @@
 package io.setkeeper.backup.mongod;
 
+import com.mongodb.client.MongoClient;
 import java.util.Optional;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
+import org.bson.BsonInt32;
 import org.bson.BsonNull;
 import org.bson.BsonString;
 import org.bson.BsonValue;
@@ -13,6 +15,21 @@ import org.bson.BsonValue;
  */
 public final class MongodOptions {
   private MongodOptions() {}
+
+  /** Asks a mongod for its options. */
+  public static BsonDocument of(MongoClient mongod) {
+    return mongod
+        .getDatabase("admin")
+        .runCommand(new BsonDocument("getCmdLineOpts", new BsonInt32(1)), BsonDocument.class)
+        .getDocument("parsed", new BsonDocument());
+  }
+
+  /** Asks a mongod for its role in a sharded cluster: {@code configsvr} or {@code shardsvr}. */
+  public static Optional<String> role(MongoClient mongod) {
+    return at(of(mongod), "sharding", "clusterRole") instanceof BsonString role
+        ? Optional.of(role.getValue())
+        : Optional.empty();
+  }
 
   /**
    * Why the files can't be copied; empty if they can.

@@ -10,6 +10,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
@@ -20,7 +22,8 @@ import org.bson.codecs.BsonDocumentCodec;
 /**
  * The transactions that were prepared at the restored moment. Each waits for a coordinator that
  * never comes, and keeps {@code dbHash}, {@code validate} and index builds waiting. Nobody was told
- * of its commit by then, so it is aborted.
+ * of its commit by then, so it is aborted. Only in the restore of a whole cluster does the
+ * coordinator come, and decide.
  */
 final class PreparedTransactions {
   private static final int OP_MSG = 2013;
@@ -30,15 +33,20 @@ final class PreparedTransactions {
 
   private PreparedTransactions() {}
 
+  /** Their sessions. */
+  static List<BsonDocument> of(CloneMongod mongod) {
+    return mongod
+        .client()
+        .getDatabase("config")
+        .getCollection("transactions", BsonDocument.class)
+        .withReadConcern(ReadConcern.LOCAL)
+        .find(Filters.eq("state", "prepared"))
+        .into(new ArrayList<>());
+  }
+
   /** Aborts all of them, on a primary. */
   static void abort(CloneMongod mongod) {
-    for (BsonDocument session :
-        mongod
-            .client()
-            .getDatabase("config")
-            .getCollection("transactions", BsonDocument.class)
-            .withReadConcern(ReadConcern.LOCAL)
-            .find(Filters.eq("state", "prepared"))) {
+    for (BsonDocument session : of(mongod)) {
       BsonDocument reply =
           send(
               mongod.port(),

@@ -45,7 +45,7 @@ public record Restoration(Path program, Path files, Supervision supervision) {
    * @throws BackupFailure if the files or the entries can't be used
    */
   public CloneMongod recover(OpTime copied, LaterEntries later) throws InterruptedException {
-    return recover(copied, later, _ -> {});
+    return recover(copied, later, _ -> {}, PreparedTransactions::abort);
   }
 
   /**
@@ -55,10 +55,20 @@ public record Restoration(Path program, Path files, Supervision supervision) {
    */
   public CloneMongod recoverForMember(OpTime copied, LaterEntries later)
       throws InterruptedException {
-    return recover(copied, later, ShardedData::refuse);
+    return recover(copied, later, ShardedData::refuse, PreparedTransactions::abort);
   }
 
-  private CloneMongod recover(OpTime copied, LaterEntries later, Consumer<CloneMongod> check)
+  /**
+   * Recovers the files of a set that is restored with its whole cluster. Its prepared transactions
+   * stay: another shard may have committed them.
+   */
+  public CloneMongod recoverForCluster(OpTime copied, LaterEntries later, ClusterRewrite rewrite)
+      throws InterruptedException {
+    return recover(copied, later, _ -> {}, rewrite::apply);
+  }
+
+  private CloneMongod recover(
+      OpTime copied, LaterEntries later, Consumer<CloneMongod> check, Consumer<CloneMongod> finish)
       throws InterruptedException {
     int port = CloneMongod.freePort();
     AtomicLong added = new AtomicLong();
@@ -88,7 +98,7 @@ public record Restoration(Path program, Path files, Supervision supervision) {
         throw new BackupFailure("mongod did not apply the oplog up to " + last.words());
       }
       check.accept(member);
-      PreparedTransactions.abort(member);
+      finish.accept(member);
       whole = true;
       return member;
     } catch (MongoException e) {
@@ -136,6 +146,40 @@ public record Restoration(Path program, Path files, Supervision supervision) {
       var _ =
           reconfigure(
               alone, old -> readOnly ? SetOfOne.readOnly(old, host) : SetOfOne.after(old, host));
+      alone.stop();
+    }
+  }
+
+  /**
+   * The same for a set of a cluster. A prepared transaction keeps index builds and {@code validate}
+   * waiting. So the member itself finishes such builds, and a mongod that is in no set, and
+   * prepares nothing, checks the collections.
+   */
+  public void settleInCluster(CloneMongod recovered, HostPort host, ClusterRewrite rewrite)
+      throws InterruptedException {
+    boolean isOplogTooLarge;
+    try {
+      if (PreparedTransactions.of(recovered).isEmpty()) {
+        var _ = IndexBuilds.finish(recovered, Poll.FOREVER);
+      }
+      isOplogTooLarge = OplogTrim.exceedsCap(recovered);
+    } catch (MongoException e) {
+      recovered.checkProgress();
+      throw e;
+    }
+    recovered.stop();
+    if (isOplogTooLarge) {
+      new ShortOplog(program, files, supervision).make();
+    }
+    try (CloneMongod alone = CloneMongod.alone(program, files, supervision)) {
+      try {
+        rewrite.check(alone);
+        validate(alone);
+      } catch (MongoException e) {
+        alone.checkProgress();
+        throw e;
+      }
+      var _ = reconfigure(alone, old -> SetOfOne.after(old, host));
       alone.stop();
     }
   }

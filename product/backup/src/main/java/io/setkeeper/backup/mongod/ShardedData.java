@@ -6,7 +6,7 @@ import org.bson.BsonDocument;
 import org.bson.conversions.Bson;
 
 /**
- * The check that restored files are not those of a shard or a config server.
+ * The check that a set which is restored alone is neither a shard nor config servers.
  *
  * <p>Such files have the addresses of their cluster. A mongod that opens them with its role joins
  * it: a restored shard writes its own address into the original's {@code config.shards}, and the

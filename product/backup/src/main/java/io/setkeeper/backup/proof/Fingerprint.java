@@ -10,8 +10,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
+import org.bson.BsonString;
 
 /**
  * A summary of all data of a mongod, except what members may differ in. {@code dbHash} covers the
@@ -27,6 +29,10 @@ public record Fingerprint(SortedMap<String, String> collections) {
    */
   private static final String NOTES = "config";
 
+  /** The collections in that database in which config servers keep their cluster's metadata. */
+  private static final List<String> METADATA =
+      List.of("shards", "databases", "collections", "chunks", "tags", "settings", "version");
+
   /** The keys that sign cluster times. A new primary makes the next one at random, if it is due. */
   private static final String KEYS = "admin.system.keys";
 
@@ -34,15 +40,22 @@ public record Fingerprint(SortedMap<String, String> collections) {
   public static Fingerprint of(MongoClient mongod) {
     SortedMap<String, String> collections = new TreeMap<>();
     for (String database : Collections.databases(mongod)) {
+      List<Collections.Collection> all = Collections.in(mongod, database);
+      BsonDocument command = new BsonDocument("dbHash", new BsonInt32(1));
       if (database.equals(NOTES)) {
-        continue;
+        if (all.stream().noneMatch(it -> it.name().equals("shards"))) {
+          continue;
+        }
+        all = all.stream().filter(it -> METADATA.contains(it.name())).toList();
+        command.append(
+            "collections", new BsonArray(METADATA.stream().map(BsonString::new).toList()));
       }
-      BsonDocument reply =
+      BsonDocument hashes =
           mongod
               .getDatabase(database)
-              .runCommand(new BsonDocument("dbHash", new BsonInt32(1)), BsonDocument.class);
-      BsonDocument hashes = reply.getDocument("collections");
-      for (Collections.Collection each : Collections.in(mongod, database)) {
+              .runCommand(command, BsonDocument.class)
+              .getDocument("collections");
+      for (Collections.Collection each : all) {
         collections.put(
             each.toString(),
             "%s %s %s"
@@ -52,6 +65,11 @@ public record Fingerprint(SortedMap<String, String> collections) {
     // Each member has a profile of its own.
     collections.keySet().removeIf(name -> name.endsWith(".system.profile") || name.equals(KEYS));
     return new Fingerprint(collections);
+  }
+
+  /** Whether the data is that of config servers. */
+  public boolean hasClusterMetadata() {
+    return collections.containsKey(NOTES + ".shards");
   }
 
   private static String indexes(MongoClient mongod, Collections.Collection each) {

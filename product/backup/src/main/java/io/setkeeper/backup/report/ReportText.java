@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 public record ReportText(Instant now, ZoneId zone) {
   /** The archive is saved every minute. After this time without news, it has stopped. */
-  private static final Duration SILENCE = Duration.ofMinutes(5);
+  public static final Duration SILENCE = Duration.ofMinutes(5);
 
   private static final int MOST_EARLIER = 3;
 
@@ -59,9 +59,9 @@ public record ReportText(Instant now, ZoneId zone) {
             earlier(report.earlier()));
   }
 
-  /** The same for a shard or for config servers, which are backed up but not restored. */
+  /** The same for a shard or for config servers, which are restored only with their cluster. */
   public String ofSharded(String set, BackupReport report) {
-    return "%s belongs to a sharded cluster, so it can't be restored (docs/backup.md, Shards). %s%s"
+    return "%s belongs to a sharded cluster, so it can't be restored alone (docs/backup.md, Shards). %s%s"
         .formatted(
             set,
             report

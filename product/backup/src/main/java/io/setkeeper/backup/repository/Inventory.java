@@ -5,15 +5,18 @@ import io.setkeeper.backup.history.Description;
 import io.setkeeper.backup.history.Listing;
 import io.setkeeper.backup.history.StoredSet;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.mongodb.backup.Topology;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,11 +27,14 @@ import org.bson.BsonDocument;
  * The StatefulSets in a repository, with their descriptions.
  *
  * <p>A description is a snapshot of format 2 with one file. It has none of the tags by which a
- * process of format 1 knows a snapshot, so such a process ignores it.
+ * process of format 1 knows a snapshot, so such a process ignores it. The same holds for the {@link
+ * Topology} of a sharded cluster.
  */
 public record Inventory(Repository repository) {
   private static final String FILE = "statefulset.json";
   private static final String DESCRIPTION = "description=";
+  private static final String TOPOLOGY = "topology=";
+  private static final String TOPOLOGY_FILE = "topology.json";
   private static final String RELEASE = "release=";
   private static final Pattern PARTS = Pattern.compile("(\\d{1,18})\\.(\\d{1,18})\\.(\\w+)");
 
@@ -39,8 +45,26 @@ public record Inventory(Repository repository) {
 
   /** Reads the content of a description. */
   public String read(Description description) throws InterruptedException {
+    return dump(description.id(), FILE);
+  }
+
+  /** Reads the newest topology of config servers; empty for any other set. */
+  public Optional<Topology> topology(StoredSet stored) throws InterruptedException {
+    return stored.topologies().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Topology.read(BsonDocument.parse(dump(stored.topologies().getLast(), TOPOLOGY_FILE))));
+  }
+
+  /** Saves a topology. The folder must be empty. */
+  public void saveTopology(Path folder, String set, Topology topology) throws InterruptedException {
+    write(folder, TOPOLOGY_FILE, topology.document().toJson());
+    var _ = repository.save(folder, set, TOPOLOGY + Instant.now().toEpochMilli());
+  }
+
+  private String dump(String id, String file) throws InterruptedException {
     return repository.read(
-        List.of("dump", description.id(), "/" + FILE),
+        List.of("dump", id, "/" + file),
         in -> new String(in.readAllBytes(), StandardCharsets.UTF_8));
   }
 
@@ -52,11 +76,7 @@ public record Inventory(Repository repository) {
    */
   public Description save(Path folder, Description unsaved, String content)
       throws InterruptedException {
-    try {
-      Files.writeString(folder.resolve(FILE), content);
-    } catch (IOException e) {
-      throw new BackupFailure("the folder %s can't be used: %s".formatted(folder, e), e);
-    }
+    write(folder, FILE, content);
     return new Description(
         repository.save(folder, unsaved.set(), tags(unsaved)),
         unsaved.set(),
@@ -64,6 +84,14 @@ public record Inventory(Repository repository) {
         unsaved.saved(),
         unsaved.digest(),
         unsaved.release());
+  }
+
+  private static void write(Path folder, String file, String content) {
+    try {
+      Files.writeString(folder.resolve(file), content);
+    } catch (IOException e) {
+      throw new BackupFailure("the folder %s can't be used: %s".formatted(folder, e), e);
+    }
   }
 
   static String tags(Description it) {
@@ -85,21 +113,31 @@ public record Inventory(Repository repository) {
             tag(snapshot, Snapshots.of(""))
                 .map(
                     of ->
-                        found.computeIfAbsent(of, _ -> new Found(new Listing(), new ArrayList<>())))
+                        found.computeIfAbsent(
+                            of, _ -> new Found(new Listing(), new ArrayList<>(), new TreeMap<>())))
                 .ifPresent(
                     its -> {
                       Snapshots.add(snapshot, its.listing());
                       description(snapshot).ifPresent(its.descriptions()::add);
+                      tag(snapshot, TOPOLOGY)
+                          .ifPresent(
+                              time ->
+                                  its.topologies()
+                                      .put(time, snapshot.getString("short_id").getValue()));
                     }));
     return found.entrySet().stream()
         .map(
             it ->
                 new StoredSet(
-                    it.getKey(), it.getValue().listing().backups(), it.getValue().descriptions()))
+                    it.getKey(),
+                    it.getValue().listing().backups(),
+                    it.getValue().descriptions(),
+                    List.copyOf(it.getValue().topologies().values())))
         .toList();
   }
 
-  private record Found(Listing listing, List<Description> descriptions) {}
+  private record Found(
+      Listing listing, List<Description> descriptions, SortedMap<String, String> topologies) {}
 
   private static Optional<Description> description(BsonDocument snapshot) {
     return tag(snapshot, DESCRIPTION)

@@ -70,6 +70,11 @@ public final class Repository {
     return new Repository(restic.telling(listener), of, folder);
   }
 
+  /** The StatefulSet, as {@code namespace/name}. */
+  public String of() {
+    return of;
+  }
+
   /** Creates the repository. */
   public void create() throws InterruptedException {
     var _ = run(folder, List.of("init"));

@@ -68,7 +68,7 @@ class TidyingIT {
     catalogue.add(new Copy("gone", "rs", night("2026-01-31", 30)));
     Retention kept = new Settings(environment).keep();
 
-    new Tidying(kept, ZoneOffset.UTC, repository, catalogue, () -> false)
+    new Tidying(kept, ZoneOffset.UTC, repository, catalogue, () -> false, () -> false)
         .afterCopy("rs", Instant.parse("2026-02-10T04:00:00Z"));
 
     assertThat(repository.list().copies())

@@ -33,6 +33,7 @@ import org.bson.json.JsonParseException;
  * @param period the time of which every second is kept; empty if the process or its sidecar does
  *     not say it
  * @param progress how far the present copy has come
+ * @param topology that of the sharded cluster, if the set is its config servers
  */
 public record BackupReport(
     Instant at,
@@ -43,7 +44,8 @@ public record BackupReport(
     List<EarlierSet> earlier,
     String snapshotFault,
     Optional<Duration> period,
-    CopyProgress progress) {
+    CopyProgress progress,
+    Optional<Topology> topology) {
   /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
   public static final int MOST = 50;
 
@@ -58,6 +60,30 @@ public record BackupReport(
   public BackupReport {
     windows = last(windows);
     earlier = last(earlier);
+  }
+
+  /** The report on any set but config servers. */
+  public BackupReport(
+      Instant at,
+      List<Window> windows,
+      Optional<Instant> copied,
+      Optional<ProofResult> proof,
+      String trouble,
+      List<EarlierSet> earlier,
+      String snapshotFault,
+      Optional<Duration> period,
+      CopyProgress progress) {
+    this(
+        at,
+        windows,
+        copied,
+        proof,
+        trouble,
+        earlier,
+        snapshotFault,
+        period,
+        progress,
+        Optional.empty());
   }
 
   /** The report on backups without a failed VolumeSnapshot. */
@@ -81,7 +107,7 @@ public record BackupReport(
     this(at, windows, copied, proof, trouble, List.of());
   }
 
-  private static <T> List<T> last(List<T> all) {
+  static <T> List<T> last(List<T> all) {
     return List.copyOf(all.subList(Math.max(0, all.size() - MOST), all.size()));
   }
 
@@ -111,13 +137,13 @@ public record BackupReport(
   /** The same report with another time. */
   public BackupReport at(Instant time) {
     return new BackupReport(
-        time, windows, copied, proof, trouble, earlier, snapshotFault, period, progress);
+        time, windows, copied, proof, trouble, earlier, snapshotFault, period, progress, topology);
   }
 
   /** The same report with another progress. */
   public BackupReport with(CopyProgress next) {
     return new BackupReport(
-        at, windows, copied, proof, trouble, earlier, snapshotFault, period, next);
+        at, windows, copied, proof, trouble, earlier, snapshotFault, period, next, topology);
   }
 
   /** Whether no process has reported yet. */
@@ -161,13 +187,14 @@ public record BackupReport(
               json.containsKey("period")
                   ? Optional.of(Duration.ofSeconds(number(json, "period")))
                   : Optional.empty(),
-              part(json, "progress").map(CopyProgress::read).orElse(CopyProgress.NONE)));
+              part(json, "progress").map(CopyProgress::read).orElse(CopyProgress.NONE),
+              part(json, "topology").map(Topology::read)));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
       return Optional.empty();
     }
   }
 
-  private static Window readWindow(BsonDocument json) {
+  static Window readWindow(BsonDocument json) {
     return new Window(number(json, "from"), number(json, "to"));
   }
 
@@ -207,11 +234,12 @@ public record BackupReport(
     if (!progress.equals(CopyProgress.NONE)) {
       json.append("progress", progress.document());
     }
+    topology.ifPresent(it -> json.append("topology", it.document()));
     period.ifPresent(kept -> json.append("period", new BsonInt64(kept.toSeconds())));
     return json.append("trouble", new BsonString(trouble)).toJson();
   }
 
-  private static BsonDocument document(Window window) {
+  static BsonDocument document(Window window) {
     return new BsonDocument("from", new BsonInt64(window.from()))
         .append("to", new BsonInt64(window.to()));
   }

@@ -29,4 +29,21 @@ public record Window(long from, long to) {
     }
     return List.copyOf(merged);
   }
+
+  /** The seconds of these windows that are in none of the holes, in order. */
+  public static List<Window> without(List<Window> windows, List<Window> holes) {
+    List<Window> left = new ArrayList<>();
+    List<Window> inOrder = merged(holes);
+    for (Window window : merged(windows)) {
+      long from = window.from;
+      for (Window hole : inOrder) {
+        if (hole.to >= from && hole.from <= window.to) {
+          left.add(new Window(from, hole.from - 1));
+          from = hole.to + 1;
+        }
+      }
+      left.add(new Window(from, window.to));
+    }
+    return left.stream().filter(it -> it.from <= it.to).toList();
+  }
 }

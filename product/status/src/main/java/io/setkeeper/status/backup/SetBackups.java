@@ -1,14 +1,18 @@
 package io.setkeeper.status.backup;
 
 import io.setkeeper.backup.agent.Settings;
+import io.setkeeper.backup.sharding.ClusterBackups;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,5 +57,28 @@ public final class SetBackups {
   public static BackupReport report(Stream<? extends JsonNode> pods) {
     return BackupReport.newest(
         pods.map(pod -> Json.text(pod, "metadata", "annotations", OwnPod.BACKUP)));
+  }
+
+  /** The backups of a cluster as its pods report them; empty until its config servers have. */
+  public static Optional<ClusterBackups> ofCluster(
+      ShardedCluster cluster, List<? extends JsonNode> pods) {
+    Map<String, ClusterBackups.Saved> sets = new HashMap<>();
+    for (MongoSet set : cluster.sets()) {
+      BackupReport report = report(pods.stream().filter(it -> set.owns(Json.name(it))));
+      sets.put(set.name(), new ClusterBackups.Saved(report.windows(), report.proof()));
+    }
+    // A process that has just taken the backups over has not read the topology yet.
+    return cluster
+        .config()
+        .flatMap(
+            config ->
+                report(
+                        pods.stream()
+                            .filter(
+                                it ->
+                                    config.owns(Json.name(it))
+                                        && report(Stream.of(it)).topology().isPresent()))
+                    .topology()
+                    .map(it -> new ClusterBackups(config.name(), it, sets)));
   }
 }

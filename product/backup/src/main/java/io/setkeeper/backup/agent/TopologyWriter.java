@@ -1,0 +1,167 @@
+package io.setkeeper.backup.agent;
+
+import com.mongodb.MongoException;
+import com.mongodb.ReadConcern;
+import com.mongodb.client.MongoClient;
+import io.setkeeper.backup.BackupFailure;
+import io.setkeeper.backup.Reason;
+import io.setkeeper.backup.history.Backups;
+import io.setkeeper.backup.history.StoredSet;
+import io.setkeeper.backup.mongod.MongodOptions;
+import io.setkeeper.backup.oplog.OplogTail;
+import io.setkeeper.backup.report.ReportText;
+import io.setkeeper.backup.repository.Inventory;
+import io.setkeeper.backup.repository.Repository;
+import io.setkeeper.backup.sharding.ClusterBackups;
+import io.setkeeper.backup.sharding.ClusterMetadata;
+import io.setkeeper.backup.sharding.TopologyUpdate;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.backup.Window;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bson.BsonDocument;
+import org.bson.BsonString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The writer of a cluster's {@link Topology} in the repository and in the report. It works only
+ * beside a config server.
+ */
+final class TopologyWriter {
+  private static final Logger LOG = LoggerFactory.getLogger(TopologyWriter.class);
+  private static final Duration PAUSE = Duration.ofSeconds(3);
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  /** A reader may have just listed the last one but one. */
+  private static final int KEPT = 2;
+
+  private final Settings settings;
+  private final MongoClient mongod;
+  private final Inventory inventory;
+  private final Catalogue catalogue;
+  private final Path folder;
+  private Optional<Topology> known = Optional.empty();
+  private Optional<Topology> saved = Optional.empty();
+  private Instant due = Instant.MIN;
+  private String reported = "";
+
+  /** A writer that has not begun. The folder gets one small file. */
+  TopologyWriter(
+      Settings settings,
+      MongoClient mongod,
+      Repository repository,
+      Catalogue catalogue,
+      Path folder) {
+    this.settings = settings;
+    this.mongod = mongod;
+    this.inventory = new Inventory(repository);
+    this.catalogue = catalogue;
+    this.folder = folder;
+  }
+
+  /**
+   * Follows the cluster until it is interrupted.
+   *
+   * @param duty the {@code replicaSetId} while this process writes to the repository
+   */
+  void run(Supplier<Optional<String>> duty) throws InterruptedException {
+    while (true) {
+      Thread.sleep(PAUSE);
+      Optional<String> set = duty.get();
+      try {
+        if (set.isEmpty()) {
+          known = Optional.empty();
+        } else if (known.isPresent()
+            || MongodOptions.role(mongod).equals(Optional.of("configsvr"))) {
+          look(set.get());
+        } else {
+          Thread.sleep(HOUR);
+        }
+      } catch (IOException | MongoException | BackupFailure e) {
+        Interruption.check();
+        if (!reported.equals(Reason.of(e))) {
+          reported = Reason.of(e);
+          LOG.warn("The list of the cluster's shards is not up to date: {}", reported);
+        }
+      }
+    }
+  }
+
+  private void look(String set) throws IOException, InterruptedException {
+    Topology before = known.isPresent() ? known.get() : load();
+    ClusterMetadata cluster = new ClusterMetadata(mongod, ReadConcern.MAJORITY);
+    long now = OplogTail.newest(mongod).map(OpTime::seconds).orElse(Instant.now().getEpochSecond());
+    Topology next =
+        new TopologyUpdate(before)
+            .seen(cluster.shards(), cluster.change(), new Window(now - PAUSE.toSeconds() - 1, now));
+    note(next);
+    if (!next.equals(before) || due.isBefore(Instant.now())) {
+      save(set, next);
+    }
+  }
+
+  private void note(Topology topology) {
+    if (!known.equals(Optional.of(topology))) {
+      known = Optional.of(topology);
+      catalogue.hasTopology(topology);
+    }
+  }
+
+  private Topology load() throws IOException, InterruptedException {
+    String name = clusterName();
+    saved = inventory.topology(own(inventory.list()));
+    due = Instant.MIN;
+    return new Topology(
+        name,
+        saved.map(Topology::shards).orElse(List.of()),
+        saved.map(Topology::changes).orElse(List.of()));
+  }
+
+  private void save(String set, Topology seen) throws InterruptedException {
+    due = Instant.now().plus(MINUTE);
+    List<StoredSet> all = inventory.list();
+    Topology next = new TopologyUpdate(seen).saved(ClusterBackups.of(own(all), seen, all).sets());
+    note(next);
+    if (!saved.equals(Optional.of(next))) {
+      inventory.saveTopology(DataFiles.empty(folder), set, next);
+      saved = Optional.of(next);
+      return;
+    }
+    // A shard that has just left may still archive its last minute.
+    long lately = Instant.now().minus(ReportText.SILENCE).getEpochSecond();
+    if (next.shards().stream().noneMatch(it -> it.hasLeft() && it.member().to() > lately)) {
+      due = Instant.now().plus(HOUR);
+      inventory
+          .repository()
+          .delete(own(all).topologies().reversed().stream().skip(KEPT).toList(), false);
+    }
+  }
+
+  private StoredSet own(List<StoredSet> all) {
+    return all.stream()
+        .filter(it -> it.of().equals(settings.of()))
+        .findFirst()
+        .orElse(new StoredSet(settings.of(), Backups.NONE, List.of()));
+  }
+
+  /** The StatefulSet's label, or else its own name. */
+  private String clusterName() throws IOException {
+    BsonDocument none = new BsonDocument();
+    BsonDocument statefulSet =
+        settings.sidecar().isEmpty() ? none : BsonDocument.parse(Describer.statefulSet(settings));
+    return statefulSet
+        .getDocument("metadata", none)
+        .getDocument("labels", none)
+        .getString(ClusterAnnotations.LABEL, new BsonString(own(List.of()).name()))
+        .getValue();
+  }
+}
