@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes;
 
+import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.CompatibilityOrder;
@@ -37,6 +38,9 @@ final class AnnotationReader {
           UserAnnotations.ROLES,
           UserAnnotations.DROP_USERS,
           UserAnnotations.DROP_ROLES,
+          ClusterAnnotations.DRAIN,
+          ClusterAnnotations.DIRECT_CLIENTS,
+          ClusterAnnotations.HOLD,
           Annotations.EXTERNAL,
           Annotations.ELECTION_TIMEOUT);
   private static final String PREFIX = "setkeeper.io/";
@@ -67,6 +71,7 @@ final class AnnotationReader {
     CompatibilityOrder compatibility = compatibility();
     Optional<Duration> electionTimeout = electionTimeout();
     Optional<ExternalAccess> external = external();
+    clusterOrders();
     unknownNames();
     return new AnnotationSpec(
         paused,
@@ -89,6 +94,14 @@ final class AnnotationReader {
           "'" + text + "' is not true or false; the sidecars change nothing until it is false");
     }
     return !text.equals("false");
+  }
+
+  private void clusterOrders() {
+    for (String key : List.of(ClusterAnnotations.DRAIN, ClusterAnnotations.DIRECT_CLIENTS)) {
+      text(key)
+          .filter(text -> !text.matches("true|false"))
+          .ifPresent(text -> fault(key, "'" + text + "' is not true or false; write one of them"));
+    }
   }
 
   private OptionalInt size() {

@@ -49,8 +49,11 @@ public final class SetScopes {
   }
 
   static SetScope scope(StatefulSetObject statefulSet, String namespace) {
+    return scope(statefulSet, statefulSet.template(ConfigMaps.NONE), namespace);
+  }
+
+  static SetScope scope(StatefulSetObject statefulSet, PodTemplate template, String namespace) {
     String name = statefulSet.name();
-    PodTemplate template = statefulSet.template(ConfigMaps.NONE);
     return new SetScope(
         namespace,
         name,
@@ -62,7 +65,7 @@ public final class SetScopes {
             .filter(port -> port.matches("[1-9][0-9]{0,4}"))
             .map(Integer::parseInt)
             .filter(port -> port <= 65_535)
-            .or(() -> template.member().map(Mongod::port))
+            .or(() -> template.server().map(Mongod::port))
             .orElse(HostPort.DEFAULT_PORT));
   }
 

@@ -27,6 +27,11 @@ interface Commands {
    */
   BsonDocument execute(String database, BsonDocument command);
 
+  /** Sends such a command to the database admin, and waits as long as the connection lasts. */
+  default BsonDocument await(BsonDocument command) {
+    return execute("admin", command);
+  }
+
   /** Sends such a command to the database admin. The function says what a failure means. */
   default Outcome attempt(BsonDocument command, Function<MongoException, Outcome> failure) {
     try {

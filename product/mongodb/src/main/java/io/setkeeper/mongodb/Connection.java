@@ -100,6 +100,17 @@ final class Connection implements Commands, AutoCloseable {
     return run(to -> to.getDatabase(database).runCommand(command, BsonDocument.class));
   }
 
+  /** A time-out of zero is none, also for finding the server. So a short command comes first. */
+  @Override
+  public BsonDocument await(BsonDocument command) {
+    ask("ping");
+    return run(
+        to ->
+            to.getDatabase("admin")
+                .withTimeout(0, TimeUnit.MILLISECONDS)
+                .runCommand(command, BsonDocument.class));
+  }
+
   @Override
   public boolean isGuest() {
     return guest != null;

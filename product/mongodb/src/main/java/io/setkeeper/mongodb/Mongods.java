@@ -141,6 +141,16 @@ public final class Mongods implements AutoCloseable {
     return WriteDrain.stepDown(connection(address), WriteDrain.LONGEST);
   }
 
+  /** The commands to a mongos. */
+  public Router router(HostPort address) {
+    return new Router(connection(address));
+  }
+
+  /** The commands about a mongod's part in a sharded cluster. */
+  public ClusterMember inCluster(HostPort address) {
+    return new ClusterMember(connection(address));
+  }
+
   /** The commands about who logs in to a mongod. */
   public Logins logins(HostPort address) {
     return new Logins(connection(address));

@@ -87,7 +87,7 @@ final class Users {
   }
 
   /** Declared users do not count: a sidecar has made them before the set had a login. */
-  private static boolean hasUsers(Commands mongod) {
+  static boolean hasUsers(Commands mongod) {
     BsonDocument all = new BsonDocument("forAllDBs", BsonBoolean.TRUE);
     BsonDocument reply = mongod.ask("admin", new BsonDocument("usersInfo", all));
     return Replies.documents(reply, "users")

@@ -1,0 +1,31 @@
+package io.setkeeper.core.sharding;
+
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the {@link ClusterAnnotations} of one StatefulSet ask for. A value that can't be understood
+ * starts nothing, and holds back whatever it might have meant to.
+ *
+ * @param drain whether the shard is to be drained and removed
+ * @param staysOut whether it must not be added: any value for a drain but "false"
+ * @param hold the operation that is under way
+ */
+public record ClusterOrders(
+    boolean drain, boolean staysOut, boolean directClients, Optional<String> hold) {
+  /** No annotations. */
+  public static final ClusterOrders NONE = of(Map.of());
+
+  /** Reads the annotations of a StatefulSet. */
+  public static ClusterOrders of(Map<String, String> annotations) {
+    String drain = annotations.getOrDefault(ClusterAnnotations.DRAIN, "false").strip();
+    return new ClusterOrders(
+        drain.equals("true"),
+        !drain.equals("false"),
+        !annotations
+            .getOrDefault(ClusterAnnotations.DIRECT_CLIENTS, "false")
+            .strip()
+            .equals("false"),
+        Optional.ofNullable(annotations.get(ClusterAnnotations.HOLD)));
+  }
+}

@@ -1,0 +1,48 @@
+package io.setkeeper.core.sharding;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The shards that can take the data of one that leaves. */
+record Recipients(Catalog.Known catalog, List<Shard> shards) {
+  /** A shard without a StatefulSet is none of them, because its orders are unknown. */
+  static Recipients of(ClusterLayout layout, Catalog.Known catalog, Shard leaving) {
+    return new Recipients(
+        catalog,
+        catalog.shards().stream()
+            .filter(it -> !it.draining() && !it.name().equals(leaving.name()))
+            .filter(it -> layout.partOf(it).filter(ClusterPart::takesData).isPresent())
+            .toList());
+  }
+
+  static String databaseOf(String namespace) {
+    return namespace.split("\\.", 2)[0];
+  }
+
+  /**
+   * The shard for a database and its unsharded collections: where a part of them is, or else the
+   * smallest. Transactions and lookups among them then stay on one shard.
+   */
+  String forDatabase(String database) {
+    Set<String> homes = catalog.homes().getOrDefault(database, Set.of());
+    return Collections.min(
+            shards,
+            Comparator.comparing((Shard it) -> !it.databases().contains(database))
+                .thenComparing(it -> !homes.contains(it.name()))
+                .thenComparingLong(it -> it.bytes().orElse(0))
+                .thenComparing(Shard::name))
+        .name();
+  }
+
+  /** A zone with ranges that none of them is in. */
+  Optional<String> missingZone(Shard leaving) {
+    return leaving.zones().stream()
+        .filter(catalog.zones()::contains)
+        .filter(zone -> shards.stream().noneMatch(it -> it.zones().contains(zone)))
+        .sorted()
+        .findFirst();
+  }
+}

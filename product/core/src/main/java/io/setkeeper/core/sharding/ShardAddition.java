@@ -1,0 +1,134 @@
+package io.setkeeper.core.sharding;
+
+import io.setkeeper.core.reconcile.Reason;
+import io.setkeeper.core.reconcile.WholeSet;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rule that adds a labelled replica set as a shard. Data moves to a shard at once, so:
+ *
+ * <ul>
+ *   <li><em>The set is whole.</em> Otherwise a majority write could be on one volume only.
+ *   <li><em>It has a user.</em> The cluster's users are on the config servers. A shard without one
+ *       of its own keeps its localhost exception.
+ *   <li><em>It was never removed.</em> Its owner was told that it may be deleted, and it has
+ *       orphaned documents. The evidence is in MongoDB, so it outlasts the annotation. With new
+ *       volumes it is another set.
+ *   <li><em>A set with direct clients is the only shard.</em> From the second shard on, their
+ *       writes fail. With the role root they succeed, in ranges that no router reads there. While
+ *       the only shard has no StatefulSet, its annotation is unknown.
+ * </ul>
+ */
+record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart part) {
+  private static final String RULE = "add-shard";
+  private static final String DIRECT = "direct-clients";
+
+  ClusterDecision decide(Candidate candidate) {
+    return switch (candidate) {
+      case Candidate.Removed(String setName) ->
+          catalog.has(setName)
+              ? nameTaken(setName)
+              : new ClusterDecision.Converged(
+                  "shard-removed",
+                  "statefulset/%s may be deleted".formatted(part.name()),
+                  "the cluster has drained and removed it; it is added again only with new volumes");
+      case Candidate.Foreign(String id) ->
+          refuse(
+              "shard-foreign",
+              "its volumes belong to the cluster with the ID %s, and this one has %s; bring back the config servers of that cluster, or give the shard new volumes"
+                  .formatted(id, catalog.clusterId()));
+      case Candidate.New _, Candidate.Unknown _ when part.orders().staysOut() ->
+          new ClusterDecision.Converged(
+              "shard-outside",
+              "leave statefulset/%s out of the cluster".formatted(part.name()),
+              "it is no shard, and has the annotation " + ClusterAnnotations.DRAIN);
+      case Candidate.Unknown(String why) -> await(RULE, why);
+      case Candidate.New set ->
+          directClients()
+              .or(() -> lack(set).map(why -> await(RULE, why)))
+              .orElseGet(() -> add(set.primary().config()));
+    };
+  }
+
+  private Optional<ClusterDecision> directClients() {
+    List<Shard> shards = catalog.shards();
+    if (part.orders().directClients() && !shards.isEmpty()) {
+      return Optional.of(
+          refuse(
+              DIRECT,
+              "a set with direct clients can only be the first shard; remove its label %s, and copy its data through a router"
+                  .formatted(ClusterAnnotations.LABEL)));
+    }
+    if (shards.size() == 1 && layout.partOf(shards.getFirst()).isEmpty()) {
+      return Optional.of(
+          await(
+              DIRECT,
+              "the StatefulSet of %s is missing, and that shard may have direct clients"
+                  .formatted(shards.getFirst().name())));
+    }
+    return layout.parts(ClusterRole.SHARD).stream()
+        .filter(other -> other.orders().directClients() && !other.name().equals(part.name()))
+        .findFirst()
+        .map(
+            other ->
+                refuse(
+                    DIRECT,
+                    "a second shard would fail the clients that connect to %s directly; move them to the routers, then run setkeeper shard statefulset/%s --finish -n %s"
+                        .formatted(other.name(), other.name(), other.statefulSet().namespace())));
+  }
+
+  private Optional<String> lack(Candidate.New set) {
+    if (!set.hasUser()) {
+      return Optional.of(
+          "it has no user yet; its sidecar creates one from MONGODB_USERNAME and MONGODB_PASSWORD");
+    }
+    return WholeSet.lack(part.statefulSet(), part.pods(), set.primary())
+        .or(
+            () ->
+                set.withoutRole().stream()
+                    .findFirst()
+                    .map(
+                        pod ->
+                            "the mongod of %s does not report --shardsvr; every member needs that option"
+                                .formatted(pod)));
+  }
+
+  /** MongoDB refuses a seed that {@code hello} does not list. */
+  private ClusterDecision add(ReplicaSetConfig config) {
+    String name = config.setName();
+    if (catalog.has(name)) {
+      return nameTaken(name);
+    }
+    List<HostPort> seeds =
+        config.members().stream()
+            .filter(it -> !it.hidden() && !it.arbiterOnly() && it.delaySecs() == 0)
+            .map(Member::host)
+            .toList();
+    return new ClusterDecision.Act(
+        part.name(),
+        new ClusterAction.AddShard(name, seeds),
+        Reason.of(
+            RULE,
+            "add shard " + name,
+            "statefulset/%s has the cluster's label, and its set is whole".formatted(part.name())));
+  }
+
+  private ClusterDecision nameTaken(String name) {
+    return refuse(
+        RULE,
+        "a shard with other members has the name %s; give this set another --replSet, and new volumes"
+            .formatted(name));
+  }
+
+  private ClusterDecision await(String rule, String why) {
+    return new ClusterDecision.Wait(rule, "wait to add shard " + part.name(), why);
+  }
+
+  private ClusterDecision refuse(String rule, String why) {
+    return new ClusterDecision.Refuse(rule, "can't add shard " + part.name(), why);
+  }
+}

@@ -1,0 +1,205 @@
+package io.setkeeper.core.sharding;
+
+import io.setkeeper.core.reconcile.Reason;
+import io.setkeeper.core.state.Plural;
+import java.util.Optional;
+
+/**
+ * The rule that drains and removes a shard whose StatefulSet has the order.
+ *
+ * <pre>
+ *   removeShard → balancerStart → moveCollection … → (no chunks) → movePrimary … → removeShard
+ * </pre>
+ *
+ * <ul>
+ *   <li>Before 8.3 no command cancels a drain. So none begins that can't end.
+ *   <li>{@code movePrimary} fails the writes to unsharded collections while it copies them, and
+ *       {@code moveCollection} fails none. So the collections go first. Before 8.0 there is only
+ *       {@code movePrimary}.
+ *   <li>A move outlives its connection and the coordinator that began it. While the catalog shows
+ *       one, no other begins.
+ *   <li>MongoDB counts only what the catalog knows. A database that a direct client has written
+ *       would be deleted with the shard, so it stops the last step.
+ * </ul>
+ */
+public record ShardDrain(
+    ClusterLayout layout, Catalog.Known catalog, ClusterPart part, Shard shard) {
+  private static final String RULE = "drain-shard";
+
+  /** Why the shard in a StatefulSet can't be drained, with the remedy. It needs no order yet. */
+  public static Optional<String> obstacle(ClusterSnapshot snapshot, String statefulSet) {
+    ClusterLayout layout = snapshot.layout();
+    return snapshot
+        .known()
+        .flatMap(
+            catalog ->
+                layout
+                    .part(statefulSet)
+                    .flatMap(
+                        part ->
+                            catalog
+                                .shardOf(part)
+                                .map(shard -> new ShardDrain(layout, catalog, part, shard))))
+        .flatMap(it -> it.obstacle());
+  }
+
+  private Optional<String> obstacle() {
+    if (part.role() == ClusterRole.CONFIG) {
+      return Optional.of(
+          "it is a config shard, which Setkeeper does not drain; run transitionToDedicatedConfigServer on a router");
+    }
+    if (recipients().shards().isEmpty()) {
+      return Optional.of(
+          "no other shard can take its data; add one, or keep one running that is neither paused nor to be drained");
+    }
+    if (part.orders().directClients()) {
+      return Optional.of(
+          "clients may connect to it directly; move them to the routers, then run setkeeper shard statefulset/%s --finish -n %s"
+              .formatted(part.name(), part.statefulSet().namespace()));
+    }
+    if (part.statefulSet().removesAllPods()) {
+      return Optional.of(
+          "statefulset/%s runs no pods to read the data from; scale it up".formatted(part.name()));
+    }
+    return recipients()
+        .missingZone(shard)
+        .map(
+            zone ->
+                "no shard that stays is in its zone %s; run on a router: sh.addShardToZone(\"%s\", \"%s\")"
+                    .formatted(zone, recipients().shards().getFirst().name(), zone));
+  }
+
+  ClusterDecision decide() {
+    if (!part.orders().drain()) {
+      return shard.draining()
+          ? refuse(
+              "drain-unordered",
+              "MongoDB drains it, but statefulset/%s has no annotation %s; to go on, run setkeeper drain shard %s; %s"
+                  .formatted(part.name(), ClusterAnnotations.DRAIN, shard.name(), cancellation()))
+          : new ClusterDecision.Converged(
+              "cluster-converged", "nothing to do", shard.name() + " is a shard");
+    }
+    Optional<String> obstacle = obstacle();
+    if (obstacle.isPresent()) {
+      return refuse(RULE, obstacle.get());
+    }
+    if (!shard.draining()) {
+      return act(
+          new ClusterAction.StartDrain(shard.name()),
+          RULE,
+          "drain shard " + shard.name(),
+          "statefulset/%s has the annotation %s".formatted(part.name(), ClusterAnnotations.DRAIN));
+    }
+    if (shard.chunks() > 0 && !catalog.balancer().on()) {
+      return act(
+          new ClusterAction.StartBalancer(),
+          "start-balancer",
+          "start the balancer",
+          "it is off, and has to move the chunks of " + shard.name());
+    }
+    if (!catalog.moves().isEmpty()) {
+      return new ClusterDecision.Wait(
+          "move-under-way",
+          "wait for the move of " + catalog.moves().getFirst(),
+          "the drain of %s makes one move at a time".formatted(shard.name()));
+    }
+    return shard
+        .remaining()
+        .map(this::empty)
+        .orElseGet(
+            () ->
+                new ClusterDecision.Wait(
+                    RULE,
+                    "wait to drain shard " + shard.name(),
+                    "what is left on it can't be read while a shard does not answer"));
+  }
+
+  private ClusterDecision empty(Shard.Remaining left) {
+    if (!left.collections().isEmpty()) {
+      String collection = left.collections().getFirst();
+      String to = recipients().forDatabase(Recipients.databaseOf(collection));
+      return act(
+          new ClusterAction.MoveCollection(collection, to),
+          "move-collection",
+          "move collection %s to %s".formatted(collection, to),
+          "%s drains, and has %s left"
+              .formatted(
+                  shard.name(), Plural.of(left.collections().size(), "unsharded collection")));
+    }
+    if (shard.chunks() > 0) {
+      return chunks(left);
+    }
+    if (!shard.databases().isEmpty()) {
+      String database = shard.databases().getFirst();
+      String to = recipients().forDatabase(database);
+      return act(
+          new ClusterAction.MovePrimary(database, to),
+          "move-primary",
+          "move database %s to %s".formatted(database, to),
+          "its primary shard %s drains%s"
+              .formatted(
+                  shard.name(),
+                  catalog.features().isSince(8, 0)
+                      ? ""
+                      : "; before 8.0, writes to its unsharded collections fail meanwhile"));
+    }
+    if (!left.strays().isEmpty()) {
+      return refuse(
+          "stray-databases",
+          "it has databases that the cluster does not know: %s; copy what you need through a router, and drop them on the shard itself"
+              .formatted(String.join(", ", left.strays())));
+    }
+    return act(
+        new ClusterAction.RemoveShard(shard.name()),
+        "remove-shard",
+        "remove shard " + shard.name(),
+        "no chunk, collection or database is left on it");
+  }
+
+  private ClusterDecision chunks(Shard.Remaining left) {
+    String rule = "drain-chunks";
+    if (!left.unbalanced().isEmpty()) {
+      return refuse(
+          rule,
+          "balancing is disabled for a collection with chunks on it; run on a router: sh.enableBalancing(\"%s\")"
+              .formatted(left.unbalanced().getFirst()));
+    }
+    if (left.jumboChunks() >= shard.chunks()) {
+      return refuse(
+          rule,
+          "it has %s, which the balancer does not move; sh.status(true) shows each: split it, after refineCollectionShardKey if it has one key, or run moveChunk with forceJumbo, which blocks writes"
+              .formatted(Plural.of(left.jumboChunks(), "jumbo chunk")));
+    }
+    return new ClusterDecision.Wait(
+        rule,
+        "wait for the balancer",
+        "%s has %s left; %s"
+            .formatted(
+                shard.name(),
+                Plural.of(shard.chunks(), "chunk"),
+                catalog
+                    .balancer()
+                    .window()
+                    .map(it -> "the balancer's activeWindow is " + it)
+                    .orElse("one that came lately can go back only after orphanCleanupDelaySecs")));
+  }
+
+  private String cancellation() {
+    return catalog.features().isSince(8, 3)
+        ? "to keep it, run on a router: db.adminCommand({stopShardDraining: \"%s\"})"
+            .formatted(shard.name())
+        : "before MongoDB 8.3, no command cancels a drain";
+  }
+
+  private Recipients recipients() {
+    return Recipients.of(layout, catalog, shard);
+  }
+
+  private ClusterDecision act(ClusterAction action, String rule, String what, String why) {
+    return new ClusterDecision.Act(part.name(), action, Reason.of(rule, what, why));
+  }
+
+  private ClusterDecision refuse(String rule, String why) {
+    return new ClusterDecision.Refuse(rule, "can't drain shard " + shard.name(), why);
+  }
+}

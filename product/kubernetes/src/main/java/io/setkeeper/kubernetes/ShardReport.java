@@ -1,0 +1,104 @@
+package io.setkeeper.kubernetes;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.core.history.MarkText;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.sharding.ClusterPart;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.core.sharding.CommandFailure;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Kind;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What the coordinator knows of each shard, for those who can't ask a router, such as Helm. It is
+ * an annotation of the config servers' Lease: {@code {"shop-shard-0": {"uid": "…", "state":
+ * "active"}}}. No command depends on it.
+ */
+public final class ShardReport {
+  /** The key of the annotation. */
+  public static final String ANNOTATION = "setkeeper.io/shards";
+
+  private ShardReport() {}
+
+  /** Writes the report by compare-and-set, if it has changed. The catalog must be known. */
+  public static Outcome write(KubernetesClient client, SetScope config, ClusterSnapshot snapshot) {
+    NamespacedApi api = new NamespacedApi(client, config.namespace());
+    String text = text(snapshot);
+    try {
+      Optional<ObjectNode> found = api.get(Kind.LEASE, config.recordName());
+      ObjectNode lease =
+          found.orElseGet(
+              () ->
+                  Meta.create(
+                      Kind.LEASE.apiVersion(),
+                      Kind.LEASE.kind(),
+                      config.namespace(),
+                      config.recordName()));
+      if (!Meta.annotation(lease, ANNOTATION).equals(text)) {
+        Json.with(lease, "spec");
+        Json.with(lease, "metadata", "annotations").put(ANNOTATION, text);
+        var _ = found.isPresent() ? api.replace(Kind.LEASE, lease) : api.create(Kind.LEASE, lease);
+      }
+      return new Outcome.Done();
+    } catch (ApiFailure e) {
+      return e.outcome();
+    }
+  }
+
+  private static String text(ClusterSnapshot snapshot) {
+    ObjectNode report = Json.object();
+    for (ClusterPart part : snapshot.layout().parts(ClusterRole.SHARD)) {
+      ObjectNode entry =
+          report
+              .putObject(part.name())
+              .put("uid", part.uid())
+              .put("state", snapshot.state(part.name()).label());
+      Optional.ofNullable(snapshot.layout().failures().get(part.name()))
+          .ifPresent(
+              it ->
+                  entry
+                      .putObject("failure")
+                      .put("what", it.what())
+                      .put("why", MarkText.line(it.why()))
+                      .put("times", it.times()));
+    }
+    return report.toString();
+  }
+
+  /** The reported failures; none if the report can't be read. */
+  static Map<String, CommandFailure> failures(NamespacedApi api, String configStatefulSet) {
+    Map<String, CommandFailure> failures = new HashMap<>();
+    try {
+      String text =
+          api.get(Kind.LEASE, DeclaredSet.recordName(configStatefulSet))
+              .map(it -> Meta.annotation(it, ANNOTATION))
+              .orElse("");
+      Json.MAPPER
+          .readTree(text)
+          .forEachEntry(
+              (name, entry) ->
+                  entry
+                      .optional("failure")
+                      .ifPresent(
+                          it ->
+                              failures.put(
+                                  name,
+                                  new CommandFailure(
+                                      Json.text(it, "what"),
+                                      MarkText.line(Json.text(it, "why")),
+                                      Fields.number(it, 1, "times")))));
+      return failures;
+    } catch (ApiFailure | JacksonException e) {
+      return Map.of();
+    }
+  }
+}

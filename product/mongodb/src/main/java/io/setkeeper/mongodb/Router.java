@@ -1,0 +1,116 @@
+package io.setkeeper.mongodb;
+
+import com.mongodb.MongoException;
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.sharding.Balancer;
+import io.setkeeper.core.sharding.Catalog;
+import io.setkeeper.core.sharding.ClusterAction;
+import io.setkeeper.core.state.HostPort;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bson.BsonDateTime;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonString;
+import org.bson.types.ObjectId;
+
+/** The commands to one mongos. No method throws if it refuses something or does not answer. */
+public final class Router {
+  private final Commands mongos;
+
+  Router(Commands mongos) {
+    this.mongos = mongos;
+  }
+
+  /** Reads the shards, what each has, and the state of the balancer. */
+  public Catalog catalog() {
+    try {
+      return new CatalogProbe(mongos).read();
+    } catch (MongoException e) {
+      return new Catalog.Unknown(Failures.words(e));
+    } catch (RuntimeException e) {
+      return new Catalog.Unknown("its answer has an unknown format: " + e);
+    }
+  }
+
+  /** Reads the state of the balancer; empty without an answer. */
+  public Optional<Balancer> balancer() {
+    try {
+      return Optional.of(new CatalogProbe(mongos).balancer());
+    } catch (MongoException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Turns the balancer on or off. The outcome is unknown if its last round takes long to end. */
+  public Outcome setBalancer(boolean on) {
+    return mongos.attempt(
+        new BsonDocument(on ? "balancerStart" : "balancerStop", new BsonInt32(1)),
+        Failures::outcome);
+  }
+
+  /**
+   * Whether the change log has a removal of this shard, begun or ended; empty without an answer.
+   *
+   * @param replicaSetId has the time of the set's initiation. An earlier entry is about another set
+   *     with the same name.
+   */
+  public Optional<Boolean> hasRemoved(String shard, String replicaSetId) {
+    BsonDocument entries =
+        BsonDocument.parse("{what: {$in: ['removeShard.start', 'removeShard']}}")
+            .append("details.shard", new BsonString(shard))
+            .append(
+                "time",
+                new BsonDocument(
+                    "$gt",
+                    new BsonDateTime(
+                        1000 * Integer.toUnsignedLong(new ObjectId(replicaSetId).getTimestamp()))));
+    try {
+      return Optional.of(!new Queries(mongos).find("config", "changelog", entries).isEmpty());
+    } catch (MongoException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Sends a command, and waits for its end. A move may take hours. */
+  public Outcome perform(ClusterAction action) {
+    try {
+      BsonDocument reply = mongos.await(command(action));
+      String state = Replies.text(reply, "state").orElse("");
+      return action instanceof ClusterAction.RemoveShard && !state.equals("completed")
+          ? new Outcome.Stale(
+              "MongoDB reports the removal as "
+                  + state
+                  + Replies.document(reply, "remaining")
+                      .map(it -> ", with " + it.toJson())
+                      .orElse(""))
+          : new Outcome.Done();
+    } catch (MongoException e) {
+      return Failures.outcome(e);
+    }
+  }
+
+  private static BsonDocument command(ClusterAction action) {
+    return switch (action) {
+      case ClusterAction.AddShard(String name, List<HostPort> seeds) ->
+          of(
+                  "addShard",
+                  seeds.stream()
+                      .map(HostPort::toString)
+                      .collect(Collectors.joining(",", name + "/", "")))
+              .append("name", new BsonString(name));
+      case ClusterAction.StartDrain(String shard) -> of("removeShard", shard);
+      case ClusterAction.StartBalancer _ -> new BsonDocument("balancerStart", new BsonInt32(1));
+      case ClusterAction.MoveCollection(String namespace, String to) ->
+          of("moveCollection", namespace).append("toShard", new BsonString(to));
+      case ClusterAction.MovePrimary(String database, String to) ->
+          of("movePrimary", database).append("to", new BsonString(to));
+      case ClusterAction.RemoveShard(String shard) -> of("removeShard", shard);
+    };
+  }
+
+  private static BsonDocument of(String command, String argument) {
+    return new BsonDocument(command, new BsonString(argument));
+  }
+}
