@@ -29,6 +29,9 @@ final class ClusterRights {
   static final String TO_READ_HISTORY =
       "list on statefulsets.apps and pods, and get on leases.coordination.k8s.io";
 
+  static final String TO_ADD_A_SHARD =
+      "list on statefulsets.apps, persistentvolumeclaims and configmaps";
+
   static final String TO_SCALE =
       "get on statefulsets.apps, get and update on statefulsets.apps/scale";
   static final String TO_UPGRADE =

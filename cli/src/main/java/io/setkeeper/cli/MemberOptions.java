@@ -49,11 +49,7 @@ final class MemberOptions {
    * @throws Refusal if no replica set would run with that
    */
   NewSet.Members members() {
-    if (replicas < 1 || replicas > MOST_MEMBERS) {
-      throw new Refusal(
-          "--replicas: a replica set can't have %d members".formatted(replicas),
-          "Use 1 to %d; 3 or 5 are usual".formatted(MOST_MEMBERS));
-    }
+    checkReplicas(replicas);
     if (!cpu.matches("(?=.*[1-9])(\\d{1,6}m|\\d{1,3}|\\d{0,3}\\.\\d{1,3})")) {
       throw new Refusal(
           "--cpu: '%s' is not a number of cores".formatted(cpu), "Write it as 2, 0.5 or 500m");
@@ -64,6 +60,15 @@ final class MemberOptions {
         size("--storage", storage, "1Gi"),
         cpu,
         size("--memory", memory, "512Mi"));
+  }
+
+  /** Refuses a number of members that no replica set can have. */
+  static void checkReplicas(int replicas) {
+    if (replicas < 1 || replicas > MOST_MEMBERS) {
+      throw new Refusal(
+          "--replicas: a replica set can't have %d members".formatted(replicas),
+          "Use 1 to %d; 3 or 5 are usual".formatted(MOST_MEMBERS));
+    }
   }
 
   private String image() {

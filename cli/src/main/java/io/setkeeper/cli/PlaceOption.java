@@ -133,6 +133,11 @@ final class PlaceOption {
     return context.isPresent() ? List.of(all.context(context).name()) : all.contextNames();
   }
 
+  /** Whether an option names a cluster or a sandbox. */
+  boolean isNamed() {
+    return context.isPresent() || kubeconfig.file().isPresent() || state.isGiven();
+  }
+
   /** Whether a cluster is meant, and not the sandbox. */
   boolean isCluster() {
     boolean named = context.isPresent() || kubeconfig.file().isPresent();

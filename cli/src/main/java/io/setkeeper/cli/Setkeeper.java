@@ -42,6 +42,7 @@ final class Setkeeper {
           AtVerb.class,
           DownVerb.class,
           CreateVerb.class,
+          AddVerb.class,
           CheckVerb.class,
           ModernizeVerb.class,
           SimulateVerb.class,

@@ -76,6 +76,28 @@ public record SetFolder(Path path) {
   }
 
   /**
+   * Writes one more manifest, and returns its path.
+   *
+   * @throws Refusal if it exists, or can't be written
+   */
+  public Path add(Source manifest) {
+    Path file = path.resolve(manifest.name());
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new Refusal(
+          file + " exists already", "Apply or remove it, or name another folder: -o FOLDER");
+    }
+    Deque<Path> made = new ArrayDeque<>();
+    try {
+      Files.createDirectories(path.toAbsolutePath());
+      write(file, manifest.text(), made);
+      return file;
+    } catch (IOException e) {
+      made.stream().map(Path::toFile).forEach(File::delete);
+      throw new Refusal("Can't write %s: %s".formatted(file, e), "Name another folder: -o FOLDER");
+    }
+  }
+
+  /**
    * Overwrites manifests, and moves their new Secrets into the private folder.
    *
    * @return what the user must do with those

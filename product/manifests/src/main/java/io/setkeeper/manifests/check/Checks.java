@@ -35,7 +35,24 @@ public final class Checks {
           new ExternalCheck(),
           new Ipv6Check(),
           new MeshCheck(),
-          new PodSecurityCheck());
+          new PodSecurityCheck(),
+          new ClusterPartsCheck(),
+          new ClusterRoleCheck(),
+          new ClusterAccessCheck());
+
+  private static final List<Check> FOR_ROUTERS =
+      List.of(
+          new RouterCheck(),
+          new ServiceCheck(),
+          new LabelCheck(),
+          new KeyFileCheck(),
+          new EvictionCheck(),
+          new ClientCheck(),
+          new Ipv6Check(),
+          new PodSecurityCheck(),
+          new ClusterPartsCheck(),
+          new ClusterRoleCheck(),
+          new ClusterAccessCheck());
 
   /** The checks that have the findings of {@link #IN_SANDBOX} and {@link #OF_FILES}. */
   private static final List<Check> FOR_SANDBOX =
@@ -51,7 +68,10 @@ public final class Checks {
           new AccessCheck(),
           new KeyFileCheck(),
           new ShellCheck(),
-          new VolumeCheck());
+          new VolumeCheck(),
+          new ClusterPartsCheck(),
+          new ClusterRoleCheck(),
+          new ClusterAccessCheck());
 
   /** The findings that matter for the files of a sandbox, and not for the objects in it. */
   public static final Set<String> OF_FILES = Set.of("api-version", "key-file", "unknown-variable");
@@ -74,12 +94,17 @@ public final class Checks {
           "sidecar-port",
           "sidecar-service",
           "two-sidecars",
+          RouterCheck.CONFIG_DB,
+          ClusterPartsCheck.NAME,
+          ClusterRoleCheck.USERS,
+          ClusterAccessCheck.KEY,
+          ClusterAccessCheck.TLS,
           ValueTypeCheck.QUOTED,
           ValueTypeCheck.UNQUOTED);
 
   private Checks() {}
 
-  /** The findings for every replica set, errors first. */
+  /** The findings for every replica set and for the routers of sharded clusters, errors first. */
   public static List<Finding> run(Scope scope) {
     Scope seen = new Scope(scope.objects().withVariables(), scope.complete(), scope.kubernetes());
     UnmanagedSets unmanaged = new UnmanagedSets(seen.objects());
@@ -88,9 +113,16 @@ public final class Checks {
     return sorted(
         scope,
         Stream.concat(
-            unmanaged.findings().stream(),
+            Stream.concat(unmanaged.findings().stream(), ofRouters(seen)),
             sets.stream()
                 .flatMap(set -> ALL.stream().flatMap(check -> findings(check, set, seen, scope)))));
+  }
+
+  private static Stream<Finding> ofRouters(Scope scope) {
+    return scope
+        .objects()
+        .routers()
+        .flatMap(routers -> FOR_ROUTERS.stream().flatMap(check -> check.findings(routers, scope)));
   }
 
   /** A check runs again, on the set as it is written, only if it recommends {@code modernize}. */
@@ -155,7 +187,7 @@ public final class Checks {
             .objects()
             .sets()
             .flatMap(set -> FOR_SANDBOX.stream().flatMap(check -> check.findings(set, scope)));
-    return sorted(scope, ofSets).stream()
+    return sorted(scope, Stream.concat(ofSets, ofRouters(scope))).stream()
         .filter(f -> IN_SANDBOX.contains(f.check()) || OF_FILES.contains(f.check()))
         .toList();
   }

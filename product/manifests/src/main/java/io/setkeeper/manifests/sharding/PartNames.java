@@ -8,9 +8,6 @@ public record PartNames(String cluster) {
   /** With {@code -shard-999}, a name has the 52 characters that a StatefulSet's may have. */
   public static final int LONGEST_CLUSTER = 42;
 
-  /** The highest number of a shard. */
-  public static final int LAST_SHARD = 999;
-
   public String config() {
     return cluster + "-config";
   }

@@ -32,14 +32,28 @@ public final class NamespaceObjects {
    * known.
    */
   public static Scope of(Kube kube, MongoSet set, String place) {
-    List<ObjectNode> objects = new ArrayList<>();
-    Optional<ObjectNode> statefulSet = kube.find(set.ref());
-    statefulSet.ifPresent(objects::add);
-    String named = statefulSet.map(ObjectNode::toString).orElse("");
+    return around(kube, kube.find(set.ref()).stream().toList(), set.namespace(), place);
+  }
+
+  /** Does the same for all StatefulSets of a sharded cluster. */
+  public static Scope of(Kube kube, ShardedCluster cluster, String place) {
+    return around(
+        kube,
+        cluster.parts().stream()
+            .map(it -> described((ObjectNode) it.statefulSet().deepCopy(), Kind.STATEFUL_SET))
+            .toList(),
+        cluster.namespace(),
+        place);
+  }
+
+  private static Scope around(
+      Kube kube, List<ObjectNode> statefulSets, String namespace, String place) {
+    List<ObjectNode> objects = new ArrayList<>(statefulSets);
+    String named = statefulSets.toString();
     Set<String> complete = new HashSet<>();
     for (Kind type : KINDS) {
       try {
-        kube.list(type, set.namespace()).stream()
+        kube.list(type, namespace).stream()
             .filter(object -> matters(type, object, named))
             .map(object -> described((ObjectNode) object.deepCopy(), type))
             .forEach(objects::add);
@@ -49,7 +63,7 @@ public final class NamespaceObjects {
       }
     }
     return new Scope(
-        new Bundle(List.of(ParsedFile.ofLive(place, objects)), set.namespace()),
+        new Bundle(List.of(ParsedFile.ofLive(place, objects)), namespace),
         complete,
         Optional.empty());
   }

@@ -19,6 +19,9 @@ final class SandboxChecks {
   private static final Set<String> FATAL =
       Set.of(
           "api-version",
+          "cluster-key",
+          "cluster-tls",
+          "configdb",
           "key-file",
           "missing-shell",
           "no-sidecar",

@@ -1,0 +1,104 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.template.SecretEntry;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The check that shards and routers have the login and the TLS of their config servers. */
+final class ClusterAccessCheck implements Check {
+  static final String KEY = "cluster-key";
+  static final String TLS = "cluster-tls";
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    return scope
+        .objects()
+        .clusterOf(set)
+        .filter(it -> it.is(ClusterRole.CONFIG))
+        .limit(1)
+        .filter(config -> config.member().gaps().isEmpty() && set.member().gaps().isEmpty())
+        .flatMap(
+            config ->
+                Stream.of(login(set, config), key(set, config, scope.objects()), tls(set, config)))
+        .flatMap(Optional::stream);
+  }
+
+  private static Optional<Finding> login(DeclaredSet set, DeclaredSet config) {
+    return EnumSet.of(set.member().loginMode(), config.member().loginMode())
+            .equals(EnumSet.of(LoginMode.OFF, LoginMode.REQUIRED))
+        ? Optional.of(
+            Finding.error(
+                KEY,
+                set.item(),
+                "only one of it and %s requires a login, so they refuse each other"
+                    .formatted(config.item()),
+                "Give all parts of the cluster the same --keyFile"))
+        : Optional.empty();
+  }
+
+  private static Optional<Finding> key(DeclaredSet set, DeclaredSet config, Bundle objects) {
+    Optional<SecretEntry> own = entry(set);
+    Optional<SecretEntry> theirs = entry(config);
+    if (own.isEmpty() || theirs.isEmpty() || own.equals(theirs)) {
+      return Optional.empty();
+    }
+    List<String> texts =
+        Stream.of(own.get(), theirs.get())
+            .flatMap(
+                it ->
+                    objects
+                        .find("Secret", it.secret(), set.item())
+                        .flatMap(secret -> KeyText.in(secret.tree(), it.key()))
+                        .stream())
+            .map(text -> text.replaceAll("\\s", ""))
+            .filter(text -> text.matches("[A-Za-z0-9+/=]+"))
+            .toList();
+    boolean differ = texts.stream().distinct().count() == 2;
+    String problem =
+        "its key file is %s, and that of %s is %s"
+            .formatted(described(own.get()), config.item(), described(theirs.get()));
+    String remedy = "Mount the same entry in all parts of the cluster";
+    return Optional.of(
+        differ
+            ? Finding.error(
+                KEY, set.item(), problem + ". The keys differ, so they refuse each other", remedy)
+            : Finding.warning(
+                KEY,
+                set.item(),
+                problem + ". They refuse each other as soon as the keys differ",
+                remedy));
+  }
+
+  private static Optional<SecretEntry> entry(DeclaredSet set) {
+    return set.member()
+        .value("--keyFile")
+        .flatMap(path -> SecretEntry.ofFile(set.pod(), set.mongod(), path));
+  }
+
+  private static String described(SecretEntry entry) {
+    return "entry %s of Secret %s".formatted(entry.key(), entry.secret());
+  }
+
+  /** Servers reach each other only if their modes are the same or neighbours. */
+  private static Optional<Finding> tls(DeclaredSet set, DeclaredSet config) {
+    List<TlsMode> modes = List.of(TlsMode.DISABLED, TlsMode.ALLOW, TlsMode.PREFER, TlsMode.REQUIRE);
+    return Math.abs(
+                modes.indexOf(set.member().tlsMode()) - modes.indexOf(config.member().tlsMode()))
+            > 1
+        ? Optional.of(
+            Finding.error(
+                TLS,
+                set.item(),
+                "its --tlsMode does not fit that of %s, so they can't connect to each other"
+                    .formatted(config.item()),
+                "Give all parts of the cluster the same options for TLS"))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,103 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.rule.CoordinatorRights;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The check of what its role in a sharded cluster demands of a StatefulSet. */
+final class ClusterRoleCheck implements Check {
+  static final String USERS = "cluster-users";
+  private static final String CONFIG_FOLDER = "/data/configdb";
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    if (set.cluster().isEmpty()) {
+      return Stream.empty();
+    }
+    return Stream.of(label(set), port(set), folder(set), users(set), rights(set, scope))
+        .flatMap(Optional::stream);
+  }
+
+  private static Optional<Finding> label(DeclaredSet set) {
+    return set.cluster()
+        .filter(name -> !name.equals(set.labels().get(ClusterAnnotations.LABEL)))
+        .map(
+            name ->
+                Finding.warning(
+                    "cluster-label",
+                    set.item(),
+                    "its pods lack the label %s: %s, by which the cluster's NetworkPolicies let them in"
+                        .formatted(ClusterAnnotations.LABEL, name),
+                    "Write it into spec.template.metadata.labels, but not into the selector"));
+  }
+
+  private static Optional<Finding> port(DeclaredSet set) {
+    return set.member()
+        .option("--shardsvr", "--configsvr")
+        .filter(_ -> lacks(set, "--port"))
+        .map(
+            role ->
+                Finding.warning(
+                    "cluster-port",
+                    set.item(),
+                    "mongod has no --port, and %s changes the default from 27017 to %d"
+                        .formatted(role.flag(), set.port()),
+                    "Add --port 27017. If the set runs already, name the port that its members have now"));
+  }
+
+  private static Optional<Finding> folder(DeclaredSet set) {
+    return set.is(ClusterRole.CONFIG)
+            && lacks(set, "--dbpath")
+            && set.member().mount(set.pod(), CONFIG_FOLDER).isEmpty()
+        ? Optional.of(
+            Finding.error(
+                "no-volume",
+                set.item(),
+                "without --dbpath, config servers keep their data in %s, where no volume is mounted"
+                    .formatted(CONFIG_FOLDER),
+                "Before the first start, add --dbpath with the folder of the volume"))
+        : Optional.empty();
+  }
+
+  private static boolean lacks(DeclaredSet set, String flag) {
+    return !set.member().has(flag) && set.member().gaps().isEmpty();
+  }
+
+  /** A converted set keeps its users until its clients have moved. */
+  private static Optional<Finding> users(DeclaredSet set) {
+    List<String> secrets =
+        UserAnnotations.of(Fields.strings(set.item().tree(), "metadata", "annotations"))
+            .declarations();
+    return !secrets.isEmpty()
+            && (set.is(ClusterRole.ROUTER) || (set.is(ClusterRole.SHARD) && set.isBehindRouters()))
+        ? Optional.of(
+            Finding.warning(
+                USERS,
+                set.item(),
+                "it declares %s, but routers know only the users and roles of the config servers"
+                    .formatted(String.join(", ", secrets)),
+                "Move the annotations %s and %s to the config servers' StatefulSet"
+                    .formatted(UserAnnotations.USERS, UserAnnotations.ROLES)))
+        : Optional.empty();
+  }
+
+  /** In a running cluster, the sidecar reports a missing right itself. */
+  private static Optional<Finding> rights(DeclaredSet set, Scope scope) {
+    return set.is(ClusterRole.CONFIG)
+            && scope.complete().isEmpty()
+            && !CoordinatorRights.areGranted(set, scope.objects())
+        ? Optional.of(
+            Finding.warning(
+                "cluster-rights",
+                set.item(),
+                "no Role in these files lets its sidecar list and watch all StatefulSets of the namespace, so it adds no shard",
+                "Run setkeeper modernize on the manifests, which adds that"))
+        : Optional.empty();
+  }
+}
