@@ -72,6 +72,7 @@ class PageIT {
     browser.press("Start the writer");
     awaitWrites(120);
     failOver("Cut off");
+    browser.awaitText("#playground", "keeps MongoDB’s timeouts");
     awaitWrites(30);
     browser.shoot("sandbox-cut-off", "#history");
     browser.press("Reconnect " + first);
