@@ -94,7 +94,7 @@ public record SandboxPlace(StateFolder folder, Environment environment, Optional
         .map(this::withDatabase);
   }
 
-  /** The connection string of a sharded cluster; empty if no router has a proxy. */
+  @Override
   public Optional<String> connection(ShardedCluster cluster) {
     Map<MemberAddress, Integer> proxies = ProxyFile.read(folder.proxies());
     proxies.keySet().retainAll(RouterUri.addresses(cluster));

@@ -42,4 +42,9 @@ public interface Place {
 
   /** The connection string for this machine; empty if these pods have no permanent proxies. */
   Optional<String> connection(MongoSet set, List<String> pods);
+
+  /** The same for the routers of a sharded cluster. */
+  default Optional<String> connection(ShardedCluster cluster) {
+    return Optional.empty();
+  }
 }

@@ -1,0 +1,24 @@
+package io.setkeeper.status.sharding;
+
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusSnapshot;
+
+/** A replica set of a sharded cluster, with its state. */
+public record ClusterSet(MongoSet set, ClusterRole role, StatusSnapshot state) {
+  /** The StatefulSet's name. */
+  public String name() {
+    return set.name();
+  }
+
+  public SetStatus status() {
+    return state.status();
+  }
+
+  /** The number of its ready pods. */
+  public long ready() {
+    return state.pods().stream().filter(PodInfo::isReady).count();
+  }
+}

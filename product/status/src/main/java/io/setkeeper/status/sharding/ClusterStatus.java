@@ -1,0 +1,115 @@
+package io.setkeeper.status.sharding;
+
+import io.setkeeper.backup.sharding.ClusterBackups;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.MongodVersion;
+import io.setkeeper.status.problem.LoginProblem;
+import io.setkeeper.status.problem.Problem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The status of a sharded cluster. Pure.
+ *
+ * @param sets the config servers, then the shards
+ * @param backups empty until the config servers report on theirs
+ * @param connection the connection string for clients on this machine, once there is a proxy
+ */
+public record ClusterStatus(
+    Instant at,
+    Routing routing,
+    List<ClusterSet> sets,
+    Optional<ClusterBackups> backups,
+    Optional<String> connection) {
+  public ClusterStatus {
+    sets = List.copyOf(sets);
+  }
+
+  public ShardedCluster cluster() {
+    return routing.cluster();
+  }
+
+  public ClusterSnapshot snapshot() {
+    return routing.snapshot();
+  }
+
+  public List<RouterStatus> routers() {
+    return routing.routers();
+  }
+
+  /** The set of a StatefulSet. */
+  public Optional<ClusterSet> set(String statefulSet) {
+    return sets.stream().filter(it -> it.name().equals(statefulSet)).findFirst();
+  }
+
+  /** The config servers. */
+  public Optional<ClusterSet> config() {
+    return sets.stream().filter(it -> it.role() == ClusterRole.CONFIG).findFirst();
+  }
+
+  /** The pod whose sidecar adds and drains shards. */
+  public Optional<String> coordinator() {
+    return config().flatMap(it -> it.status().primary());
+  }
+
+  /**
+   * Whether all sets are healthy, all routers answer, every shard is added and has its StatefulSet,
+   * and the coordinator refuses nothing.
+   */
+  public boolean healthy() {
+    return issues().isEmpty();
+  }
+
+  /** Why it is not healthy, in a few words each. */
+  public List<String> issues() {
+    return Stream.concat(
+            needed()
+                .filter(it -> !it.status().healthy())
+                .map(it -> it.name() + ": " + it.status().obstacle()),
+            routing.issues().stream())
+        .toList();
+  }
+
+  /** The first reason why it is not healthy; empty if it is. */
+  public String obstacle() {
+    return issues().stream().findFirst().orElse("");
+  }
+
+  /** The problems of the cluster and of its sets, causes before their effects. */
+  public List<Problem> problems() {
+    Stream<Problem> ofConfig =
+        config()
+            .filter(
+                it ->
+                    coordinator().isEmpty()
+                        && !it.status().problems().contains(LoginProblem.of(it.set())))
+            .map(it -> new ClusterProblems(routing).withoutPrimary(it.set()))
+            .stream();
+    return Stream.of(
+            needed().flatMap(it -> it.status().problems().stream()),
+            ofConfig,
+            routing.problems().stream())
+        .flatMap(it -> it)
+        .toList();
+  }
+
+  /** The versions of all mongods and routers. */
+  public MongodVersion mongodb() {
+    return new MongodVersion(
+        Stream.concat(
+                needed().flatMap(it -> it.status().mongodb().versions().stream()),
+                routers().stream().flatMap(it -> it.version().stream()))
+            .distinct()
+            .sorted()
+            .toList(),
+        false);
+  }
+
+  Stream<ClusterSet> needed() {
+    return sets.stream().filter(it -> routing.needs(it.name()));
+  }
+}
