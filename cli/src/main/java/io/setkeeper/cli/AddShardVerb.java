@@ -91,7 +91,7 @@ final class AddShardVerb implements Callable<Integer> {
     if (cluster
         .config()
         .flatMap(it -> cluster.part(it.name()))
-        .filter(it -> Meta.labels(it.statefulSet()).containsKey("helm.sh/chart"))
+        .filter(it -> !Meta.annotation(it.statefulSet(), "meta.helm.sh/release-name").isEmpty())
         .isPresent()) {
       throw new Refusal(
           "%s belongs to a Helm release, which would not know this shard".formatted(cluster),

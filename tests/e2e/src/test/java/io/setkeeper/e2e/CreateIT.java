@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -132,6 +133,54 @@ class CreateIT {
           connected.process().destroy();
         }
       }
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aShardedClusterServesItsApplicationAndGrowsWithTheSameCertificate() throws IOException {
+    try (TestSet set = TestSet.in(target, "created-sharded", "shop-config")) {
+      String commands = readme(set, " --shards 1 --replicas 1 --routers 1");
+      type(set, commands.substring(0, commands.indexOf("kubectl rollout")));
+      ApplicationPod application = new ApplicationPod(set);
+      application.loadImage(folder);
+
+      // A removed shard has left its record behind, so its number is skipped.
+      type(set, "kubectl create configmap shop-shard-1-setkeeper -n shop");
+      assertThat(type(set, "setkeeper add shard -n shop -o shop"))
+          .contains("shop/shop-shard-2.yaml")
+          .doesNotContain("certificate");
+      assertThat(type(set, "setkeeper check shop\nkubectl apply -f shop"))
+          .contains("No faults found");
+      TestSet.patiently("two shards")
+          .until(
+              () ->
+                  Optional.ofNullable(
+                          set.client()
+                              .leases()
+                              .inNamespace(set.namespace())
+                              .withName("shop-config-setkeeper")
+                              .get())
+                      .map(lease -> lease.getMetadata().getAnnotations().get("setkeeper.io/shards"))
+                      .orElse(""),
+              report -> report.matches("(.*\"active\"){2}.*"));
+
+      assertThat(application.run("app", block("README.md", "yaml", "shop-app-connection")))
+          .containsExactly(
+              "transaction: committed in shop",
+              "orders: 1",
+              "another database: Unauthorized",
+              "without login: Unauthorized",
+              "without TLS: no server");
+      String sharding =
+          "import os, pymongo; print(pymongo.MongoClient(os.environ['MONGODB_URI']).admin"
+              + ".command('shardCollection', 'shop.carts', key={'_id': 'hashed'})['collectionsharded'])";
+      assertThat(
+              type(
+                  set,
+                  "setkeeper connect -n shop --login -- /usr/bin/python3 -c \"%s\""
+                      .formatted(sharding)))
+          .contains("shop.carts");
     }
   }
 

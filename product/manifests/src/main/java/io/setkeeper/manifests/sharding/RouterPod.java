@@ -3,6 +3,7 @@ package io.setkeeper.manifests.sharding;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Pods;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
@@ -101,6 +102,11 @@ record RouterPod(ClusterParts parts, String configDb) {
         model
             .deepCopy()
             .retain("imagePullPolicy", "securityContext", "resources", "terminationMessagePolicy"));
+    // mongos ignores it. The verbs build the routers' names from it.
+    Json.list(mongos, "env")
+        .addObject()
+        .put("name", "KUBERNETES_CLUSTER_DOMAIN")
+        .put("value", new StatefulSetObject(parts.model()).domain());
     SmallParts.capResources(mongos);
     return mongos;
   }

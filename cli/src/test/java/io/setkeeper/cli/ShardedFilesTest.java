@@ -1,0 +1,215 @@
+package io.setkeeper.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.cli.manifest.SourceReader;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The verbs that write and read the files of a sharded cluster. */
+class ShardedFilesTest {
+  private static final String IMAGE = "--image=example.org/a/keeper:1";
+  private static final String BACKUP = "--backup=s3:https://s3.example.org/shop";
+
+  @TempDir private static Path created = Path.of("");
+  @TempDir private Path folder = Path.of("");
+
+  @BeforeAll
+  static void createOnce() {
+    run("create shop --shards=2 " + IMAGE + " -o", created).succeeded();
+  }
+
+  @BeforeEach
+  void copy() throws IOException {
+    try (Stream<Path> all = Files.walk(created)) {
+      for (Path file : all.skip(1).toList()) {
+        Files.copy(file, folder.resolve(created.relativize(file)));
+      }
+    }
+  }
+
+  private static Run run(String command, Path last) {
+    List<String> words =
+        Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(last.toString())).toList();
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    int code =
+        Main.run(
+            words.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
+    return new Run(words, code, out.toString(), err.toString());
+  }
+
+  private static List<String> texts(Path path) {
+    return SourceReader.read(List.of(path.toString())).stream()
+        .map(it -> it.source().text())
+        .toList();
+  }
+
+  private static List<String> findings(Path path) {
+    return Json.MAPPER
+        .readTree(run("check -o json", path).out())
+        .valueStream()
+        .map(it -> Json.text(it, "check"))
+        .toList();
+  }
+
+  private String part(String name) throws IOException {
+    return Files.readString(folder.resolve("shop-" + name + ".yaml"));
+  }
+
+  private void edit(String name, String pattern, String by) throws IOException {
+    assertThat(part(name)).containsPattern(pattern);
+    Files.writeString(folder.resolve("shop-" + name + ".yaml"), part(name).replaceAll(pattern, by));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--replicas=1 --routers=1 --ipv6 --allow-port=9216 --storage-class=ssd --cluster-domain=k8s.test",
+        "--kubernetes=1.34 --backup-snapshots=csi --backup-ca=s3 --cert-manager " + BACKUP
+      })
+  void aGrownClusterInARestrictedNamespaceHasNoFaultAndNothingToModernize(String options)
+      throws IOException {
+    Path own = folder.resolve("own");
+    run("create shop -n a --shards=1 %s %s -o".formatted(IMAGE, options), own).succeeded();
+    assertThat(run("add shard -f", own).succeeded().out()).doesNotContain("certificate");
+    Files.writeString(
+        own.resolve("namespace.yaml"),
+        "apiVersion: v1\nkind: Namespace\nmetadata: {name: a, labels: {pod-security.kubernetes.io/enforce: restricted}}\n");
+    List<String> before = texts(own);
+
+    assertThat(findings(own)).isEmpty();
+    assertThat(run("modernize --in-place", own).succeeded().err()).doesNotContain("shop-router");
+    assertThat(texts(own)).isEqualTo(before);
+  }
+
+  @Test
+  void onlyTheRoutersLetOtherPodsReachThePortOfMongoDb() throws IOException {
+    for (String name : List.of("config", "shard-1", "router")) {
+      assertThat(
+              ParsedFile.of(name, part(name)).trees().stream()
+                  .flatMap(it -> Fields.objects(it, "spec", "ingress").stream())
+                  .filter(rule -> rule.path("ports").toString().contains("27017"))
+                  .flatMap(rule -> rule.findValues("podSelector").stream())
+                  .map(it -> Fields.strings(it, "matchLabels")))
+          .containsExactly(
+              name.equals("router") ? Map.of() : Map.of(ClusterAnnotations.LABEL, "shop"));
+    }
+  }
+
+  @Test
+  void backupsThatAreAddedLaterShareOneRepositoryAndOnePassword() throws IOException {
+    run("modernize --in-place " + BACKUP, folder).succeeded();
+
+    assertThat(List.of(part("config"), part("shard-0"), part("shard-1")))
+        .allSatisfy(
+            it ->
+                assertThat(it)
+                    .contains("name: shop-backup\n", "name: shop-backup-password")
+                    .doesNotContain("RESTIC_"));
+    assertThat(folder.resolve("private/backup.yaml")).content().containsOnlyOnce("RESTIC_PASSWORD");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+  router  | (?s).+                    | ''                         | cluster-parts
+  shard-1 | .*--shardsvr.*            | ''                         | cluster-parts
+  shard-1 | - shop-shard-1            | - shop-shard-0             | cluster-parts
+  router  | shop-config/              | rs0/                       | configdb
+  router  | default.svc               | other.svc                  | configdb
+  router  | local:27017               | local:27019                | configdb
+  router  | clusterIP: None           | ''                         | router-service
+  router  | .*--bind_ip_all.*         | ''                         | bind-address
+  router  | secretName: shop-auth     | secretName: other          | cluster-key
+  router  | .*--keyFile.*\\n.*         | ''                         | cluster-key
+  router  | requireTLS                | disabled                   | cluster-tls
+  shard-0 | .*--port.*\\n.*            | ''                         | cluster-port
+  config  | .*--dbpath.*\\n.*          | ''                         | no-volume
+  shard-0 | sandbox.setkeeper.io/.*   | setkeeper.io/users: report | cluster-users
+  """)
+  void checkFindsAMistakeInAPart(String part, String pattern, String by, String check)
+      throws IOException {
+    edit(part, pattern, by);
+
+    assertThat(findings(folder)).contains(check);
+  }
+
+  @Test
+  void routersMayNameTheConfigServersByShortNames() throws IOException {
+    edit("router", ".default.svc.cluster.local:27017", "");
+
+    assertThat(findings(folder)).isEmpty();
+  }
+
+  @Test
+  void modernizeAddsTheCoordinatorsRightsAndThePodsLabel() throws IOException {
+    edit("config", "# Finds the shards(.*\n){4}", "");
+    edit("router", " {8}setkeeper.io/cluster: shop\n", "");
+    assertThat(findings(folder)).containsExactlyInAnyOrder("cluster-rights", "cluster-label");
+
+    run("modernize --in-place", folder).succeeded();
+
+    assertThat(findings(folder)).isEmpty();
+  }
+
+  @Test
+  void aFurtherShardDiffersFromTheLastOnlyInItsName() throws IOException {
+    run("add shard cluster/shop -f", folder).succeeded();
+
+    assertThat(part("shard-2")).isEqualTo(part("shard-1").replace("shard-1", "shard-2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--replicas=1, setkeeper rotate certificates shop",
+    "--issuer=ca, kubectl patch certificate shop-tls"
+  })
+  void aShardAfterTheSpareNamesLeadsToANewCertificate(String option, String command) {
+    Path own = folder.resolve("own");
+    run("create shop --shards=1 %s -o".formatted(option), own).succeeded();
+
+    assertThat(run("add shard --number=16 -f", own).succeeded().out())
+        .doesNotContain("certificate");
+    assertThat(run("add shard -f", own).succeeded().out())
+        .contains("*.shop-shard-17.default.svc.cluster.local", command);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "create a --shards=0 -o, --shards can't be 0",
+    "create a --routers=2 -o, needs --shards",
+    "create a --shards=1 --external=a-{ordinal}.example.org:27017 -o, a is a sharded cluster",
+    "modernize --in-place --external=a-{ordinal}.example.org:27017, shop is a sharded cluster",
+    "add shard --number=1 -f, Use --number 2",
+    "add shard other -f, cluster/shop",
+    "add shard --replicas=0 -f, 0 members"
+  })
+  void aMistakeIsRefusedAndNothingIsWritten(String command, String message) {
+    Run run = run(command, folder);
+
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.err()).contains(message);
+    assertThat(texts(folder)).isEqualTo(texts(created));
+  }
+}
