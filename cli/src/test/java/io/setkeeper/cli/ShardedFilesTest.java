@@ -34,7 +34,7 @@ class ShardedFilesTest {
 
   @BeforeAll
   static void createOnce() {
-    run("create shop --shards=2 " + IMAGE + " -o", created).succeeded();
+    run("create shop --shards=2 -o", created).succeeded();
   }
 
   @BeforeEach
@@ -47,8 +47,9 @@ class ShardedFilesTest {
   }
 
   private static Run run(String command, Path last) {
+    String withImage = command.replaceFirst("^(create|modernize)", "$0 " + IMAGE);
     List<String> words =
-        Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(last.toString())).toList();
+        Stream.concat(Stream.of(withImage.split(" ", -1)), Stream.of(last.toString())).toList();
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code =
@@ -89,7 +90,7 @@ class ShardedFilesTest {
   void aGrownClusterInARestrictedNamespaceHasNoFaultAndNothingToModernize(String options)
       throws IOException {
     Path own = folder.resolve("own");
-    run("create shop -n a --shards=1 %s %s -o".formatted(IMAGE, options), own).succeeded();
+    run("create shop -n a --shards=1 %s -o".formatted(options), own).succeeded();
     assertThat(run("add shard -f", own).succeeded().out()).doesNotContain("certificate");
     Files.writeString(
         own.resolve("namespace.yaml"),

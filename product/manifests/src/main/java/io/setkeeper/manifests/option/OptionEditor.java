@@ -160,7 +160,9 @@ public record OptionEditor(PodTemplate template, Mongod mongod) {
   }
 
   private static Optional<JsonNode> inserted(JsonNode set, ScriptText script, List<String> words) {
-    return words.isEmpty() ? Optional.of(set) : script.add(words).map(edit -> edit.applied(set));
+    return words.isEmpty()
+        ? Optional.of(set)
+        : script.addToOnly(words).map(edit -> edit.applied(set));
   }
 
   /** The word after the last one of {@code command} is the first of {@code args}. */

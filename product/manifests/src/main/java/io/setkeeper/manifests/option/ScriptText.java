@@ -45,8 +45,20 @@ record ScriptText(JsonPointer at, String text) {
 
   /** Adds words directly after the program; empty if one would need quotes. */
   Optional<Edit.Within> add(List<String> words) {
+    return add(MEMBER, words);
+  }
+
+  /**
+   * The same if it {@link #startsOnlyMember}, also after an edit that has removed {@code
+   * --replSet}.
+   */
+  Optional<Edit.Within> addToOnly(List<String> words) {
+    return add(PROGRAM, words);
+  }
+
+  private Optional<Edit.Within> add(Pattern program, List<String> words) {
     return words.stream().allMatch(PLAIN.asMatchPredicate())
-        ? Optional.of(new Edit.Rewrite(at, MEMBER, "mongod " + String.join(" ", words)))
+        ? Optional.of(new Edit.Rewrite(at, program, "mongod " + String.join(" ", words)))
         : Optional.empty();
   }
 
