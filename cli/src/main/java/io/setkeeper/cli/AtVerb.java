@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Opens the data as it was at any second, read-only, and prints its connection string. Deletes"
           + " this copy at the end.",
+      "The copy of a sharded cluster does not refuse writes. They change only the copy.",
       "Runs until Ctrl-C. With -- COMMAND, it runs that command with the connection string in"
           + " MONGODB_URI, and exits with it.",
       "The replica set must have backups, as for restore. With --from, it needs only the repository, to which it writes nothing."
@@ -99,22 +100,32 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
     // That the copy has no primary is no news.
     ConnectReporter reporter =
         new ConnectReporter(new PrintWriter(Writer.nullWriter()), Optional.empty(), false);
+    Optional<RestoredCluster> cluster = RestoredCluster.of(origin, copy);
     try (Connect connect =
-        Connect.open(
-            origin.opened().kube(), copy, origin.access().get(), new Ports(Optional.empty()))) {
+        cluster
+            .map(RestoredCluster::connect)
+            .orElseGet(
+                () ->
+                    Connect.open(
+                        origin.opened().kube(),
+                        copy,
+                        origin.access().get(),
+                        new Ports(Optional.empty())))) {
       OpenProxies proxies = new OpenProxies(connect, reporter);
       String uri;
       try (ShutdownSignal.Action _ = ShutdownSignal.then("delete", run::delete)) {
-        ReadOnlyMember member = ReadOnlyMember.of(connect.untilReady(timeout, reporter));
-        if (!member.awaitSecondary(timeout)) {
-          throw new Refusal(
-              "The restored mongod can't be read after %d s".formatted(timeout.toSeconds()),
-              "Wait longer: --timeout TIME");
+        uri = connect.untilReady(timeout, reporter);
+        if (cluster.isPresent()) {
+          cluster.get().awaitShards(timeout, reporter);
+        } else {
+          uri = onceReadable(ReadOnlyMember.of(uri));
         }
-        uri = member.uri();
         if (command.isEmpty()) {
           words.println(uri);
-          words.println("This copy of the data is read-only. Ctrl-C deletes it.");
+          words.println(
+              cluster.isPresent()
+                  ? "Writes change only this copy of the cluster. Ctrl-C deletes it."
+                  : "This copy of the data is read-only. Ctrl-C deletes it.");
           words.flush();
           proxies.stay();
         }
@@ -123,5 +134,14 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
     }
+  }
+
+  private String onceReadable(ReadOnlyMember member) throws InterruptedException {
+    if (!member.awaitSecondary(timeout)) {
+      throw new Refusal(
+          "The restored mongod can't be read after %d s".formatted(timeout.toSeconds()),
+          "Wait longer: --timeout TIME");
+    }
+    return member.uri();
   }
 }

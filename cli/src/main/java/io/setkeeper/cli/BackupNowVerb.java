@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
     name = "now",
     description = {
       "Has the set's backup process make a copy, and waits until it is saved and proved.",
+      "In a sharded cluster, all sets do so at once.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -27,10 +28,14 @@ final class BackupNowVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return set.with(
+    return set.withEither(
         ClusterRights.TO_ORDER_A_COPY,
         opened -> {
           new CopyRun(opened, timeout, streams::println).run();
+          return ExitCode.OK;
+        },
+        opened -> {
+          new ClusterCopyRun(opened, timeout, streams::println).run();
           return ExitCode.OK;
         });
   }

@@ -2,13 +2,18 @@ package io.setkeeper.cli;
 
 import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.manifests.backup.BackupContainer;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.backup.BackupFolder;
 import io.setkeeper.status.backup.ClusterRepository;
 import io.setkeeper.status.backup.NamedRepository;
 import io.setkeeper.status.backup.SetBackups;
+import io.setkeeper.status.backup.StoredCluster;
 import io.setkeeper.status.backup.StoredSets;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,9 +28,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code setkeeper backups}. */
@@ -34,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
     description = {
       "Lists what a repository has: its StatefulSets, the seconds that can be restored, the copies"
           + " and the last proof. It writes nothing to the repository.",
-      "Without --from, it lists the backups of a replica set. "
+      "Without --from, it lists the backups of a replica set or a sharded cluster. "
           + ClusterRights.WHICH_CLUSTER_TO_READ
     },
     mixinStandardHelpOptions = true)
@@ -60,17 +67,28 @@ final class BackupsVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (from.isEmpty()) {
-      return set.reading(RIGHTS, this::listOwn);
+      return set.readingEither(
+          RIGHTS, opened -> listOwn(opened, why -> printReport(opened, why)), this::listCluster);
     }
     NamedRepository repository = new NamedRepository(from.get(), Environment.ofProcess());
-    return print(read(repository).only(set.place().givenNamespace(), set.named()));
+    return print(repository.list().only(set.place().givenNamespace(), set.named()));
   }
 
-  private static StoredSets read(NamedRepository repository) throws InterruptedException {
-    return new StoredSets(repository.address().toString(), repository.sets());
+  private int listCluster(SetOption.OpenedCluster opened) throws InterruptedException {
+    MongoSet any =
+        opened.cluster().sets().stream()
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        opened.cluster() + " has only routers",
+                        "Name its repository: --from REPOSITORY"));
+    return listOwn(opened.open(any), why -> printReports(opened, why));
   }
 
-  private int listOwn(SetOption.Opened opened) throws InterruptedException {
+  /** Lists the repository of a set, or else says why it can't be read from here. */
+  private int listOwn(SetOption.Opened opened, ToIntFunction<String> otherwise)
+      throws InterruptedException {
     ObjectNode statefulSet = opened.kube().find(opened.set().ref()).orElseThrow(opened.set()::gone);
     if (BackupContainer.in(statefulSet).isEmpty()) {
       throw new Refusal(
@@ -83,17 +101,17 @@ final class BackupsVerb implements Callable<Integer> {
       Map<String, String> variables = new HashMap<>(Environment.ofProcess().variables());
       variables.keySet().removeIf(name -> name.startsWith("RESTIC_PASSWORD"));
       return print(
-          read(new NamedRepository(folder.get().path().toString(), new Environment(variables))));
+          new NamedRepository(folder.get().path().toString(), new Environment(variables)).list());
     }
     ClusterRepository theirs = new ClusterRepository(opened.kube(), statefulSet);
     try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
-      Callable<StoredSets> reading = () -> read(theirs.open(Environment.ofProcess()));
+      Callable<StoredSets> reading = () -> theirs.open(Environment.ofProcess()).list();
       return print(thread.invokeAny(List.of(reading), FROM_HERE.toSeconds(), TimeUnit.SECONDS));
     } catch (TimeoutException e) {
-      return printReport(opened, "The repository does not answer this machine");
+      return otherwise.applyAsInt("The repository does not answer this machine");
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Refusal refusal) {
-        return printReport(opened, refusal.what());
+        return otherwise.applyAsInt(refusal.what());
       }
       throw new IllegalStateException(e);
     }
@@ -108,16 +126,47 @@ final class BackupsVerb implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private int printReport(SetOption.Opened opened, String why) {
+  private void warn(String why) {
     streams
         .err()
         .println(
             why + ". This is what the pods report; for more: setkeeper backups --from REPOSITORY");
+  }
+
+  private int printReports(SetOption.OpenedCluster opened, String why) {
+    warn(why);
+    ShardedCluster cluster = opened.cluster();
+    List<JsonNode> pods = opened.kube().list(Kind.POD, cluster.namespace());
+    Optional<StoredCluster> whole =
+        SetBackups.ofCluster(cluster, pods).map(it -> new StoredCluster(cluster.namespace(), it));
+    if (format == OutputFormat.json) {
+      ObjectNode json = Json.object().put("source", "pods");
+      json.putArray("clusters").addAll(whole.map(StoredCluster::json).stream().toList());
+      for (MongoSet each : cluster.sets()) {
+        BackupReport report =
+            SetBackups.report(pods.stream().filter(it -> each.owns(Json.name(it))));
+        Json.list(json, "statefulSets")
+            .addAll(Json.list(StoredSets.json(each, report), "statefulSets"));
+      }
+      streams.println(json.toPrettyString());
+    } else {
+      whole
+          .map(it -> it.lines(text()))
+          .orElse(List.of(text().of(cluster.toString(), BackupReport.NONE)))
+          .forEach(streams::println);
+    }
+    return ExitCode.OK;
+  }
+
+  private int printReport(SetOption.Opened opened, String why) {
+    warn(why);
     BackupReport report = SetBackups.report(opened.set().pods(opened.kube()).stream());
     streams.println(
         format == OutputFormat.json
             ? StoredSets.json(opened.set(), report).toPrettyString()
-            : text().of(opened.set().setName(), report));
+            : ShardedCluster.of(opened.kube(), opened.set()).isPresent()
+                ? text().ofSharded(opened.set().setName(), report)
+                : text().of(opened.set().setName(), report));
     return ExitCode.OK;
   }
 

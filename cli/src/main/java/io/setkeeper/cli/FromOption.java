@@ -102,7 +102,10 @@ final class FromOption {
       throws InterruptedException {
     checkPlace(set.place());
     if (from.isEmpty()) {
-      return set.with(rights, opened -> work.with(RestoreOrigin.live(opened, words)));
+      return set.withEither(
+          rights,
+          opened -> work.with(RestoreOrigin.live(opened, words)),
+          opened -> work.with(RestoreOrigin.live(opened, words)));
     }
     Differences differences =
         new Differences(

@@ -6,15 +6,16 @@ import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.backup.report.Succession;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.PrivateFolder;
 import io.setkeeper.operations.rebuild.ClusterFit;
 import io.setkeeper.operations.rebuild.Differences;
 import io.setkeeper.operations.rebuild.LostSet;
 import io.setkeeper.operations.rebuild.Rebuild;
 import io.setkeeper.operations.rebuild.Rebuilt;
+import io.setkeeper.operations.rebuild.RebuiltCluster;
 import io.setkeeper.operations.rebuild.RepositorySecret;
 import io.setkeeper.operations.restore.RestoreRequest;
 import io.setkeeper.operations.restore.RestoreTarget;
@@ -25,9 +26,11 @@ import io.setkeeper.remote.cluster.ClusterNetwork;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.mongod.MongodMemory;
+import io.setkeeper.server.mongod.Mongos;
 import io.setkeeper.status.backup.NamedRepository;
 import io.setkeeper.status.backup.RepositoryAddress;
-import io.setkeeper.status.backup.StoredSets;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -42,13 +45,12 @@ import tools.jackson.databind.node.ObjectNode;
  * The front end of a restore from a repository alone. It checks the second, the objects and the
  * release before it starts a sandbox or creates anything.
  *
- * @param second the second to restore, which the repository has
+ * @param lost one for each of the chosen sets
  */
 record RestoreFrom(
     NamedRepository repository,
-    StoredSet stored,
-    LostSet lost,
-    long second,
+    StoredChoice choice,
+    List<LostSet> lost,
     RestoreRequest request,
     PrintWriter words) {
   private static final String RIGHTS =
@@ -71,22 +73,21 @@ record RestoreFrom(
       RestoreRequest request,
       PrintWriter words)
       throws InterruptedException {
-    StoredSet stored =
-        new StoredSets(repository.address().toString(), repository.sets())
-            .only(set.place().givenNamespace(), set.named())
-            .one();
-    long second = second(stored, request.to());
+    ReportText text = new ReportText(Instant.now(), ZoneId.systemDefault());
+    StoredChoice choice = StoredChoice.of(repository.list(), set, request.to(), text);
     if (request.to() instanceof RestoreTarget.Latest) {
-      whichSet(stored, request.readOnly(), new ReportText(Instant.now(), ZoneId.systemDefault()))
-          .ifPresent(words::println);
+      whichSet(choice.sets().getFirst(), request.readOnly(), text).ifPresent(words::println);
     }
-    Optional<Description> description = stored.descriptionFor(second);
-    Optional<String> content =
-        description.isPresent()
-            ? Optional.of(content(repository::read, stored, description.get(), words))
-            : Optional.empty();
-    return new RestoreFrom(
-        repository, stored, LostSet.of(stored, content, given), second, request, words);
+    List<LostSet> lost = new ArrayList<>();
+    for (StoredSet stored : choice.sets()) {
+      Optional<Description> description = stored.descriptionFor(choice.second());
+      Optional<String> content =
+          description.isPresent()
+              ? Optional.of(content(repository::read, stored, description.get(), words))
+              : Optional.empty();
+      lost.add(LostSet.of(stored, content, given));
+    }
+    return new RestoreFrom(repository, choice, lost, request, words);
   }
 
   /** Reads a description from the repository. */
@@ -121,25 +122,6 @@ record RestoreFrom(
     return sets.map(it -> it.note(text, isToRead));
   }
 
-  private static long second(StoredSet stored, RestoreTarget target) {
-    List<Window> windows = stored.backups().windows();
-    if (windows.isEmpty()) {
-      throw new Refusal(
-          "The repository has no complete backup of statefulset/" + stored.name(),
-          "See what it has: setkeeper backups --from REPOSITORY");
-    }
-    if (!(target instanceof RestoreTarget.Second(Instant at))) {
-      return windows.getLast().to();
-    }
-    if (windows.stream().noneMatch(window -> window.has(at.getEpochSecond()))) {
-      ReportText text = new ReportText(Instant.now(), ZoneId.systemDefault());
-      throw new Refusal(
-          "statefulset/%s can't be restored to %s".formatted(stored.name(), text.words(at)),
-          text.instead(windows));
-    }
-    return at.getEpochSecond();
-  }
-
   /** Does the work on a cluster. */
   <T> T onCluster(
       PlaceOption place,
@@ -152,8 +134,8 @@ record RestoreFrom(
         RIGHTS,
         at -> {
           boolean ipv6 = new ClusterNetwork(at.kube()).beginsWithIpv6();
-          Rebuilt rebuilt = rebuild(existing(at.kube()), address, differences, false, ipv6);
-          new ClusterFit(at.kube()).check(rebuilt.original().statefulSet());
+          List<Rebuilt> rebuilt = rebuild(existing(at.kube()), address, differences, false, ipv6);
+          rebuilt.forEach(it -> new ClusterFit(at.kube()).check(it.original().statefulSet()));
           return run(at, rebuilt, work);
         });
   }
@@ -164,8 +146,13 @@ record RestoreFrom(
         request
             .image()
             .map(ImageVersion::of)
-            .orElseGet(lost::releaseOfImage)
-            .flatMap(release -> stored.copyFor(second).flatMap(it -> it.needsInsteadOf(release)));
+            .orElseGet(lost.getFirst()::releaseOfImage)
+            .flatMap(
+                release ->
+                    choice
+                        .oldest()
+                        .copyFor(choice.second())
+                        .flatMap(it -> it.needsInsteadOf(release)));
     if (needed.isPresent()) {
       throw new Refusal(
           "The copy for that second needs MongoDB " + needed.get(),
@@ -180,7 +167,7 @@ record RestoreFrom(
    */
   <T> T inSandbox(StateOption state, Optional<String> mongod, RestoreOrigin.Work<T> work)
       throws InterruptedException {
-    Function<List<JsonNode>, Rebuilt> beside =
+    Function<List<JsonNode>, List<Rebuilt>> beside =
         objects -> rebuild(objects, repository.address(), Differences.NONE, true, false);
     if (request.into().isEmpty()) {
       var _ = beside.apply(List.of()); // it may refuse
@@ -189,8 +176,8 @@ record RestoreFrom(
         new FittingSandbox(
             state,
             mongod,
-            stored.copyFor(second).orElseThrow(),
-            stored.releaseFor(second, lost.releaseOfImage()),
+            choice.oldest().copyFor(choice.second()).orElseThrow(),
+            choice.oldest().releaseFor(choice.second(), lost.getFirst().releaseOfImage()),
             words);
     return sandbox.with(request.readOnly(), at -> run(at, beside.apply(existing(at.kube())), work));
   }
@@ -212,13 +199,13 @@ record RestoreFrom(
     return objects;
   }
 
-  private Rebuilt rebuild(
+  private List<Rebuilt> rebuild(
       List<JsonNode> existing,
       RepositoryAddress address,
       Differences differences,
       boolean isLocal,
       boolean ipv6) {
-    Instant at = Instant.ofEpochSecond(second);
+
     Rebuild.Wish wish =
         new Rebuild.Wish(
             isLocal,
@@ -227,15 +214,40 @@ record RestoreFrom(
             new RepositorySecret(
                 repository.variablesFor(address, isLocal), repository.filesFor(address, isLocal)),
             Environment.ofProcess(),
-            set ->
-                List.of(
-                    RestoredHosts.wildcard(set, request, at, ZoneId.systemDefault()), "localhost"),
+            this::hosts,
             Instant.now());
-    return new Rebuild(lost.beside(existing), wish).with(stored.backups().windows());
+    List<LostSet> all = lost.stream().map(it -> it.beside(existing)).toList();
+    return choice
+        .cluster()
+        .map(it -> RebuiltCluster.rebuild(it, all, wish))
+        .orElseGet(
+            () ->
+                List.of(
+                    new Rebuild(all.getFirst(), wish)
+                        .with(choice.sets().getFirst().backups().windows())));
   }
 
-  private <T> T run(PlaceOption.Opened at, Rebuilt rebuilt, RestoreOrigin.Work<T> work)
+  /** The names in a new certificate. */
+  private List<String> hosts(MongoSet set) {
+    Instant at = Instant.ofEpochSecond(choice.second());
+    ZoneId zone = ZoneId.systemDefault();
+    List<String> services =
+        lost.stream().map(it -> new StatefulSetObject(it.statefulSet()).service()).toList();
+    return choice
+        .cluster()
+        .map(
+            it ->
+                RestoredHosts.ofCluster(
+                    it.topology().cluster(), set.domain(), services, request, at, zone))
+        .orElseGet(() -> List.of(RestoredHosts.wildcard(set, request, at, zone), "localhost"));
+  }
+
+  private <T> T run(PlaceOption.Opened at, List<Rebuilt> all, RestoreOrigin.Work<T> work)
       throws InterruptedException {
+    Rebuilt rebuilt = all.getFirst();
+    if (choice.cluster().isPresent() && at.place() instanceof SandboxPlace sandbox) {
+      Mongos.require(MongodMemory.running(sandbox.folder()));
+    }
     if (!rebuilt.notes().leftOut().isEmpty()) {
       words.printf(
           "Left out, because %s: container %s%n",
@@ -248,7 +260,10 @@ record RestoreFrom(
       return work.with(
           new RestoreOrigin(
               new SetOption.Opened(at.kube(), at.place(), rebuilt.set()),
-              rebuilt,
+              choice
+                  .cluster()
+                  .map(it -> RestoreOrigin.of(at.kube(), new RebuiltCluster(it, all)))
+                  .orElseGet(() -> RestoreOrigin.of(at.kube(), rebuilt)),
               () -> at.place().access(rebuilt.set(), () -> rebuilt.access(folder)).onLoopback(),
               restored -> hints(at.place(), rebuilt, restored)));
     }
@@ -281,7 +296,8 @@ record RestoreFrom(
         .ifPresent(it -> lines.add("The members have certificates of a new CA. To read it: " + it));
     if (!request.readOnly()) {
       lines.add(
-          "This replica set has no backups. Its state: setkeeper status"
+          "This %s has no backups. Its state: setkeeper status"
+                  .formatted(choice.cluster().isPresent() ? "cluster" : "replica set")
               + place.options(restored.namespace()));
     }
     return lines;

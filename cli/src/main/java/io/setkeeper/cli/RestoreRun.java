@@ -4,13 +4,8 @@ import io.setkeeper.cli.operation.Wording;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.restore.LiveSource;
 import io.setkeeper.operations.restore.Restore;
 import io.setkeeper.operations.restore.RestoreReason;
-import io.setkeeper.operations.restore.RestoreRequest;
-import io.setkeeper.operations.restore.RestoreSource;
-import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.server.ShutdownSignal;
@@ -18,8 +13,6 @@ import io.setkeeper.system.Poll;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,26 +35,17 @@ final class RestoreRun {
           RestoreReason.NAMESPACE_ENDING, RestoreReason.ARCHIVE_PENDING, RestoreReason.UNSCHEDULED);
 
   private final Restore restore;
-  private final Wording wording;
+  private final Place place;
   private final PrintWriter out;
 
-  /** The restore of a replica set whose StatefulSet exists. */
-  RestoreRun(SetOption.Opened opened, RestoreRequest request, PrintWriter out) {
-    this(
-        opened.kube(),
-        opened.place(),
-        new LiveSource(opened.kube(), opened.set(), Environment.ofProcess(), out::println),
-        request,
-        out);
+  RestoreRun(Restore restore, Place place, PrintWriter out) {
+    this.restore = restore;
+    this.place = place;
+    this.out = out;
   }
 
-  /** The restore into the cluster or sandbox of {@code kube}. */
-  RestoreRun(
-      Kube kube, Place place, RestoreSource source, RestoreRequest request, PrintWriter out) {
-    this.restore =
-        new Restore(kube, source, request, InstantSource.system(), ZoneId.systemDefault());
-    this.wording = new Wording(place, source.set());
-    this.out = out;
+  private Wording wording() {
+    return new Wording(place, restore.subject());
   }
 
   /**
@@ -97,20 +81,21 @@ final class RestoreRun {
         case StepResult.Done _ -> {
           return;
         }
-        case StepResult.Blocked blocked -> throw wording.refusal(blocked);
-        case StepResult.Begun(List<StepReason> notes) -> notes.forEach(it -> print(wording.of(it)));
-        case StepResult.Applied applied -> print(wording.of(applied.what()));
+        case StepResult.Blocked blocked -> throw wording().refusal(blocked);
+        case StepResult.Begun(List<StepReason> notes) ->
+            notes.forEach(it -> print(wording().of(it)));
+        case StepResult.Applied applied -> print(wording().of(applied.what()));
         case StepResult.Waiting(StepReason what, boolean isUnbounded) -> {
           if (!result.equals(last)) {
             since = Instant.now();
             if (PRINTED.contains(what.code())) {
-              print(wording.of(what));
+              print(wording().of(what));
             }
           } else if (!isUnbounded && since.plus(TIMEOUT).isBefore(Instant.now())) {
             String cause =
                 "nothing has happened for %d minutes: %s"
-                    .formatted(TIMEOUT.toMinutes(), wording.of(what));
-            throw wording.refusal(StepResult.Blocked.refused(RestoreReason.FAILED.with(cause)));
+                    .formatted(TIMEOUT.toMinutes(), wording().of(what));
+            throw wording().refusal(StepResult.Blocked.refused(RestoreReason.FAILED.with(cause)));
           }
           // A read of the archive may start restic.
           Thread.sleep(
@@ -129,7 +114,7 @@ final class RestoreRun {
   void checkVolumes() {
     Optional<StepReason> found = restore.otherData();
     if (found.isPresent()) {
-      throw wording.refusal(StepResult.Blocked.refused(found.get()));
+      throw wording().refusal(StepResult.Blocked.refused(found.get()));
     }
   }
 
@@ -142,10 +127,9 @@ final class RestoreRun {
 
   /** Says that the user's credentials for the repository stay in the cluster, if any are there. */
   void warnOfCredentials(PrintWriter warnings) {
-    restore
-        .credentials()
+    restore.credentials().stream()
         .map(secret -> RestoreReason.CREDENTIALS_STAY.with(secret.namespace(), secret.name()))
-        .ifPresent(it -> warnings.println(wording.of(it)));
+        .forEach(it -> warnings.println(wording().of(it)));
     warnings.flush();
   }
 

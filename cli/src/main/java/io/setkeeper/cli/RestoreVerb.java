@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
           + " is. It prints the connection string of the new one last.",
       "The replica set must have backups: setkeeper up --backup DIR; or on a cluster: setkeeper"
           + " modernize --backup REPOSITORY.",
+      "A sharded cluster is restored as a whole, with the shards that it had at that second.",
       "With --from, it needs only the repository and its password."
     },
     mixinStandardHelpOptions = true,
@@ -69,10 +70,29 @@ final class RestoreVerb implements Callable<Integer> {
     MongodAccess access = origin.access().get();
     MongoSet created = run.run();
     origin.hints().apply(created).forEach(streams::println);
+    Optional<RestoredCluster> cluster = RestoredCluster.of(origin, created);
+    if (cluster.isPresent()) {
+      try (ShutdownSignal.Action _ = ShutdownSignal.then("undo", run::delete)) {
+        untilHealthy(
+                run,
+                () -> {
+                  cluster.get().untilHealthy(timeout, run::checkVolumes, streams.out());
+                  return cluster.get().summary();
+                })
+            .forEach(streams::println);
+      }
+      return ExitCode.OK;
+    }
     try (ShutdownSignal.Action _ = ShutdownSignal.then("undo", run::delete);
         StatusWatch show =
             StatusWatch.of(opened.kube(), opened.place(), created, access, false, streams.out())) {
-      StatusSnapshot healthy = untilHealthy(show, run);
+      StatusSnapshot healthy =
+          untilHealthy(
+              run,
+              () -> {
+                RestoredLogin.check(show, timeout);
+                return show.untilHealthy(timeout, run::checkVolumes);
+              });
       if (healthy.connection().isEmpty()) {
         streams.println(
             "For this machine: setkeeper connect -n %s. Inside the cluster:"
@@ -84,12 +104,14 @@ final class RestoreVerb implements Callable<Integer> {
     return ExitCode.OK;
   }
 
+  private interface Wait<T> {
+    T untilHealthy() throws InterruptedException;
+  }
+
   /** Until the sidecars have written their record, a new first volume is restored again. */
-  private StatusSnapshot untilHealthy(StatusWatch show, RestoreRun run)
-      throws InterruptedException {
+  private <T> T untilHealthy(RestoreRun run, Wait<T> wait) throws InterruptedException {
     try {
-      RestoredLogin.check(show, timeout);
-      StatusSnapshot healthy = show.untilHealthy(timeout, run::checkVolumes);
+      T healthy = wait.untilHealthy();
       run.complete(streams.err());
       run.deleteCredentials(streams.err());
       return healthy;

@@ -5,6 +5,7 @@ import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -81,6 +82,29 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
           "the backups of %s lack that second".formatted(String.join(", ", lacking)));
     }
     return Optional.of("it had no shard yet").filter(_ -> shards.isEmpty());
+  }
+
+  /** The message for a second that can't be restored. */
+  public String refusal(Instant second, ReportText text) {
+    return "cluster/%s can't be restored to %s%s"
+        .formatted(
+            topology.cluster(),
+            text.words(second),
+            obstacle(second.getEpochSecond()).map(": "::concat).orElse(""));
+  }
+
+  /** Its remedy. A converted set has seconds from before the cluster. */
+  public String instead(Instant second, ReportText text) {
+    long at = second.getEpochSecond();
+    return text.instead(windows())
+        + topology.shards().stream()
+            .filter(it -> topology.shardsAt(at).isEmpty() && has(windowsOf(it), at))
+            .findFirst()
+            .map(
+                it ->
+                    ". For the replica set before it became a shard, add: statefulset/%s --from REPOSITORY"
+                        .formatted(it.statefulSet()))
+            .orElse("");
   }
 
   /** What the cluster was doing in a second that no archive will make restorable. */

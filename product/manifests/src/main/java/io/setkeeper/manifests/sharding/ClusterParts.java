@@ -53,6 +53,12 @@ public record ClusterParts(
         .fill(new PartFrame(this, names().shard(number)).of(members));
   }
 
+  /** An empty shard with these names of its StatefulSet and its replica set. */
+  public ObjectNode shard(String name, String setName, int members) {
+    return new MemberPod(this, ClusterRole.SHARD)
+        .fill(new PartFrame(this, name).of(members), setName);
+  }
+
   /**
    * The routers.
    *

@@ -35,6 +35,10 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
   private static final String FIRST_START = "MONGO_INITDB_";
 
   ObjectNode fill(ObjectNode part) {
+    return fill(part, Json.name(part));
+  }
+
+  ObjectNode fill(ObjectNode part, String setName) {
     ObjectNode pod = (ObjectNode) part.at(Pods.POD);
     Mongod mongod = parts.mongodIn(pod);
     requireOwnVolume(pod, mongod);
@@ -43,7 +47,7 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
         role == ClusterRole.CONFIG
             && mongod.options().stream()
                 .noneMatch(it -> it.isFromConfigFile() && SIZES.contains(it.flag()));
-    ObjectNode container = withOptions(pod, mongod, Json.name(part), isSmall);
+    ObjectNode container = withOptions(pod, mongod, setName, isSmall);
     Json.list(pod, "containers").set(mongod.container().index(), container);
     dropInitialData(pod, container);
     List<ObjectNode> claims =

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The changes that make a cluster's pod run in a sandbox. A sandbox runs only mongod, the sidecar
  * and the backup process, and has only folders as volumes.
  *
- * @param name the StatefulSet's
+ * @param name the StatefulSet's, or that of its sharded cluster
  */
 record LaptopPod(String name, PodEntries pod, Contents contents) {
   private static final int OWNER_READS = 256;

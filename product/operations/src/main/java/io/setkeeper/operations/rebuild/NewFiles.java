@@ -49,7 +49,7 @@ record NewFiles(PodEntries pod, Contents contents, List<AccessFile> files) {
 
   private boolean areLost(Predicate<AccessFile> which) {
     List<Entry> all = files.stream().filter(which).flatMap(file -> entry(file).stream()).toList();
-    return !all.isEmpty() && all.stream().noneMatch(contents::isGiven);
+    return !all.stream().allMatch(contents::has) && all.stream().noneMatch(contents::isGiven);
   }
 
   /** Makes the key file, if it is lost. */

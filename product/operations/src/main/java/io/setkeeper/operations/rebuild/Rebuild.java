@@ -39,6 +39,7 @@ public final class Rebuild {
   private final Wish wish;
   private final ObjectNode statefulSet;
   private final String name;
+  private final String owner;
   private final PodEntries pod;
   private final Contents contents;
   private final LaptopPod laptop;
@@ -61,13 +62,19 @@ public final class Rebuild {
       Instant now) {}
 
   public Rebuild(LostSet lost, Wish wish) {
+    this(lost, wish, new Contents(lost.given()), Json.name(lost.statefulSet()));
+  }
+
+  /** The sets of a cluster share their contents, which are named after that owner. */
+  Rebuild(LostSet lost, Wish wish, Contents contents, String owner) {
+    this.owner = owner;
     this.lost = lost;
     this.wish = wish;
     this.statefulSet = lost.statefulSet().deepCopy();
     this.name = Json.name(statefulSet);
     this.pod = new PodEntries(Json.with(statefulSet, "spec", "template", "spec"));
-    this.contents = new Contents(lost.given());
-    this.laptop = new LaptopPod(name, pod, contents);
+    this.contents = contents;
+    this.laptop = new LaptopPod(owner, pod, contents);
   }
 
   /**
@@ -93,7 +100,7 @@ public final class Rebuild {
     made.fillKey();
     Optional<String> subject =
         NewLogin.first(variables, NewLogin.USER).filter(_ -> NewLogin.isByCertificate(variables));
-    Optional<Entry> authority = made.fillTls(name, wish.now(), wish.hosts().apply(set()), subject);
+    Optional<Entry> authority = made.fillTls(owner, wish.now(), wish.hosts().apply(set()), subject);
     List<Entry> needed = new ArrayList<>(made.entries());
     config.ifPresent(needed::add);
     if (wish.isLocal()) {
@@ -166,8 +173,15 @@ public final class Rebuild {
     }
     entry
         .filter(it -> it.kind() == Kind.CONFIG_MAP && !lost.mongodOptions().isEmpty())
-        .ifPresent(it -> contents.offer(it, NewConfigFile.of(lost.mongodOptions())));
+        .ifPresent(it -> contents.offer(it, NewConfigFile.of(fileOptions())));
     return entry;
+  }
+
+  /** Sets with different roles on their command lines may share a config file. */
+  private ObjectNode fileOptions() {
+    return member().has("--shardsvr", "--configsvr")
+        ? lost.mongodOptions().deepCopy().without("sharding")
+        : lost.mongodOptions();
   }
 
   /** A sandbox has the program itself. On a cluster, the pod must bring it. */

@@ -27,24 +27,27 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Destination {
   private final Kube kube;
-  private final MongoSet set;
+
   private final RestoreRequest request;
 
   /** The namespace that this restore has named and created. Another one may have the same name. */
   private Optional<ObjectNode> created = Optional.empty();
 
-  private Optional<PreparedNamespace> prepared = Optional.empty();
+  /** One for each StatefulSet in a namespace that the user has named. */
+  private final List<PreparedNamespace> prepared = new ArrayList<>();
+
+  private boolean isPrepared;
   private boolean isDeleted;
 
-  Destination(Kube kube, MongoSet set, RestoreRequest request) {
+  Destination(Kube kube, RestoreRequest request) {
     this.kube = kube;
-    this.set = set;
+
     this.request = request;
   }
 
   /** Whether there is a namespace for the objects. */
   synchronized boolean isOpen() {
-    return created.isPresent() || prepared.isPresent();
+    return created.isPresent() || isPrepared;
   }
 
   /** Takes or creates the namespace. Of two restores of a second, only one can create it. */
@@ -59,7 +62,7 @@ final class Destination {
     }
     Optional<ObjectNode> own = there.isPresent() ? Optional.empty() : createNew(namespace);
     if (request.into().isPresent()) {
-      prepared = Optional.of(new PreparedNamespace(kube, name, set));
+      isPrepared = true;
     } else if (own.isPresent()) {
       created = own;
     } else {
@@ -89,10 +92,11 @@ final class Destination {
   }
 
   /** Creates the objects, and returns a line for each. */
-  synchronized List<String> create(RestoreManifests restored) {
+  synchronized List<String> create(MongoSet set, RestoreManifests restored) {
     checkNotDeleted();
-    if (prepared.isPresent()) {
-      return prepared.get().create(restored);
+    if (isPrepared) {
+      prepared.add(new PreparedNamespace(kube, restored.namespace(), set));
+      return prepared.getLast().create(restored);
     }
     List<String> report = new ArrayList<>();
     new Creation(kube, report::add).create(restored.manifests());
@@ -115,6 +119,8 @@ final class Destination {
             kube.delete(namespace, own);
           }
         });
-    return prepared.map(PreparedNamespace::delete).orElse(true);
+    return prepared.reversed().stream()
+        .map(PreparedNamespace::delete)
+        .reduce(true, Boolean::logicalAnd);
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.restore;
 
+import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
@@ -98,7 +99,7 @@ final class PreparedNamespace {
       if (ref.type().equals(Kind.NETWORK_POLICY)) {
         // A policy for all pods would cut off the user's other ones.
         Json.with(manifest.object(), "spec", "podSelector", "matchLabels")
-            .setAll(Json.with(restored.statefulSet(), "spec", "template", "metadata", "labels"));
+            .setAll(ownLabels(restored));
       }
       created.add(new Manifest(manifest.file(), ref, kube.createNew(ref, manifest.object())));
       report.add(ref + " created");
@@ -127,6 +128,13 @@ final class PreparedNamespace {
     boolean hasEnded = pods().findAny().isEmpty();
     state().forEach(this::delete);
     return hasEnded;
+  }
+
+  /** The labels of the restored pods. The parts of a cluster may share a policy. */
+  private static ObjectNode ownLabels(RestoreManifests restored) {
+    ObjectNode labels =
+        Json.with(restored.statefulSet(), "spec", "template", "metadata", "labels").deepCopy();
+    return labels.has(ClusterAnnotations.LABEL) ? labels.retain(ClusterAnnotations.LABEL) : labels;
   }
 
   private void delete(Manifest object) {

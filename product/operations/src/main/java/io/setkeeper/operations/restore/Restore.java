@@ -1,27 +1,24 @@
 package io.setkeeper.operations.restore;
 
-import io.setkeeper.backup.agent.RestoreJob;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
-import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.stream.Stream;
 
 /**
- * The restore of a replica set into a new one. The original stays as it is.
+ * The restore of a replica set, or of a sharded cluster, into a new one. The original stays as it
+ * is.
  *
  * <p>A front end calls {@link #start}, and then {@link #step} until the result is done or blocked.
  * Unlike an {@link io.setkeeper.operations.Operation}, a restore is not continued: a front end that
@@ -29,18 +26,13 @@ import tools.jackson.databind.node.ObjectNode;
  * the API server are thrown as {@link ApiRefusal}.
  */
 public final class Restore {
-  private final Kube kube;
-  private final RestoreSource source;
-  private final RestoreRequest request;
+  private final RestorePlan plan;
   private final InstantSource clock;
-  private final ZoneId zone;
   private final Instant asked;
   private final Destination destination;
-  private Optional<Original> original = Optional.empty();
-  private Optional<RestoreManifests> manifests = Optional.empty();
-  private volatile Optional<MongoSet> copy = Optional.empty();
-  private volatile Optional<StepReason> otherData = Optional.empty();
-  private List<String> log = List.of();
+  private final List<String> log = new ArrayList<>();
+  private volatile List<RestoredPart> parts = List.of();
+  private volatile Optional<MongoSet> subject = Optional.empty();
 
   /**
    * @param kube the cluster that gets the restored set
@@ -48,13 +40,20 @@ public final class Restore {
    */
   public Restore(
       Kube kube, RestoreSource source, RestoreRequest request, InstantSource clock, ZoneId zone) {
-    this.kube = kube;
-    this.source = source;
-    this.request = request;
+    this(new SetPlan(kube, source, request, zone), new Destination(kube, request), clock);
+  }
+
+  /** The same for all sets of a sharded cluster, with its routers. */
+  public Restore(
+      Kube kube, ClusterSource source, RestoreRequest request, InstantSource clock, ZoneId zone) {
+    this(new ClusterPlan(kube, source, request, zone), new Destination(kube, request), clock);
+  }
+
+  private Restore(RestorePlan plan, Destination destination, InstantSource clock) {
+    this.plan = plan;
     this.clock = clock;
-    this.zone = zone;
     this.asked = clock.instant();
-    this.destination = new Destination(kube, source.set(), request);
+    this.destination = destination;
   }
 
   /**
@@ -62,10 +61,7 @@ public final class Restore {
    */
   public StepResult start() throws InterruptedException {
     try {
-      Original found = source.read();
-      List<StepReason> notes = new RestoreChecks(kube, source.set(), found, request).pass();
-      original = Optional.of(found);
-      return new StepResult.Begun(notes);
+      return new StepResult.Begun(plan.check());
     } catch (BlockedException e) {
       return e.blocked();
     } catch (Refusal e) {
@@ -73,13 +69,13 @@ public final class Restore {
     }
   }
 
-  /** Makes one step. The result is done when the first member has the data. */
+  /** Makes one step. The result is done when the first member of each set has the data. */
   public StepResult step() throws InterruptedException {
     try {
       if (!destination.isOpen()) {
-        return open(original.orElseThrow());
+        return open();
       }
-      return copy.isEmpty() ? createSet(manifests.orElseThrow()) : readPod(copy.get());
+      return copy().isEmpty() ? create() : read();
     } catch (BlockedException e) {
       return e.blocked();
     } catch (Refusal e) {
@@ -87,43 +83,51 @@ public final class Restore {
     }
   }
 
-  private StepResult open(Original found) throws InterruptedException {
-    if (manifests.isEmpty()) {
-      RestoreWindows windows = new RestoreWindows(source.archive(), asked, clock.instant(), zone);
-      Optional<StepReason> whichSet = windows.whichSet(request);
-      manifests =
-          windows
-              .choose(request.to())
-              .map(point -> RestoreManifests.of(source.set(), found, request, point, zone));
-      if (manifests.isPresent() && whichSet.isPresent()) {
-        return new StepResult.Applied(whichSet.get());
+  private StepResult open() throws InterruptedException {
+    if (parts.isEmpty()) {
+      Optional<RestorePlan.Chosen> chosen = plan.choose(asked, clock.instant());
+      if (chosen.isEmpty()) {
+        return new StepResult.Waiting(RestoreReason.ARCHIVE_PENDING.with());
+      }
+      parts = chosen.get().parts();
+      if (chosen.get().note().isPresent()) {
+        return new StepResult.Applied(chosen.get().note().get());
       }
     }
-    return manifests
-        .map(destination::open)
-        .orElseGet(() -> new StepResult.Waiting(RestoreReason.ARCHIVE_PENDING.with()));
+    return destination.open(parts.getFirst().manifests());
   }
 
-  private StepResult createSet(RestoreManifests restored) {
-    // Only a sidecar says what the domain of the cluster is.
-    ObjectNode withSidecar = restored.statefulSet().deepCopy();
-    request.applyTo(restored.statefulSet());
-    List<String> report = destination.create(restored);
-    copy = Optional.of(MongoSet.of(kube, withSidecar).orElseThrow());
+  private StepResult create() {
+    List<String> report = new ArrayList<>();
+    for (RestoredPart part : parts) {
+      subject = Optional.of(part.original());
+      report.addAll(part.create(destination));
+    }
     return new StepResult.Applied(RestoreReason.OBJECTS_CREATED.with(String.join("\n", report)));
   }
 
-  private StepResult readPod(MongoSet set) {
-    Ref ref = Ref.to(Kind.POD, set.namespace(), set.name() + "-" + set.firstOrdinal());
-    RestoringPod pod = new RestoringPod(kube.find(ref).orElseGet(Json::object));
-    if (pod.hasLog()) {
-      log = kube.logs(ref, RestoreManifests.RESTORE).lines().toList();
+  /** The first failure of a part, or else the first wait. */
+  private StepResult read() {
+    StepResult all = new StepResult.Done(List.of());
+    for (RestoredPart part : parts) {
+      String prefix = parts.size() == 1 ? "" : part.original().name() + ": ";
+      StepResult result = part.read(line -> log.add(prefix + line));
+      if (result instanceof StepResult.Blocked) {
+        subject = Optional.of(part.original());
+        return result;
+      }
+      all = all instanceof StepResult.Done ? result : all;
     }
-    if (log.contains(RestoreJob.HAS_DATA)) {
-      // The program of an earlier version takes any data for its own.
-      otherData = Optional.of(RestoreReason.OTHER_DATA.with(set.namespace(), ref.name()));
-    }
-    return otherData().<StepResult>map(StepResult.Blocked::refused).orElseGet(pod::result);
+    return all;
+  }
+
+  /** The original set that the last result is about. */
+  public MongoSet subject() {
+    return subject.orElseGet(plan::subject);
+  }
+
+  private Stream<RestoredPart> sets() {
+    return parts.stream().filter(part -> part.copy().isPresent());
   }
 
   /**
@@ -131,17 +135,9 @@ public final class Restore {
    * the restore is done, so a front end also asks while it waits for them.
    */
   public Optional<StepReason> otherData() {
-    if (otherData.isEmpty() && copy.isPresent()) {
-      MongoSet set = copy.get();
-      set.pods(kube).stream()
-          .filter(pod -> new RestoringPod(pod).hasOtherData())
-          .findFirst()
-          .ifPresent(
-              pod ->
-                  otherData =
-                      Optional.of(RestoreReason.OTHER_DATA.with(set.namespace(), Json.name(pod))));
-    }
-    return otherData;
+    Optional<RestoredPart> found = sets().filter(it -> it.otherData().isPresent()).findFirst();
+    found.ifPresent(it -> subject = Optional.of(it.original()));
+    return found.flatMap(RestoredPart::otherData);
   }
 
   /**
@@ -150,46 +146,33 @@ public final class Restore {
    * @return whether the check has ended
    */
   public boolean complete() {
-    try {
-      Optional<Manifest> map =
-          copy.flatMap(set -> kube.find(set.ref())).map(manifests.orElseThrow()::completion);
-      map.ifPresent(it -> kube.create(it.ref(), it.object()));
-      return map.isPresent();
-    } catch (ApiRefusal e) {
-      return false;
-    }
+    return sets().map(RestoredPart::complete).reduce(Boolean::logicalAnd).orElse(false);
   }
 
   /**
-   * The Secret with the user's credentials for the repository, which a healthy set does not need.
+   * The Secrets with the user's credentials for the repository, which a healthy set does not need.
    */
-  public Optional<Ref> credentials() {
-    return copy.flatMap(
-        set -> source.credentials().map(name -> Ref.to(Kind.SECRET, set.namespace(), name)));
+  public List<Ref> credentials() {
+    return sets().flatMap(it -> it.credentials().stream()).toList();
   }
 
   /**
-   * Deletes the Secret of {@link #credentials}, if there is one.
+   * Deletes the Secrets of {@link #credentials}.
    *
-   * @return whether it is gone
+   * @return whether they are gone
    */
   public boolean deleteCredentials() {
-    try {
-      credentials().ifPresent(kube::delete);
-      return true;
-    } catch (ApiRefusal e) {
-      return e.code() == HttpURLConnection.HTTP_NOT_FOUND;
-    }
+    return sets().map(RestoredPart::deleteCredentials).reduce(true, Boolean::logicalAnd);
   }
 
-  /** The log of the container that restores the data, as of the last step. */
+  /** The log of the containers that restore the data, as of the last step. */
   public List<String> log() {
-    return log;
+    return List.copyOf(log);
   }
 
-  /** The restored set; empty until its objects are created. */
+  /** The restored set, or the config servers of a cluster; empty until its objects are created. */
   public Optional<MongoSet> copy() {
-    return copy;
+    return parts.stream().findFirst().flatMap(RestoredPart::copy);
   }
 
   /**

@@ -24,7 +24,9 @@ record RestoreChecks(Kube kube, MongoSet set, Original original, RestoreRequest 
    * @throws BlockedException if one fails
    */
   List<StepReason> pass() {
-    checkOriginal();
+    if (BackupContainer.in(original.statefulSet()).isEmpty()) {
+      throw new BlockedException(RestoreReason.NO_BACKUPS.with());
+    }
     request.into().ifPresent(this::checkNamespace);
     checkRepository();
     boolean hasNoMembers = new StatefulSetObject(original.statefulSet()).replicas() == 0;
@@ -35,9 +37,9 @@ record RestoreChecks(Kube kube, MongoSet set, Original original, RestoreRequest 
 
   /**
    * {@link io.setkeeper.backup.mongod.ShardedData} says why no part of a sharded cluster is
-   * restored, and finds the sets whose manifests do not show their role.
+   * restored alone, and finds the sets whose manifests do not show their role.
    */
-  private void checkOriginal() {
+  void checkNotSharded() {
     original
         .template()
         .member()
@@ -46,9 +48,6 @@ record RestoreChecks(Kube kube, MongoSet set, Original original, RestoreRequest 
             role -> {
               throw new BlockedException(RestoreReason.SHARDED_ROLE.with(role.flag()));
             });
-    if (BackupContainer.in(original.statefulSet()).isEmpty()) {
-      throw new BlockedException(RestoreReason.NO_BACKUPS.with());
-    }
   }
 
   /** A proof runs in the old pod. It does not show that a new one can open the repository. */
@@ -74,7 +73,8 @@ record RestoreChecks(Kube kube, MongoSet set, Original original, RestoreRequest 
         .or(() -> original.find(kind, name));
   }
 
-  private void checkNamespace(String namespace) {
+  /** Checks a namespace that the user has named. */
+  void checkNamespace(String namespace) {
     request
         .serviceAccount()
         .filter(account -> kube.find(Ref.to(Kind.SERVICE_ACCOUNT, namespace, account)).isEmpty())

@@ -20,6 +20,7 @@ import io.setkeeper.remote.cluster.Ref;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,6 +51,8 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
 
   /** The sidecar's variable for certificates of other host names. */
   private static final String OTHER_NAMES = "MONGO_SSL_ALLOW_INVALID_HOSTNAMES";
+
+  private static final String ANY_NAME = "--tlsAllowInvalidHostnames";
 
   public RestoreManifests {
     others = List.copyOf(others);
@@ -97,7 +100,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
   static RestoreManifests of(
       MongoSet set, Original from, RestoreRequest request, RestorePoint point, ZoneId zone) {
     JsonNode original = from.statefulSet();
-    String namespace = request.namespace(set, point, zone);
+    String namespace = request.namespace(set.name(), point, zone);
     ObjectCopies copies = new ObjectCopies(original, namespace, request.serviceAccount());
     ObjectNode statefulSet = copies.statefulSet();
     Json.with(statefulSet, "metadata", "labels").put(LABEL, set.namespace());
@@ -125,11 +128,23 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     new PodTemplate(pod, ConfigMaps.NONE)
         .sidecars()
         .forEach(sidecar -> dropNamespace((ObjectNode) sidecar.tree()));
-    if (!namespace.equals(set.namespace())
-        && (set.demandsTls() || member.has("--tlsMode", "--sslMode"))) {
-      acceptOtherNames(pod, set.container());
-    }
+    acceptOtherNames(pod, set, member, namespace);
     Json.with(statefulSet, "spec").put("replicas", request.members(original));
+    return new RestoreManifests(namespace, statefulSet, copies.of(from.around()));
+  }
+
+  /** The objects of a cluster's routers. They still name the original's config servers. */
+  static RestoreManifests ofRouters(
+      MongoSet set, Original from, String namespace, Optional<String> account) {
+    ObjectCopies copies = new ObjectCopies(from.statefulSet(), namespace, account);
+    ObjectNode statefulSet = copies.statefulSet();
+    Json.with(statefulSet, "metadata", "labels").put(LABEL, set.namespace());
+    Json.with(statefulSet, "spec").put("replicas", Math.max(1, set.replicas()));
+    acceptOtherNames(
+        Json.with(statefulSet, "spec", "template", "spec"),
+        set,
+        from.template().router().orElseThrow(),
+        namespace);
     return new RestoreManifests(namespace, statefulSet, copies.of(from.around()));
   }
 
@@ -165,13 +180,15 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
   }
 
   /** The certificates have the names of the original's members. */
-  private static void acceptOtherNames(ObjectNode pod, String mongod) {
-    Fields.objects(pod, "containers").stream()
-        .filter(container -> Json.text(container, "name").equals(mongod))
-        .forEach(
-            container ->
-                Json.list(container, container.path("args").isEmpty() ? "command" : "args")
-                    .add("--tlsAllowInvalidHostnames"));
+  private static void acceptOtherNames(
+      ObjectNode pod, MongoSet set, Mongod server, String namespace) {
+    if (namespace.equals(set.namespace())
+        || !(set.demandsTls() || server.has("--tlsMode", "--sslMode"))) {
+      return;
+    }
+    if (!server.has(ANY_NAME)) {
+      addOption(pod, set.container(), ANY_NAME);
+    }
     new PodTemplate(pod, ConfigMaps.NONE)
         .sidecars()
         .forEach(
@@ -180,6 +197,16 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
               variables.removeIf(variable -> Json.text(variable, "name").equals(OTHER_NAMES));
               variables.addObject().put("name", OTHER_NAMES).put("value", "true");
             });
+  }
+
+  /** Adds a word to the command of a container. */
+  static void addOption(ObjectNode pod, String name, String option) {
+    Fields.objects(pod, "containers").stream()
+        .filter(container -> Json.text(container, "name").equals(name))
+        .forEach(
+            container ->
+                Json.list(container, container.path("args").isEmpty() ? "command" : "args")
+                    .add(option));
   }
 
   private static void dropNamespace(ObjectNode sidecar) {

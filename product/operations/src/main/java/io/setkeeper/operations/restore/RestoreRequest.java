@@ -7,7 +7,6 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.remote.cluster.MongoSet;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -64,13 +63,26 @@ public record RestoreRequest(
   }
 
   /** The namespace of the restored set. A second can be restored while somebody reads it. */
-  String namespace(MongoSet set, RestorePoint point, ZoneId zone) {
+  String namespace(String name, RestorePoint point, ZoneId zone) {
     String time =
         point
             .asked()
             .map(it -> "latest-" + NAME.format(it.atZone(zone)))
             .orElseGet(() -> NAME.format(point.second().atZone(zone)));
-    return into.orElse(set.name() + (readOnly ? "-at-" : "-") + time);
+    return into.orElse(name + (readOnly ? "-at-" : "-") + time);
+  }
+
+  /** The request for each part of a cluster. */
+  RestoreRequest forParts(String namespace, String usualImage) {
+    return new RestoreRequest(
+        to,
+        readOnly,
+        Optional.of(image.orElse(usualImage)),
+        Optional.of(namespace),
+        serviceAccount,
+        replicas,
+        storage,
+        anyway);
   }
 
   /** The number of members of the restored set. */
@@ -83,7 +95,7 @@ public record RestoreRequest(
   void applyTo(ObjectNode statefulSet) {
     ObjectNode pod = Json.with(statefulSet, "spec", "template", "spec");
     PodTemplate template = new PodTemplate(pod, ConfigMaps.NONE);
-    ObjectNode mongod = (ObjectNode) template.member().orElseThrow().container().tree();
+    ObjectNode mongod = (ObjectNode) template.server().orElseThrow().container().tree();
     String old = Json.text(mongod, "image");
     List<JsonNode> sidecars = template.sidecars().stream().map(Container::tree).toList();
     for (String list : List.of("initContainers", "containers")) {

@@ -93,7 +93,8 @@ record RestoringContainer(MongoSet set, Original from, RestoreRequest request, S
         .put("optional", true);
   }
 
-  private String host(int index) {
+  /** The address of a restored member. */
+  String host(int index) {
     int ordinal = new StatefulSetObject(from.statefulSet()).firstOrdinal() + index;
     return "%s-%d.%s.%s.svc.%s:%d"
         .formatted(set.name(), ordinal, set.service(), namespace, set.domain(), set.port());

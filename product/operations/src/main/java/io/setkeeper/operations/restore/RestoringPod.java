@@ -1,6 +1,7 @@
 package io.setkeeper.operations.restore;
 
 import io.setkeeper.backup.agent.RestoreJob;
+import io.setkeeper.backup.mongod.ClusterRewrite;
 import io.setkeeper.backup.mongod.ShardedData;
 import io.setkeeper.backup.report.Succession;
 import io.setkeeper.core.plan.StepReason;
@@ -99,6 +100,9 @@ record RestoringPod(JsonNode pod) {
     }
     if (last.equals(ShardedData.REFUSED)) {
       return RestoreReason.SHARDED_DATA.with();
+    }
+    if (last.startsWith(ClusterRewrite.UNSAFE)) {
+      return RestoreReason.UNSAFE_SECOND.with(last.substring(ClusterRewrite.UNSAFE.length()));
     }
     if (last.startsWith(Succession.UNCLEAR) && last.contains(". ")) {
       int stop = last.indexOf(". ");

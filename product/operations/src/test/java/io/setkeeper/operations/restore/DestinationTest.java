@@ -59,7 +59,7 @@ class DestinationTest {
             .with("POST " + POLICIES, object("all", "ours"))
             .with("POST " + SETS, object("mongo", "ours"));
     kube = Kube.open(api.kubeconfig(folder));
-    destination = new Destination(kube, MongoSet.of(statefulSet).orElseThrow(), into("mine"));
+    destination = new Destination(kube, into("mine"));
     assertThat(destination.open(restored))
         .isEqualTo(new StepResult.Applied(RestoreReason.NAMESPACE_KEPT.with("mine")));
   }
@@ -91,7 +91,7 @@ class DestinationTest {
   }
 
   private void assertIsRefused(StepReason why) {
-    assertThatThrownBy(() -> destination.create(restored))
+    assertThatThrownBy(() -> destination.create(set(), restored))
         .isInstanceOfSatisfying(
             BlockedException.class, e -> assertThat(e.blocked().why()).isEqualTo(why));
     assertThat(destination.delete()).isTrue();
@@ -100,7 +100,7 @@ class DestinationTest {
 
   @Test
   void whatIsThereIsKeptAndAPolicyCoversOnlyTheRestoredPods() {
-    assertThat(destination.create(restored)).hasSize(3).contains("secret/key kept");
+    assertThat(destination.create(set(), restored)).hasSize(3).contains("secret/key kept");
 
     assertThat(paths("POST")).containsExactly(POLICIES, SETS);
     assertThat(api.requests())
@@ -136,7 +136,7 @@ class DestinationTest {
 
   @Test
   void onlyTheRestoresObjectsAndClaimsAreDeleted() {
-    var _ = destination.create(restored);
+    var _ = destination.create(set(), restored);
     has("persistentvolumeclaims", "data-mongo-0", "uploads");
     has("pods", "mongo-0", "shop-0");
 
@@ -150,7 +150,7 @@ class DestinationTest {
 
   @Test
   void aSetThatSomebodyHasTakenOverStays() {
-    var _ = destination.create(restored);
+    var _ = destination.create(set(), restored);
     has("persistentvolumeclaims", "data-mongo-0");
     var _ = api.with("GET " + SETS + "/mongo", object("mongo", "theirs"));
 
@@ -161,7 +161,7 @@ class DestinationTest {
   @Test
   void aNamespaceThatTheUserHasNamedStaysEvenIfTheRestoreHasCreatedIt() {
     RestoreManifests inShop = new RestoreManifests("shop", statefulSet, List.of());
-    Destination shop = new Destination(kube, MongoSet.of(statefulSet).orElseThrow(), into("shop"));
+    Destination shop = new Destination(kube, into("shop"));
     var _ = api.with("POST /api/v1/namespaces", object("shop", "ours"));
     assertThat(shop.open(inShop))
         .isEqualTo(new StepResult.Applied(RestoreReason.NAMESPACE_CREATED.with("shop")));
@@ -192,7 +192,7 @@ class DestinationTest {
         {'selector': {'matchLabels': {'role': 'mongo'}, 'matchExpressions': [{'key': 'env', 'operator': 'Exists'}]},
          'template': {'metadata': {'labels': {'role': 'cache'}}}}""");
 
-    assertThat(destination.create(restored)).hasSize(3);
+    assertThat(destination.create(set(), restored)).hasSize(3);
   }
 
   @Test
@@ -235,5 +235,9 @@ class DestinationTest {
         Optional.of(namespace),
         Optional.empty(),
         Optional.empty());
+  }
+
+  private MongoSet set() {
+    return MongoSet.of(statefulSet).orElseThrow();
   }
 }

@@ -101,7 +101,7 @@ class RestoreWindowsTest {
     RestorePoint point = choose(ending(600, false, false), LATEST).orElseThrow();
     MongoSet set = MongoSet.of(Json.parse(RestoreTest.SET)).orElseThrow();
 
-    assertThat(request(LATEST).namespace(set, point, ZoneOffset.UTC))
+    assertThat(request(LATEST).namespace(set.name(), point, ZoneOffset.UTC))
         .isEqualTo("mongo-latest-20261217-140400");
   }
 }

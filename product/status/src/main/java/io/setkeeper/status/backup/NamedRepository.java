@@ -5,12 +5,14 @@ import io.setkeeper.backup.history.Description;
 import io.setkeeper.backup.history.StoredSet;
 import io.setkeeper.backup.repository.Inventory;
 import io.setkeeper.backup.repository.Repository;
+import io.setkeeper.backup.sharding.ClusterBackups;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +117,25 @@ public final class NamedRepository {
     } catch (BackupFailure e) {
       throw refusal(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Lists them with the sharded clusters that they form. */
+  public StoredSets list() throws InterruptedException {
+    List<StoredSet> all = sets();
+    List<StoredCluster> clusters = new ArrayList<>();
+    try {
+      for (StoredSet set : all) {
+        inventory()
+            .topology(set)
+            .ifPresent(
+                it ->
+                    clusters.add(
+                        new StoredCluster(set.namespace(), ClusterBackups.of(set, it, all))));
+      }
+    } catch (BackupFailure e) {
+      throw refusal(String.valueOf(e.getMessage()));
+    }
+    return new StoredSets(address.toString(), all, clusters);
   }
 
   /** Reads the content of a description. */

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,22 +26,38 @@ import tools.jackson.databind.node.ObjectNode;
  * The StatefulSets in a repository, for people and for programs. Pure.
  *
  * @param repository its address, without a password
+ * @param clusters the sharded clusters that they form
  */
-public record StoredSets(String repository, List<StoredSet> all) {
+public record StoredSets(String repository, List<StoredSet> all, List<StoredCluster> clusters) {
+  /** Sets that form no cluster. */
+  public StoredSets(String repository, List<StoredSet> all) {
+    this(repository, all, List.of());
+  }
+
   public StoredSets {
     all = List.copyOf(all);
+    clusters = List.copyOf(clusters);
   }
 
   /**
-   * Those with this name and namespace, as far as these are given.
+   * Those with this name and namespace, as far as these are given. The name of a cluster means all
+   * its sets.
    *
    * @throws Refusal if one is given, and there is none
    */
   public StoredSets only(Optional<String> namespace, Optional<String> name) {
+    List<StoredCluster> whole =
+        clusters.stream()
+            .filter(it -> namespace.orElse(it.namespace()).equals(it.namespace()))
+            .filter(it -> name.orElse(it.name()).equals(it.name()))
+            .toList();
     List<StoredSet> meant =
         all.stream()
             .filter(it -> namespace.orElse(it.namespace()).equals(it.namespace()))
-            .filter(it -> name.orElse(it.name()).equals(it.name()))
+            .filter(
+                it ->
+                    name.orElse(it.name()).equals(it.name())
+                        || whole.stream().anyMatch(cluster -> cluster.has(it)))
             .toList();
     if (meant.isEmpty() && !all.isEmpty()) {
       throw new Refusal(
@@ -51,7 +68,14 @@ public record StoredSets(String repository, List<StoredSet> all) {
                   namespace.map(" of the namespace '%s'"::formatted).orElse("")),
           "Name one that it has: " + choices());
     }
-    return new StoredSets(repository, meant);
+    return new StoredSets(repository, meant, whole);
+  }
+
+  /** The cluster, if there is only one, and every set is or was a part of it. */
+  public Optional<StoredCluster> cluster() {
+    return clusters.stream()
+        .filter(it -> clusters.size() == 1 && all.stream().allMatch(it::has))
+        .findFirst();
   }
 
   /**
@@ -76,8 +100,11 @@ public record StoredSets(String repository, List<StoredSet> all) {
   }
 
   private String choices() {
-    return all.stream()
-        .map(it -> it.name() + " -n " + it.namespace())
+    return Stream.concat(
+            clusters.stream().map(it -> "cluster/" + it.name() + " -n " + it.namespace()),
+            all.stream()
+                .filter(it -> clusters.stream().noneMatch(cluster -> cluster.has(it)))
+                .map(it -> it.name() + " -n " + it.namespace()))
         .collect(Collectors.joining(", or "));
   }
 
@@ -87,6 +114,7 @@ public record StoredSets(String repository, List<StoredSet> all) {
       return List.of(empty() + ".");
     }
     List<String> lines = new ArrayList<>();
+    clusters.forEach(it -> lines.addAll(it.lines(text)));
     for (StoredSet stored : all) {
       lines.add(
           "statefulset/%s of the namespace %s, format %d%s"
@@ -95,12 +123,13 @@ public record StoredSets(String repository, List<StoredSet> all) {
                   stored.namespace(),
                   format(stored),
                   format(stored) == 1 ? ": restore --from needs its manifests (-f)" : ""));
-      stored.sets().reversed().forEach(set -> lines.addAll(lines(stored, set, text)));
+      String title = clusters.stream().anyMatch(it -> it.has(stored)) ? "Backed up" : "Restorable";
+      stored.sets().reversed().forEach(set -> lines.addAll(lines(stored, set, title, text)));
     }
     return lines;
   }
 
-  private static List<String> lines(StoredSet stored, String set, ReportText text) {
+  private static List<String> lines(StoredSet stored, String set, String title, ReportText text) {
     Backups own = stored.backups().only(set);
     List<List<String>> rows = new ArrayList<>();
     rows.add(
@@ -108,13 +137,13 @@ public record StoredSets(String repository, List<StoredSet> all) {
     for (Window window : own.windows().reversed()) {
       rows.add(
           List.of(
-              rows.size() == 1 ? "Restorable" : "",
+              rows.size() == 1 ? title : "",
               window.from() == window.to()
                   ? text.words(Instant.ofEpochSecond(window.to()))
                   : text.words(window)));
     }
     if (rows.size() == 1) {
-      rows.add(List.of("Restorable", "no second yet"));
+      rows.add(List.of(title, "no second yet"));
     }
     rows.add(
         List.of(
@@ -151,6 +180,7 @@ public record StoredSets(String repository, List<StoredSet> all) {
   /** The same as JSON. Times are seconds since 1970. */
   public ObjectNode json() {
     ObjectNode json = Json.object().put("source", "repository").put("repository", repository);
+    clusters.forEach(it -> Json.list(json, "clusters").add(it.json()));
     ArrayNode list = json.putArray("statefulSets");
     for (StoredSet stored : all) {
       ObjectNode one =
@@ -196,7 +226,7 @@ public record StoredSets(String repository, List<StoredSet> all) {
     return json;
   }
 
-  private static void put(ObjectNode set, List<Window> windows, Optional<ProofResult> proof) {
+  static void put(ObjectNode set, List<Window> windows, Optional<ProofResult> proof) {
     ArrayNode list = set.putArray("windows");
     windows.forEach(it -> list.addObject().put("from", it.from()).put("to", it.to()));
     proof.ifPresent(

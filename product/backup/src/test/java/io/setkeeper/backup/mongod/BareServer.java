@@ -1,0 +1,178 @@
+package io.setkeeper.backup.mongod;
+
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import io.setkeeper.backup.oplog.OplogTail;
+import io.setkeeper.backup.oplog.StretchFiles;
+import io.setkeeper.backup.repository.Repository;
+import io.setkeeper.core.state.OpTime;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.bson.BsonDocument;
+import org.bson.Document;
+
+/** A real mongod or mongos with its role in a sharded cluster, and with a key file. */
+final class BareServer implements AutoCloseable {
+  private static final String KEY = "thekeyofthecluster";
+
+  private final Path files;
+  private final int port;
+  private final Process process;
+  private final MongoClient client;
+
+  private BareServer(Path program, Path files, int port, String login, List<String> options)
+      throws IOException {
+    Path key =
+        Files.writeString(
+            Files.createTempFile(Files.createDirectories(files).resolve(".."), "key", ""), KEY);
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                program.toString(),
+                "--port=" + port,
+                "--bind_ip=127.0.0.1",
+                "--nounixsocket",
+                "--keyFile=" + key,
+                "--setParameter=enableTestCommands=1"));
+    command.addAll(options);
+    this.files = files;
+    this.port = port;
+    this.process =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(Path.of(files + ".log").toFile())
+            .start();
+    this.client =
+        MongoClients.create(
+            "mongodb://%s?directConnection=true&serverSelectionTimeoutMS=90000&heartbeatFrequencyMS=500"
+                .formatted(login.replace("HOST", "127.0.0.1:" + port)));
+  }
+
+  /** Starts the only member of the set that is named like its folder. */
+  static BareServer mongod(Path program, Path files, int port, String role) throws IOException {
+    return new BareServer(
+        program,
+        files,
+        port,
+        "__system:" + KEY + "@HOST/local",
+        List.of(
+            role,
+            "--dbpath=" + files,
+            "--replSet=" + files.getFileName(),
+            "--oplogSize=100",
+            "--wiredTigerCacheSizeGB=0.25",
+            "--setParameter=periodicNoopIntervalSecs=1",
+            "--setParameter=shutdownTimeoutMillisForSignaledShutdown=0"));
+  }
+
+  /** Starts the mongos that is beside a mongod. Its client is the user {@code admin}. */
+  static BareServer router(Path mongod, BareServer config) throws IOException {
+    return new BareServer(
+        mongod.resolveSibling("mongos"),
+        config.files.resolveSibling("router"),
+        BackedUpMongod.freePort(),
+        "admin:secret@HOST/admin",
+        List.of("--configdb=" + config.address()));
+  }
+
+  String name() {
+    return String.valueOf(files.getFileName());
+  }
+
+  String address() {
+    return name() + "/127.0.0.1:" + port;
+  }
+
+  MongoClient client() {
+    return client;
+  }
+
+  void run(String command) {
+    client.getDatabase("admin").runCommand(BsonDocument.parse(command));
+  }
+
+  /** The documents of a collection of {@code config} that match a filter. */
+  List<Document> notes(String collection, String filter) {
+    return client
+        .getDatabase("config")
+        .getCollection(collection)
+        .find(Document.parse(filter))
+        .into(new ArrayList<>());
+  }
+
+  void initiate() {
+    run(
+        "{replSetInitiate: {_id: '%s', members: [{_id: 0, host: '127.0.0.1:%d'}]}}"
+            .formatted(name(), port));
+    awaitPrimary();
+  }
+
+  private void awaitPrimary() {
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () ->
+                client
+                    .getDatabase("admin")
+                    .runCommand(new Document("hello", 1))
+                    .getBoolean("isWritablePrimary"));
+  }
+
+  OpTime newest() {
+    return OplogTail.newestHere(client);
+  }
+
+  /** Copies the files of the locked secondary into a new folder, and returns their newest entry. */
+  OpTime copyTo(Path to) throws IOException {
+    Files.createDirectories(to);
+    run("{appendOplogNote: 1, data: {}, writeConcern: {w: 'majority'}}");
+    run("{replSetStepDown: 600, force: true}");
+    run("{fsync: 1}");
+    run("{fsync: 1, lock: true}");
+    try (Stream<Path> all = Files.list(files)) {
+      for (Path file :
+          all.filter(it -> Files.isRegularFile(it) && !it.endsWith("mongod.lock")).toList()) {
+        Files.copy(file, to.resolve(file.getFileName()));
+      }
+      return newest();
+    } finally {
+      run("{fsyncUnlock: 1}");
+      run("{replSetFreeze: 0}");
+      awaitPrimary();
+    }
+  }
+
+  /** Archives the oplog since an entry, until a second is complete. */
+  void archive(Repository repository, OpTime from, long second)
+      throws IOException, InterruptedException {
+    try (OplogTail tail = OplogTail.open(client, from);
+        StretchFiles stretch =
+            new StretchFiles(Files.createDirectories(Path.of(files + "-oplog")))) {
+      while (stretch.to().seconds() <= second) {
+        tail.next().ifPresent(stretch::add);
+      }
+      stretch.cut();
+      var _ = repository.save(stretch.folder(), name(), stretch.from(), stretch.to());
+    }
+  }
+
+  /** Stops the mongod, and starts it as a shard. */
+  BareServer asShard(Path program) throws IOException {
+    client.close();
+    process.destroy();
+    process.onExit().join();
+    return mongod(program, files, port, "--shardsvr");
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    process.destroyForcibly().onExit().join();
+  }
+}

@@ -1,0 +1,297 @@
+package io.setkeeper.backup.mongod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.setkeeper.backup.agent.RestoreJob;
+import io.setkeeper.backup.agent.Settings;
+import io.setkeeper.backup.history.Limit;
+import io.setkeeper.backup.oplog.ArchivedOplog;
+import io.setkeeper.backup.proof.Fingerprint;
+import io.setkeeper.backup.repository.Repository;
+import io.setkeeper.backup.sharding.ClusterAddresses;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.testkit.Bank;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The restore of a cluster with a login, by the next release of mongod. The copy of shard a is from
+ * before it was a shard. In the restored second, a has committed a transfer that b has only
+ * prepared, a migration is half done, and b is draining.
+ */
+@Needs({Need.MONGOD, Need.FORMER_MONGOD, Need.RESTIC})
+@Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(300)
+class ClusterRestoreIT {
+  private final List<BareServer> servers = new ArrayList<>();
+  private final Map<String, OpTime> copies = new HashMap<>();
+  private final Map<String, Integer> ports = new HashMap<>();
+  private final List<String> said = new ArrayList<>();
+  private Path folder;
+  private BareServer config;
+  private BareServer a;
+  private BareServer b;
+  private BareServer router;
+  private long resharding;
+  private long inFlight;
+
+  @BeforeAll
+  void aClusterWorks(@TempDir Path temporary) throws Exception {
+    folder = temporary;
+    form();
+    Bank bank = new Bank(router.client());
+    bank.moveHalfTo("b");
+    bank.transfer("teller", 1);
+    router
+        .client()
+        .getDatabase("bank")
+        .getCollection("cards")
+        .insertMany(
+            IntStream.range(0, 10)
+                .mapToObj(id -> new Document("_id", id).append("owner", id))
+                .toList());
+    router.run("{shardCollection: 'bank.cards', key: {_id: 1}}");
+
+    config.run("{configureFailPoint: 'reshardingPauseCoordinatorBeforeCloning', mode: 'alwaysOn'}");
+    begin(
+        () ->
+            router.run("{reshardCollection: 'bank.cards', key: {owner: 1}, numInitialChunks: 1}"));
+    resharding = secondWith(() -> !config.notes("reshardingOperations", "{}").isEmpty());
+    router.run("{abortReshardCollection: 'bank.cards'}");
+
+    a.run("{configureFailPoint: 'hangBeforeMakingCommitDecisionDurable', mode: 'alwaysOn'}");
+    begin(() -> router.run("{moveChunk: 'bank.cards', find: {_id: 1}, to: 'b'}"));
+    patiently().until(() -> config.notes("chunks", "{shard: 'b'}").size() == 2);
+    router.run("{removeShard: 'b'}");
+    b.run("{configureFailPoint: 'hangBeforeCommitingTxn', mode: 'alwaysOn'}");
+    begin(() -> bank.transfer("teller", 2));
+    inFlight =
+        secondWith(
+            () ->
+                !b.notes("transactions", "{state: 'prepared'}").isEmpty()
+                    && a.client().getDatabase("bank").getCollection("ledger").countDocuments()
+                        == 2);
+    b.run("{configureFailPoint: 'hangBeforeCommitingTxn', mode: 'off'}");
+    bank.transfer("teller", 3);
+    for (BareServer set : List.of(config, a, b)) {
+      set.archive(repository(set.name()), copyOf(set), inFlight);
+      ports.put(set.name(), BackedUpMongod.freePort());
+    }
+  }
+
+  private void form() throws Exception {
+    config = original("settings", "--configsvr");
+    BareServer plain = original("a", "--quiet");
+    b = original("b", "--shardsvr");
+    repository("a").create();
+    servers.forEach(BareServer::initiate);
+    config.run("{createUser: 'admin', pwd: 'secret', roles: ['root']}");
+    new Bank(plain.client()).open();
+    copy(plain);
+    copy(config);
+    a = kept(plain.asShard(Need.FORMER_MONGOD.program()));
+    router = kept(BareServer.router(Need.FORMER_MONGOD.program(), config));
+    router.run("{balancerStop: 1}");
+    for (BareServer shard : List.of(a, b)) {
+      shard.run("{ping: 1}");
+      router.run("{addShard: '%s'}".formatted(shard.address()));
+    }
+    copy(b);
+  }
+
+  @AfterAll
+  void end() {
+    servers.forEach(BareServer::close);
+  }
+
+  @Test
+  void theRestoredClusterFinishesWhatWasUnderWayAndLeavesTheOriginalAlone() throws Exception {
+    BareServer newConfig = restored("settings", "--configsvr");
+    BareServer newA = restored("a", "--shardsvr");
+    BareServer newB = restored("b", "--shardsvr");
+    BareServer newRouter = kept(BareServer.router(Need.MONGOD.program(), newConfig));
+    newB.run("{ping: 1}");
+    Bank bank = new Bank(newRouter.client());
+    bank.transfer("teller", 4);
+
+    assertThat(bank.audit())
+        .isEqualTo(new Bank.Audit(Bank.SUM, List.of(), Map.of("teller", List.of(1L, 2L, 4L))));
+    assertThat(newRouter.client().getDatabase("bank").getCollection("cards").countDocuments())
+        .isEqualTo(10);
+    patiently().until(() -> newA.notes("migrationCoordinators", "{}").isEmpty());
+    assertThat(newB.client().getDatabase("bank").getCollection("accounts").estimatedDocumentCount())
+        .isEqualTo(50);
+    assertThat(newConfig.notes("shards", "{draining: {$ne: true}}"))
+        .map(it -> it.get("host"))
+        .containsExactly(newA.address(), newB.address());
+    assertThat(said)
+        .anyMatch(it -> it.startsWith("The shard b was being drained"))
+        .anyMatch(it -> it.startsWith("The balancer was off"));
+    assertThat(config.notes("shards", "{}"))
+        .map(it -> it.get("host"))
+        .containsExactly(a.address(), b.address());
+    assertThat(new Bank(router.client()).audit().transfersOf("teller")).containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
+  void aSecondOfReshardingIsRefusedAndLeavesNoFiles() {
+    Path volume = folder.resolve("resharding/settings");
+
+    assertThatThrownBy(() -> restore(volume, resharding, "a", "b"))
+        .hasMessage(ClusterRewrite.UNSAFE + "a collection was being moved or resharded");
+    assertThat(volume.toFile().list()).containsExactly("setkeeper-restore");
+  }
+
+  @Test
+  void aRestoreThatLeavesOutAShardIsRefused() {
+    assertThatThrownBy(() -> restore(folder.resolve("partial/settings"), inFlight, "a"))
+        .hasMessageEndingWith("its shards were [a, b], and not [a]");
+  }
+
+  @Test
+  void aProofReadsAShardWithAPreparedTransaction() throws Exception {
+    try (CloneMongod proof = recovered(b)) {
+      assertThat(Fingerprint.of(proof.client()).collections()).containsKey("bank.accounts");
+    }
+  }
+
+  @Test
+  void aProofReadsTheMetadataWhoseAddressesNoMemberMayStartWith() throws Exception {
+    try (CloneMongod proof = recovered(config)) {
+      assertThat(Fingerprint.of(proof.client()).collections().get("config.chunks"))
+          .startsWith("BsonString");
+      assertThatThrownBy(
+              () -> new ClusterRewrite(addresses("a", "b"), false, said::add).check(proof))
+          .hasMessageContaining("still has the address");
+    }
+  }
+
+  private CloneMongod recovered(BareServer set) throws InterruptedException {
+    return new Restoration(Need.MONGOD.program(), folder.resolve("copy-" + set.name()))
+        .recover(
+            copyOf(set),
+            new ArchivedOplog(
+                List.of(folder.resolve(set.name() + "-oplog")), Limit.endOf(inFlight)));
+  }
+
+  private BareServer original(String set, String role) throws IOException {
+    return kept(
+        BareServer.mongod(
+            Need.FORMER_MONGOD.program(), folder.resolve(set), BackedUpMongod.freePort(), role));
+  }
+
+  private BareServer restored(String set, String role) throws Exception {
+    Path volume = folder.resolve("restored").resolve(set);
+    restore(volume, inFlight, "a", "b");
+    return kept(
+        BareServer.mongod(
+            Need.MONGOD.program(), volume, Objects.requireNonNull(ports.get(set)), role));
+  }
+
+  private BareServer kept(BareServer server) {
+    servers.add(server);
+    return server;
+  }
+
+  private void copy(BareServer set) throws Exception {
+    Path files = folder.resolve("copy-" + set.name());
+    copies.put(
+        set.name(),
+        repository(set.name()).save(files, set.name(), set.copyTo(files), Optional.empty()).at());
+  }
+
+  private OpTime copyOf(BareServer set) {
+    return Objects.requireNonNull(copies.get(set.name()));
+  }
+
+  private void restore(Path volume, long second, String... shards) throws Exception {
+    String set = String.valueOf(volume.getFileName());
+    Map<String, String> variables = new HashMap<>(environment());
+    variables.putAll(
+        Map.of(
+            "HOSTNAME",
+            "127",
+            Settings.OF,
+            "shop/" + set,
+            Settings.PROGRAM,
+            Need.MONGOD.program().toString(),
+            Settings.DATA,
+            volume.toString(),
+            Settings.RESTORE_AS,
+            "127.0.0.1:" + ports.get(set),
+            Settings.RESTORE_TO,
+            Long.toString(second),
+            ClusterAddresses.VARIABLE,
+            addresses(shards).text(),
+            "MONGODB_USERNAME",
+            "sidecar",
+            "MONGODB_PASSWORD",
+            "new"));
+    new RestoreJob(new Settings(variables), Files.createTempDirectory(folder, "work"), said::add)
+        .run();
+  }
+
+  private ClusterAddresses addresses(String... shards) {
+    UnaryOperator<String> address = set -> set + "/127.0.0.1:" + ports.get(set);
+    return new ClusterAddresses(address.apply("settings"), Stream.of(shards).map(address).toList());
+  }
+
+  private Map<String, String> environment() {
+    return Map.of(
+        "PATH",
+        System.getenv().getOrDefault("PATH", ""),
+        "RESTIC_REPOSITORY",
+        folder.resolve("repository").toString(),
+        "RESTIC_PASSWORD",
+        "secret");
+  }
+
+  private Repository repository(String set) {
+    return new Repository(environment(), "shop/" + set, folder.resolve("restic"));
+  }
+
+  /** Begins work that a fail point holds up. */
+  private static void begin(Runnable work) {
+    var _ = CompletableFuture.runAsync(work, Thread::startVirtualThread);
+  }
+
+  /** A second that has ended in a state. */
+  private static long secondWith(Callable<Boolean> state) {
+    patiently().until(state);
+    long second = Instant.now().getEpochSecond();
+    patiently().until(() -> Instant.now().getEpochSecond() > second);
+    return second;
+  }
+
+  private static ConditionFactory patiently() {
+    return Awaitility.await().atMost(Duration.ofMinutes(1));
+  }
+}

@@ -1,0 +1,107 @@
+package io.setkeeper.operations.restore;
+
+import io.setkeeper.backup.report.Succession;
+import io.setkeeper.backup.sharding.ClusterBackups;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.backup.SetBackups;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A sharded cluster of which at least the config servers' StatefulSet exists. Its pods may be down.
+ *
+ * @param notes receives what the user should know
+ */
+public record LiveCluster(
+    Kube kube, ShardedCluster cluster, InstantSource clock, Consumer<String> notes)
+    implements ClusterSource {
+  @Override
+  public MongoSet config() {
+    return cluster
+        .config()
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    cluster + " has no StatefulSet of config servers",
+                    "Restore it from its repository: --from REPOSITORY"));
+  }
+
+  @Override
+  public Archive archive() {
+    List<JsonNode> pods = kube.list(Kind.POD, cluster.namespace());
+    ClusterBackups reported = SetBackups.ofCluster(cluster, pods).orElseGet(this::presumed);
+    List<String> silent = reported.behind(0);
+    Map<String, ClusterBackups.Saved> sets = new HashMap<>(reported.sets());
+    List<Window> always = List.of(new Window(0, clock.instant().getEpochSecond()));
+    silent.forEach(name -> sets.put(name, new ClusterBackups.Saved(always, Optional.empty())));
+    BackupReport own = SetBackups.report(pods.stream().filter(it -> config().owns(Json.name(it))));
+    return new Archive(
+        new ClusterBackups(reported.config(), reported.topology(), sets),
+        silent,
+        true,
+        Succession.of(own));
+  }
+
+  /** Without a report, the shards are taken to be the present ones. The restored data decides. */
+  private ClusterBackups presumed() {
+    return new ClusterBackups(
+        config().name(),
+        new Topology(
+            cluster.name(),
+            cluster.shards().stream()
+                .map(it -> new Topology.Shard(it.setName(), it.name(), 0))
+                .toList(),
+            List.of()),
+        Map.of());
+  }
+
+  @Override
+  public List<Part> sets(List<Topology.Shard> shards) {
+    return Stream.concat(Stream.of(read(config())), shards.stream().map(this::shard)).toList();
+  }
+
+  @Override
+  public List<Part> routers() {
+    return cluster.routers().stream().map(this::read).toList();
+  }
+
+  private Part shard(Topology.Shard shard) {
+    if (shard.statefulSet().equals(config().name())) {
+      throw new BlockedException(RestoreReason.CONFIG_SHARD.with());
+    }
+    return cluster.shards().stream()
+        .filter(it -> it.name().equals(shard.statefulSet()))
+        .findFirst()
+        .map(this::read)
+        .orElseGet(() -> deleted(shard));
+  }
+
+  private Part deleted(Topology.Shard shard) {
+    MongoSet model = cluster.shards().stream().findFirst().orElseGet(this::config);
+    notes.accept(
+        "statefulset/%s was a shard at that second, and is gone. It is made like statefulset/%s"
+            .formatted(shard.statefulSet(), model.name()));
+    return new DerivedParts(cluster.name(), read(model)).shard(shard);
+  }
+
+  private Part read(MongoSet set) {
+    return new Part(
+        set, new LiveSource(kube, set, new Environment(Map.of()), notes).read(), Optional.empty());
+  }
+}
