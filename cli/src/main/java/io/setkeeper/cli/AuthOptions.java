@@ -21,6 +21,7 @@ final class AuthOptions {
   int run(LoginRequest.Change change, Optional<String> secret, boolean shutOut)
       throws InterruptedException {
     LoginRequest request = new LoginRequest(change, secret, shutOut, acceptsDoubles);
-    return steps.run(ClusterRights.TO_SWITCH_LOGIN, target -> LoginSwitch.of(target, request));
+    return steps.runUnlessSharded(
+        ClusterRights.TO_SWITCH_LOGIN, target -> LoginSwitch.of(target, request));
   }
 }

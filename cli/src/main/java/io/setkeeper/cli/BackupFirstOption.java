@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,12 +49,14 @@ final class BackupFirstOption {
    *
    * @param offers whether a user who has not chosen is asked
    */
-  void before(SetOption.Opened opened, boolean isDryRun, boolean offers)
+  void before(List<SetOption.Opened> sets, boolean isDryRun, boolean offers)
       throws InterruptedException {
     if (wanted && isDryRun) {
       streams.println("First: make a copy, and prove it");
-    } else if (wanted || (offers && !declined && isAccepted(opened, isDryRun))) {
-      new CopyRun(opened, CopyRun.TIMEOUT, streams::println).run();
+    } else if (wanted || (offers && !declined && isAccepted(sets.getFirst(), isDryRun))) {
+      for (SetOption.Opened opened : sets) {
+        new CopyRun(opened, CopyRun.TIMEOUT, streams::println).run();
+      }
     }
   }
 

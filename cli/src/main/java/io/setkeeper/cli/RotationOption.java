@@ -17,12 +17,18 @@ final class RotationOption {
 
   /** Rotates a secret of the chosen set. */
   int run(RotationRequest request) throws InterruptedException {
-    return steps.run(ClusterRights.TO_ROTATE, target -> Rotation.of(target, request));
+    return steps.runOnEither(
+        ClusterRights.TO_ROTATE,
+        target -> Rotation.of(target, request),
+        cluster -> Rotation.of(cluster, request));
   }
 
   /** Rotates the password of one of its declared users. */
   int run(UserPasswordRequest request) throws InterruptedException {
-    return steps.run(ClusterRights.TO_ROTATE, target -> UserPasswordProcedure.of(target, request));
+    return steps.runOnEither(
+        ClusterRights.TO_ROTATE,
+        target -> UserPasswordProcedure.of(target, request),
+        cluster -> UserPasswordProcedure.of(cluster, request));
   }
 
   /**

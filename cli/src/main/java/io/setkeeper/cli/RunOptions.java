@@ -45,17 +45,22 @@ final class RunOptions {
   /** Does the same after a prelude. */
   int run(SetOption.Opened opened, Function<OperationTarget, Operation> of, Prelude prelude)
       throws InterruptedException {
+    return run(
+        new Wording(opened.place(), opened.set()),
+        of.apply(opened.target()),
+        () -> prelude.run(opened, dryRun));
+  }
+
+  /** Runs an operation, or prints its plan, and closes it. */
+  int run(Wording wording, Operation operation, OperationRunner.Prelude prelude)
+      throws InterruptedException {
     OperationRunner runner =
-        new OperationRunner(
-            new Wording(opened.place(), opened.set()),
-            Duration.ofSeconds(1),
-            timeout,
-            streams::println);
-    try (Operation operation = of.apply(opened.target())) {
+        new OperationRunner(wording, Duration.ofSeconds(1), timeout, streams::println);
+    try (operation) {
       if (dryRun) {
-        runner.printPlan(operation, () -> prelude.run(opened, true));
+        runner.printPlan(operation, prelude);
       } else {
-        runner.run(operation, () -> prelude.run(opened, false));
+        runner.run(operation, prelude);
       }
     }
     return ExitCode.OK;

@@ -1,7 +1,11 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.cli.operation.Wording;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.cluster.ClusterTarget;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -22,12 +26,6 @@ final class StepOptions {
     return set.with(rights, opened -> steps.run(opened, of));
   }
 
-  /** Does the same after a prelude. */
-  int runAfter(RunOptions.Prelude prelude, String rights, Function<OperationTarget, Operation> of)
-      throws InterruptedException {
-    return set.with(rights, opened -> steps.run(opened, of, prelude));
-  }
-
   /** Does the same after a change that comes before the choice of the set. A dry run omits it. */
   int run(
       String rights,
@@ -37,5 +35,51 @@ final class StepOptions {
     return steps.isDryRun()
         ? run(rights, of)
         : set.with(rights, first, opened -> steps.run(opened, of));
+  }
+
+  /** Runs an operation that a sharded cluster refuses. Any of its sets gives that answer. */
+  int runUnlessSharded(String rights, Function<OperationTarget, Operation> of)
+      throws InterruptedException {
+    return runOnEither(rights, of, cluster -> of.apply(cluster.any()));
+  }
+
+  /** Runs one operation if the user means a set, and the other for a sharded cluster. */
+  int runOnEither(
+      String rights,
+      Function<OperationTarget, Operation> ofSet,
+      Function<ClusterTarget, Operation> ofCluster)
+      throws InterruptedException {
+    return runAfter((_, _) -> {}, rights, ofSet, ofCluster);
+  }
+
+  /** What precedes an operation that has steps left, for all replica sets that it changes. */
+  interface Prelude {
+    void run(List<SetOption.Opened> sets, boolean isDryRun) throws InterruptedException;
+  }
+
+  /** Does the same after a prelude. */
+  int runAfter(
+      Prelude prelude,
+      String rights,
+      Function<OperationTarget, Operation> ofSet,
+      Function<ClusterTarget, Operation> ofCluster)
+      throws InterruptedException {
+    return set.withEither(
+        rights,
+        opened -> steps.run(opened, ofSet, (it, isDryRun) -> prelude.run(List.of(it), isDryRun)),
+        opened -> {
+          ShardedCluster cluster = opened.cluster();
+          OperationTarget any = opened.open(cluster.parts().getFirst().set()).target();
+          return steps.run(
+              Wording.ofCluster(opened.place(), cluster),
+              ofCluster.apply(new ClusterTarget(any, cluster)),
+              () ->
+                  prelude.run(
+                      cluster.sets().stream()
+                          .filter(it -> it.replicas() > 0)
+                          .map(opened::open)
+                          .toList(),
+                      steps.isDryRun()));
+        });
   }
 }

@@ -28,6 +28,7 @@ final class TlsOffVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     TlsRequest request = new TlsRequest.Off(forClients);
-    return steps.run(ClusterRights.TO_SWITCH_TLS, target -> TlsSwitch.of(target, request));
+    return steps.runUnlessSharded(
+        ClusterRights.TO_SWITCH_TLS, target -> TlsSwitch.of(target, request));
   }
 }

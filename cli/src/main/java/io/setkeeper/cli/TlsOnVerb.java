@@ -82,7 +82,7 @@ final class TlsOnVerb implements Callable<Integer> {
                 new TlsSecret(
                     name, certificate.orElse(TlsSecret.CERTIFICATE), ca.orElse(TlsSecret.CA)));
     TlsRequest request = new TlsRequest.On(named, source, require, anyClient, shutOut);
-    return steps.run(
+    return steps.runUnlessSharded(
         secret.isPresent() ? ClusterRights.TO_SWITCH_TLS : ClusterRights.TO_GET_A_CERTIFICATE,
         target -> TlsSwitch.of(target, request));
   }

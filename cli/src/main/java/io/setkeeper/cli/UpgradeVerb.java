@@ -2,7 +2,6 @@ package io.setkeeper.cli;
 
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.template.ImageVersion;
-import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.upgrade.UpgradeOperation;
 import io.setkeeper.operations.upgrade.UpgradeRequest;
@@ -25,6 +24,7 @@ import picocli.CommandLine.Option;
     description = {
       "Upgrades MongoDB while the set works: one pod after the other, one release after the"
           + " other. It can be interrupted; the same command goes on.",
+      "In a sharded cluster: the config servers, the shards, then the routers.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -94,7 +94,12 @@ final class UpgradeVerb implements Callable<Integer> {
     return steps.runAfter(
         (opened, isDryRun) -> backupFirst.before(opened, isDryRun, !back),
         ClusterRights.TO_UPGRADE,
-        on -> operation(on, target));
+        on ->
+            back ? UpgradeOperation.back(on, image) : UpgradeOperation.of(on, request(on, target)),
+        on ->
+            back
+                ? UpgradeOperation.back(on, image)
+                : UpgradeOperation.of(on, request(on.any(), target)));
   }
 
   private UpgradeTarget target(String version) {
@@ -142,17 +147,12 @@ final class UpgradeVerb implements Callable<Integer> {
     }
   }
 
-  private Operation operation(OperationTarget on, Optional<UpgradeTarget> target) {
-    if (back) {
-      return UpgradeOperation.back(on, image);
-    }
-    return UpgradeOperation.of(
-        on,
-        new UpgradeRequest(
-            target,
-            finish,
-            on.place() instanceof SandboxPlace sandbox
-                ? new SandboxPrograms(sandbox, mongod, streams::println)::provide
-                : (_, _) -> {}));
+  private UpgradeRequest request(OperationTarget on, Optional<UpgradeTarget> target) {
+    return new UpgradeRequest(
+        target,
+        finish,
+        on.place() instanceof SandboxPlace sandbox
+            ? new SandboxPrograms(sandbox, mongod, streams::println)::provide
+            : (_, _) -> {});
   }
 }

@@ -1,14 +1,18 @@
 package io.setkeeper.cli.operation;
 
+import io.setkeeper.core.plan.ClusterPlanReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ResourceBundle;
@@ -22,13 +26,24 @@ import java.util.stream.Stream;
  * same name beside this class. It has a sentence for each code, and may have a {@code .remedy}.
  *
  * <p>A sentence names a fact as <code>{fact}</code>. It can also name those of {@link #CONTEXT}.
+ *
+ * @param cluster the sharded cluster, if the operation changes all its parts
  */
-public record Wording(Place place, MongoSet set) {
+public record Wording(Place place, MongoSet set, Optional<String> cluster) {
   /** The facts that every sentence has. The options name the place in a command. */
   static final List<String> CONTEXT =
-      List.of("set", "statefulSet", "namespace", "options", "kubectlOptions");
+      List.of("set", "ref", "statefulSet", "namespace", "options", "kubectlOptions");
 
   static final Pattern FACT = Pattern.compile("\\{([a-zA-Z]+)}");
+
+  public Wording(Place place, MongoSet set) {
+    this(place, set, Optional.empty());
+  }
+
+  /** The sentences about a whole sharded cluster. */
+  public static Wording ofCluster(Place place, ShardedCluster cluster) {
+    return new Wording(place, cluster.parts().getFirst().set(), Optional.of(cluster.name()));
+  }
 
   /** The sentence of a reason. */
   public String of(StepReason reason) {
@@ -47,6 +62,12 @@ public record Wording(Place place, MongoSet set) {
   }
 
   Optional<String> remedy(StepReason reason) {
+    if (reason.code() == ClusterPlanReason.IN_PART
+        && reason.facts().get("what") instanceof StepReason what) {
+      Map<String, Object> facts = new HashMap<>(what.facts());
+      facts.put("statefulSet", fact("part", reason));
+      return remedy(new StepReason(what.code(), facts));
+    }
     return Optional.of(reason.code().name() + ".remedy")
         .filter(sentences(reason.code())::containsKey)
         .map(key -> fill(sentences(reason.code()).getString(key), reason));
@@ -65,8 +86,9 @@ public record Wording(Place place, MongoSet set) {
 
   private String fact(String name, StepReason reason) {
     return switch (name) {
-      case "set" -> set.setName();
-      case "statefulSet" -> set.name();
+      case "set" -> cluster.orElse(set.setName());
+      case "ref" -> cluster.map("cluster/"::concat).orElse("statefulset/" + set.name());
+      case "statefulSet" -> text(reason.facts().getOrDefault(name, set.name()));
       case "namespace" -> set.namespace();
       case "options" -> place.options(set.namespace());
       case "kubectlOptions" -> place.kubectlOptions();

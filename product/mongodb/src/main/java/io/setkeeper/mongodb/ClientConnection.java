@@ -20,12 +20,12 @@ public record ClientConnection(
     String host, String application, String driver, Optional<String> user, boolean inSession) {
   private static final String PIPELINE =
       """
-      [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false}},
+      [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false, localOps: true}},
        {$project: {client: 1, appName: 1, effectiveUsers: 1, session: "$lsid.id",
                    driver: "$clientMetadata.driver.name"}}]
       """;
 
-  /** The connections of a mongod, without those of other members. */
+  /** The connections of a mongod or a mongos, without those of other members. */
   static List<ClientConnection> read(Commands mongod) {
     return CurrentOperations.read(mongod, PIPELINE).stream()
         .map(ClientConnection::of)

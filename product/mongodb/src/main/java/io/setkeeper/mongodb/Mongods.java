@@ -151,6 +151,11 @@ public final class Mongods implements AutoCloseable {
     return new ClusterMember(connection(address));
   }
 
+  /** Asks a config server for the shards and routers of its cluster. */
+  public Optional<ClusterRegistry> registry(HostPort address) {
+    return ClusterRegistry.read(connection(address));
+  }
+
   /** The commands about who logs in to a mongod. */
   public Logins logins(HostPort address) {
     return new Logins(connection(address));

@@ -1,7 +1,10 @@
 package io.setkeeper.operations;
 
+import io.setkeeper.core.plan.ClusterPlanReason;
 import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.StuckPod;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
@@ -10,6 +13,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.network.ExternalServices;
+import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
@@ -71,6 +75,21 @@ public record ObservedSet(
   /** The number of pods that the StatefulSet wants. */
   public int pods() {
     return view().replicas();
+  }
+
+  /** The name of the StatefulSet. */
+  public String name() {
+    return view().name();
+  }
+
+  /** Whether the pods are the routers of a sharded cluster. */
+  public boolean isRouter() {
+    return view().template(ConfigMaps.NONE).role().equals(Optional.of(ClusterRole.ROUTER));
+  }
+
+  /** A reason that names this StatefulSet, if it is one of several in a sharded cluster. */
+  public StepReason about(StepReason reason) {
+    return view().cluster().isPresent() ? ClusterPlanReason.IN_PART.with(name(), reason) : reason;
   }
 
   /** The view of the StatefulSet. */

@@ -13,7 +13,10 @@ import java.util.function.Supplier;
  * method may throw a {@link BlockedException}.
  */
 public interface Procedure extends AutoCloseable {
-  /** Reads the set. This takes seconds if a member does not answer. */
+  /**
+   * Reads the set. This takes seconds if a member does not answer. For a sharded cluster, it reads
+   * and keeps all parts, and returns the one that the operation waits for.
+   */
   ObservedSet read();
 
   /** The steps that are left. It changes nothing. */

@@ -5,6 +5,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.RollingUpdate;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.cluster.ClusterReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,15 @@ public final class RollOutChecks {
       found.add(OperationReason.MANUAL_UPDATE_STRATEGY.with());
     }
     severalAtATime(set).ifPresent(found::add);
+    if (set.isRouter()) {
+      if (template
+          .router()
+          .filter(it -> Json.has(it.container().tree(), "readinessProbe"))
+          .isEmpty()) {
+        found.add(ClusterReason.NO_ROUTER_PROBE.with());
+      }
+      return List.copyOf(found);
+    }
     // Only Setkeeper's sidecar keeps a pod from being ready while its member can't join.
     if (template.allContainers().stream()
         .filter(Container::isSetkeeper)

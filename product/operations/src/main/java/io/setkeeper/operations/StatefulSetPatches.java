@@ -17,6 +17,12 @@ import tools.jackson.databind.node.ObjectNode;
 public record StatefulSetPatches(Kube kube, Ref statefulSet) {
   private static final int ATTEMPTS = 10;
 
+  /** The changes of another StatefulSet of the namespace. */
+  public StatefulSetPatches of(ObservedSet other) {
+    return new StatefulSetPatches(
+        kube, Ref.to(Kind.STATEFUL_SET, statefulSet.namespace(), other.name()));
+  }
+
   /** Sets annotations of the StatefulSet. Its pods stay. An empty value removes an annotation. */
   public void annotate(ObservedSet seen, Map<String, Optional<String>> annotations) {
     kube.patch(statefulSet, patch(seen, annotations));

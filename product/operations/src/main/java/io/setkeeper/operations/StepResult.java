@@ -75,4 +75,16 @@ public sealed interface StepResult {
    * @param summary the new state, and what a person should do next
    */
   record Done(List<StepReason> summary) implements StepResult {}
+
+  /** The same result with other reasons for the step and its notes. */
+  default StepResult map(UnaryOperator<StepReason> reasons) {
+    return switch (this) {
+      case Applied(var what, var notes) ->
+          new Applied(reasons.apply(what), notes.stream().map(reasons).toList());
+      case Waiting(var what, var isUnbounded) -> new Waiting(reasons.apply(what), isUnbounded);
+      case Blocked(var why, var isAboutHealth, var advice) ->
+          new Blocked(reasons.apply(why), isAboutHealth, advice);
+      case Begun _, Done _ -> this;
+    };
+  }
 }

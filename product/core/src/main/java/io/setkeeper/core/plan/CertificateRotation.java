@@ -18,11 +18,23 @@ import java.util.List;
  * </pre>
  */
 public final class CertificateRotation {
+  /**
+   * The order in a sharded cluster. The routers are replaced while the mongods load a certificate:
+   * all trust both by then.
+   */
+  public static final Lockstep<CertificateStep> ORDER =
+      new Lockstep<>(List.of(CertificateStep.REPLACE_PODS::equals, CertificateStep.LOAD::equals));
+
   private CertificateRotation() {}
 
   /** The mark of pods that are started with the files that have these hashes. */
   public static String mark(String ca, String certificate) {
     return ca + "." + certificate;
+  }
+
+  /** The hash of the CA's file in a mark. */
+  public static String caOf(String mark) {
+    return mark.replaceFirst("\\..*", "");
   }
 
   /**

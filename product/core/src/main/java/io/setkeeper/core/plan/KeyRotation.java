@@ -22,6 +22,10 @@ import java.util.function.Predicate;
  * rotation has come.
  */
 public final class KeyRotation {
+  /** The order in a sharded cluster. */
+  public static final Lockstep<KeyStep> ORDER =
+      new Lockstep<>(List.of(KeyStep.REPLACE_PODS::equals));
+
   static final String WITH_FORMER = "-and-former";
 
   private KeyRotation() {}

@@ -2,7 +2,9 @@ package io.setkeeper.core.plan;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * What a plan does next.
@@ -27,6 +29,18 @@ public sealed interface Next<S> {
 
   /** Nothing is left to do. */
   record Finished<S>() implements Next<S> {}
+
+  /** The same decision as a part of a larger plan, with that plan's steps and reasons. */
+  default <T> Next<T> map(Function<S, T> steps, UnaryOperator<StepReason> reasons) {
+    return switch (this) {
+      case Do<S>(S step) -> new Do<>(steps.apply(step));
+      case Wait<S>(StepReason why) -> new Wait<>(reasons.apply(why));
+      case Halt<S>(StepReason why) -> new Halt<>(reasons.apply(why));
+      case Refuse<S>(StepReason why) -> new Refuse<>(reasons.apply(why));
+      case DeletePod<S>(String name) -> new DeletePod<>(name);
+      case Finished<S> _ -> new Finished<>();
+    };
+  }
 
   /**
    * Decides what to do next. A step is begun only on a healthy set whose pods all stay, so two

@@ -19,6 +19,12 @@ import java.util.function.Predicate;
  * logs in with the members' key file, until its pod is replaced.
  */
 public final class PasswordRotation {
+  /**
+   * The order in a sharded cluster. Each set has the user, and all get the password in one step.
+   */
+  public static final Lockstep<PasswordStep> ORDER =
+      new Lockstep<>(List.of(PasswordStep.REPLACE_PODS::equals));
+
   private PasswordRotation() {}
 
   /**

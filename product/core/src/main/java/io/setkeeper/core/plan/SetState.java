@@ -25,6 +25,11 @@ public record SetState(
     this(rollOut, versions, obstacle, Optional.empty());
   }
 
+  /** The same state with other versions. */
+  public SetState with(Optional<Compatibility> other) {
+    return new SetState(rollOut, other, obstacle, stuck);
+  }
+
   /** Whether the replacement of pods does not go on by itself. */
   public boolean isHalted() {
     return rollOut.flatMap(RollOut::halted).isPresent();

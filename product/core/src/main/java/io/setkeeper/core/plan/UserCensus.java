@@ -14,7 +14,7 @@ import java.util.Set;
  * @param clients the clients on any member, by the user as whom they have logged in
  * @param logins the same for logins within {@link #RECENT}, whose connections may be closed
  * @param silent the members with data that have not answered
- * @param sharded whether clients log in at a mongos, where no member sees them
+ * @param sharded whether clients log in at a mongos that was not asked
  */
 public record UserCensus(
     Map<String, Set<String>> users,

@@ -9,6 +9,8 @@ import io.setkeeper.operations.OpenServices;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.cluster.ClusterReason;
+import io.setkeeper.operations.cluster.ClusterTarget;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +23,7 @@ public final class LoginSwitch {
   }
 
   private static Procedure open(OperationTarget target, LoginRequest request) {
+    ClusterTarget.refusePart(target, ClusterReason.NOT_SWITCHED, "auth");
     List<PodTemplate> present = LoginClient.templateAndPods(target);
     LoginSecret secret =
         new LoginSecret(

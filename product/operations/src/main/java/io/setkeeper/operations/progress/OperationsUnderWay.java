@@ -48,15 +48,17 @@ public final class OperationsUnderWay {
   /** The operations that a set and the claims of its namespace show. Pure. */
   static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims) {
     TemplateChange change = new TemplateChange(set);
+    // ClusterUnderWay has the upgrade and the rotations of a sharded cluster.
+    boolean isAlone = set.view().cluster().isEmpty();
     List<OperationProgress> all =
         Stream.of(
                 RestoreUnderWay.of(set).stream(),
                 ReplaceUnderWay.of(set, claims).stream(),
                 ResizeUnderWay.of(set, claims).stream(),
-                UpgradeUnderWay.of(change).stream(),
+                UpgradeUnderWay.of(change).stream().filter(_ -> isAlone),
                 AccessUnderWay.tls(change).stream(),
                 AccessUnderWay.login(change).stream(),
-                RotationUnderWay.of(change).stream())
+                RotationUnderWay.of(change).stream().filter(_ -> isAlone))
             .flatMap(Function.identity())
             .collect(Collectors.toCollection(ArrayList::new));
     if (change.isRollingOut()

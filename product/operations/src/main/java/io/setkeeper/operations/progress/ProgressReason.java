@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.StepReason;
 /** The reason codes of an {@link OperationProgress}. */
 public enum ProgressReason implements StepReason.Code {
   COMMAND("verb flags"),
+  CLUSTER_COMMAND("verb cluster flags"),
   SAME_COMMAND(""),
   ROLLOUT(""),
   REPLACE_PODS(""),

@@ -9,6 +9,7 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,7 +40,7 @@ record CertificateEntries(
   static CertificateEntries of(Kube kube, String namespace, PodTemplate template) {
     Mongod member =
         template
-            .member()
+            .server()
             .filter(it -> it.value(CERTIFICATE).isPresent())
             .orElseThrow(() -> new BlockedException(RotationReason.NO_CERTIFICATE.with()));
     SecretEntry certificate = entry(template, member, CERTIFICATE);
@@ -83,6 +84,10 @@ record CertificateEntries(
                         .flatMap(
                             path -> SecretEntry.ofFile(template.spec(), sidecar, path).stream()))
             .anyMatch(certificate::equals);
+  }
+
+  List<SecretEntry> both() {
+    return List.of(certificate, ca);
   }
 
   Read read() {

@@ -3,6 +3,7 @@ package io.setkeeper.operations.rotate;
 import io.setkeeper.core.plan.CertificateRotation;
 import io.setkeeper.core.plan.CertificateState;
 import io.setkeeper.core.plan.CertificateStep;
+import io.setkeeper.core.plan.Lockstep;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SecretRotation;
 import io.setkeeper.core.plan.SetState;
@@ -93,7 +94,7 @@ record CertificateRotator(
         .toList();
   }
 
-  private static boolean covers(CertificateView certificate, String host) {
+  static boolean covers(CertificateView certificate, String host) {
     return certificate.names().stream().anyMatch(name -> Protection.covers(name, host));
   }
 
@@ -115,11 +116,25 @@ record CertificateRotator(
   }
 
   @Override
+  public Lockstep<CertificateStep> order() {
+    return CertificateRotation.ORDER;
+  }
+
+  @Override
+  public boolean shutsOthersOut(List<CertificateStep> left) {
+    return left.contains(CertificateStep.REMOVE_FORMER_CA);
+  }
+
+  @Override
+  public boolean hasBegun(Read now, ObservedSet set) {
+    return now.state().isWritten()
+        || now.state().trust() == CertificateState.Trust.BOTH
+        || pods().isUnderWay(set);
+  }
+
+  @Override
   public Start start(Read now, ObservedSet set) {
-    boolean hasBegun =
-        now.state().isWritten()
-            || now.state().trust() == CertificateState.Trust.BOTH
-            || pods().isUnderWay(set);
+    boolean hasBegun = hasBegun(now, set);
     boolean isAtGoal = left(now, set).isEmpty() && set.forPlan().rollOut().isEmpty();
     return new Start(
         hasBegun,

@@ -28,7 +28,7 @@ record KeyFileEntry(Kube kube, String namespace, SecretEntry entry) {
   static KeyFileEntry of(Kube kube, String namespace, PodTemplate template) {
     Mongod member =
         template
-            .member()
+            .server()
             .filter(mongod -> mongod.value("--keyFile").isPresent())
             .orElseThrow(() -> new BlockedException(RotationReason.NO_KEY_FILE.with()));
     String path = member.value("--keyFile").orElseThrow();

@@ -2,6 +2,7 @@ package io.setkeeper.operations.rotate;
 
 import io.setkeeper.core.plan.KeyRotation;
 import io.setkeeper.core.plan.KeyStep;
+import io.setkeeper.core.plan.Lockstep;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SecretRotation;
 import io.setkeeper.core.plan.SetState;
@@ -41,9 +42,24 @@ final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
   }
 
   @Override
-  public Start start(KeyFileEntry.Read now, ObservedSet set) {
+  public Lockstep<KeyStep> order() {
+    return KeyRotation.ORDER;
+  }
+
+  @Override
+  public boolean shutsOthersOut(List<KeyStep> left) {
+    return left.contains(KeyStep.REMOVE_FORMER_KEY);
+  }
+
+  @Override
+  public boolean hasBegun(KeyFileEntry.Read now, ObservedSet set) {
     // No key is due yet, so only an earlier rotation has steps left.
-    boolean hasBegun = pods.isUnderWay(set) || !left(now, set).isEmpty();
+    return pods.isUnderWay(set) || !left(now, set).isEmpty();
+  }
+
+  @Override
+  public Start start(KeyFileEntry.Read now, ObservedSet set) {
+    boolean hasBegun = hasBegun(now, set);
     isDue = SecretRotation.isDue(wanted, hasBegun, now.keys().newest());
     return hasBegun
         ? new Start(true, List.of(RotationReason.KEY_BEGUN.with()), Optional.empty())
@@ -81,7 +97,8 @@ final class KeyRotator implements Rotator<KeyFileEntry.Read, KeyStep> {
     if (!sharing.isEmpty()) {
       found.add(RotationReason.KEY_SHARED.with(sharing));
     }
-    if (template.member().filter(it -> it.has("--shardsvr", "--configsvr")).isPresent()) {
+    if (others.cluster().isEmpty()
+        && template.member().filter(it -> it.has("--shardsvr", "--configsvr")).isPresent()) {
       found.add(RotationReason.SHARDED.with());
     }
     return found;

@@ -78,6 +78,11 @@ record MemberTlsCredentials(
     return files.map(it -> settings(it.read())).or(given::tls);
   }
 
+  /** The same with the login: that of the key file, or else the given one. */
+  MongodAccess access(Optional<KeyFileEntry> keyFile) {
+    return new MongodAccess(keyFile.map(it -> it.read().login()).or(given::credentials), now());
+  }
+
   /** The user's own certificate is needed only to log in with it. */
   private TlsSettings settings(CertificateEntries.Read read) {
     Optional<TlsSettings> own =

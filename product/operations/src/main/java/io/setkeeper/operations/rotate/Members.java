@@ -9,10 +9,25 @@ import io.setkeeper.operations.ObservedSet;
 import java.util.List;
 import java.util.Optional;
 
-/** The members of a set, as a rotation talks to them. */
+/** The members of a set, or of all sets of a cluster, as a rotation talks to them. */
 interface Members extends AutoCloseable {
   /** Reads the present state. */
   ObservedSet read();
+
+  /** Reads each StatefulSet that has the secret, in the order of a {@link Lockstep}. */
+  default List<ObservedSet> readParts() {
+    return List.of(read());
+  }
+
+  /** The obstacles that processes beside those would lose the connection with another key or CA. */
+  default List<StepReason> elsewhere() {
+    return List.of();
+  }
+
+  /** What a person has to do after the rotation. */
+  default List<StepReason> afterwards() {
+    return List.of();
+  }
 
   /** What a person should know before the pods are replaced. */
   List<StepReason> warnings(ObservedSet set);
@@ -20,7 +35,7 @@ interface Members extends AutoCloseable {
   /** The key file with which the rotation logs in; empty if it has another login, or needs none. */
   Optional<SecretEntry> keyFile();
 
-  /** Gives a user a password, on the primary. */
+  /** Gives a user a password, on the primary of each set. */
   Outcome changePassword(ObservedSet set, Credentials next);
 
   /** The certificate that each mongod shows to new clients; empty for one that does not answer. */

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.rotate;
 
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
@@ -8,6 +9,7 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The entry of a Secret that is the sidecars' password.
@@ -79,6 +81,13 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
                         entry ->
                             SetSecret.read(kube, namespace, entry.secret()).required(entry.key())))
         .orElseThrow(() -> new BlockedException(RotationReason.NO_USER.with(sidecar.name())));
+  }
+
+  /**
+   * Whether a StatefulSet, such as a further shard, was created after the rotation with this mark.
+   */
+  static boolean isNewer(JsonNode statefulSet, String mark) {
+    return Meta.created(statefulSet).toString().compareTo(mark) > 0;
   }
 
   /** Where the next password is until it is the user's. */

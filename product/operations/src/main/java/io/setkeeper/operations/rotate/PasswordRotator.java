@@ -1,5 +1,6 @@
 package io.setkeeper.operations.rotate;
 
+import io.setkeeper.core.plan.Lockstep;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.PasswordRotation;
 import io.setkeeper.core.plan.PasswordStep;
@@ -51,9 +52,26 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
   }
 
   @Override
-  public Start start(PasswordEntry.Read now, ObservedSet set) {
+  public Lockstep<PasswordStep> order() {
+    return PasswordRotation.ORDER;
+  }
+
+  @Override
+  public boolean shutsOthersOut(List<PasswordStep> left) {
+    return false;
+  }
+
+  @Override
+  public boolean hasBegun(PasswordEntry.Read now, ObservedSet set) {
     // No password is due yet, so only an earlier rotation has steps left.
-    boolean hasBegun = pods.isUnderWay(set) || !left(now, set).isEmpty();
+    return pods.isUnderWay(set)
+        || now.next().isPresent()
+        || (!left(now, set).isEmpty() && !PasswordEntry.isNewer(set.statefulSet(), now.mark()));
+  }
+
+  @Override
+  public Start start(PasswordEntry.Read now, ObservedSet set) {
+    boolean hasBegun = hasBegun(now, set);
     isDue = SecretRotation.isDue(wanted, hasBegun, now.present());
     return hasBegun
         ? new Start(true, List.of(RotationReason.PASSWORD_BEGUN.with()), Optional.empty())
@@ -66,6 +84,9 @@ final class PasswordRotator implements Rotator<PasswordEntry.Read, PasswordStep>
 
   @Override
   public List<PasswordStep> left(PasswordEntry.Read now, ObservedSet set) {
+    if (set.isRouter()) {
+      return List.of(); // routers have no sidecar
+    }
     boolean areStartedWithIt = now.mark().isEmpty() || now.mark().equals(pods.mark(set));
     return PasswordRotation.steps(now.present(), now.next(), areStartedWithIt, isDue);
   }

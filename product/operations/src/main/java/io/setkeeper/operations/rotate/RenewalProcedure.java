@@ -1,7 +1,6 @@
 package io.setkeeper.operations.rotate;
 
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Plan;
@@ -10,7 +9,6 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.status.problem.Commands;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +19,7 @@ final class RenewalProcedure implements Procedure {
   private final Renewal renewal;
   private final CaSecret stored;
   private final CertificateEntries files;
-  private final Procedure rotation;
+  private final RotationProcedure<?, ?> rotation;
   private final Commands commands;
   private boolean mustStoreCa;
 
@@ -29,7 +27,7 @@ final class RenewalProcedure implements Procedure {
       Renewal renewal,
       CaSecret stored,
       CertificateEntries files,
-      Procedure rotation,
+      RotationProcedure<?, ?> rotation,
       Commands commands) {
     this.renewal = renewal;
     this.stored = stored;
@@ -93,7 +91,7 @@ final class RenewalProcedure implements Procedure {
       mustStoreCa = false;
       return new StepResult.Applied(RenewalReason.CA_STORED.with(stored.ref().name()));
     }
-    StepResult result = renewal.isExpired() ? replaceExpired(set) : rotation.step(set);
+    StepResult result = renewal.isExpired() ? replaceExpired() : rotation.step(set);
     if (!(result instanceof StepResult.Done done) || renewal.former().isEmpty()) {
       return result;
     }
@@ -112,12 +110,12 @@ final class RenewalProcedure implements Procedure {
   }
 
   /** The members refuse each other, so the set would never become healthy enough for a rotation. */
-  private StepResult replaceExpired(ObservedSet set) {
+  private StepResult replaceExpired() {
     if (renewal.former().isPresent()) {
       files.read().caSecret().write(files.ca().key(), renewal.trusted().text());
     }
     files.writeCertificate(files.read(), renewal.certificate().orElseThrow().text());
-    String pods = set.podObjects().stream().map(Json::name).collect(Collectors.joining(" "));
+    String pods = String.join(" ", rotation.pods());
     return new StepResult.Done(
         List.of(
             RotationReason.CERTIFICATE_WRITTEN.with(files.certificate().secret()),

@@ -35,6 +35,6 @@ record Replacer(StatefulSetPatches patches, String annotation) {
   void replace(ObservedSet set, String mark) {
     ObjectNode template = Json.object();
     template.putObject("metadata").putObject("annotations").put(annotation, mark);
-    patches.replacePods(set, template, Map.of());
+    patches.of(set).replacePods(set, template, Map.of());
   }
 }

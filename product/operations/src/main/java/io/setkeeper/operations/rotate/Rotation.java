@@ -8,6 +8,8 @@ import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Procedure;
 import io.setkeeper.operations.certificate.SetNames;
+import io.setkeeper.operations.cluster.ClusterReason;
+import io.setkeeper.operations.cluster.ClusterTarget;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.status.problem.Commands;
 import java.util.Optional;
@@ -19,38 +21,61 @@ public final class Rotation {
   /** The rotation that a request asks for. */
   public static Operation of(OperationTarget target, RotationRequest request) {
     return new Operation(
-        () ->
-            switch (request) {
-              case RotationRequest.KeyFile(var key) -> keyFile(target, key.map(NewKey::of));
-              case RotationRequest.Password(var password) ->
-                  password(target, password.map(NewPassword::of));
-              case RotationRequest.Certificates given -> certificates(target, given);
-              case RotationRequest.OwnCertificates(boolean newCa) -> renewal(target, newCa);
-            });
+        () -> {
+          ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, verb(request));
+          return open(new RotationScope(target, Optional.empty()), request);
+        });
   }
 
-  private static Procedure keyFile(OperationTarget target, Optional<String> wanted) {
+  /** The same for all parts of a sharded cluster. */
+  public static Operation of(ClusterTarget cluster, RotationRequest request) {
+    return new Operation(
+        () -> open(new RotationScope(cluster.config(), Optional.of(cluster)), request));
+  }
+
+  private static String verb(RotationRequest request) {
+    return switch (request) {
+      case RotationRequest.KeyFile _ -> "rotate key-file";
+      case RotationRequest.Password _ -> "rotate password";
+      case RotationRequest.Certificates _, RotationRequest.OwnCertificates _ ->
+          "rotate certificates";
+    };
+  }
+
+  private static Procedure open(RotationScope scope, RotationRequest request) {
+    return switch (request) {
+      case RotationRequest.KeyFile(var key) -> keyFile(scope, key.map(NewKey::of));
+      case RotationRequest.Password(var password) -> password(scope, password.map(NewPassword::of));
+      case RotationRequest.Certificates given -> certificates(scope, given);
+      case RotationRequest.OwnCertificates(boolean newCa) -> renewal(scope, newCa);
+    };
+  }
+
+  private static Procedure keyFile(RotationScope scope, Optional<String> wanted) {
+    OperationTarget target = scope.target();
     PodTemplate template = target.template();
     KeyFileEntry file = KeyFileEntry.of(target.kube(), target.set().namespace(), template);
+    scope.requireShared(it -> KeyFileEntry.of(file.kube(), file.namespace(), it), true);
     MongodAccess given = new MongodAccess(Optional.empty(), target.access().tls());
     Members members =
-        new RotationClient(
-            target, MemberTlsCredentials.of(target, template, given), Optional.of(file));
+        scope.open(MemberTlsCredentials.of(target, template, given), Optional.of(file), _ -> false);
     return new RotationProcedure<>(
         target, template, members, new KeyRotator(file, wanted, target.patches()));
   }
 
-  private static Procedure password(OperationTarget target, Optional<String> wanted) {
+  private static Procedure password(RotationScope scope, Optional<String> wanted) {
+    OperationTarget target = scope.target();
     PodTemplate template = target.template();
     PasswordEntry password = PasswordEntry.of(target.kube(), target.set().namespace(), template);
+    scope.requireShared(it -> PasswordEntry.of(password.kube(), password.namespace(), it), false);
     MongodAccess own = target.access();
     // The sidecars' own user gets another password meanwhile.
     MongodAccess given =
         new MongodAccess(
             own.credentials().filter(it -> !it.user().equals(password.user())), own.tls());
-    Optional<KeyFileEntry> keyFile = keyFileIf(given.credentials().isEmpty(), target, template);
+    Optional<KeyFileEntry> keyFile = keyFileIf(scope.prefersKey(given), target, template);
     Members members =
-        new RotationClient(target, MemberTlsCredentials.of(target, template, given), keyFile);
+        scope.open(MemberTlsCredentials.of(target, template, given), keyFile, _ -> false);
     return new RotationProcedure<>(
         target,
         template,
@@ -58,8 +83,8 @@ public final class Rotation {
         new PasswordRotator(password, wanted, members, target.patches(), target.clock()));
   }
 
-  private static Procedure certificates(
-      OperationTarget target, RotationRequest.Certificates given) {
+  private static Procedure certificates(RotationScope scope, RotationRequest.Certificates given) {
+    OperationTarget target = scope.target();
     if (given.certificate().isEmpty() && (given.ca().isEmpty() || given.key().isPresent())) {
       throw new BlockedException(RotationReason.NO_NEW_CERTIFICATE.with());
     }
@@ -70,26 +95,29 @@ public final class Rotation {
         given.ca().map(NewCertificate::authorities).orElseGet(() -> files.read().ca());
     Optional<NewCertificate> certificate =
         given.certificate().map(it -> NewCertificate.of(it, given.key(), ca));
-    return certificates(target, template, files, ca, certificate);
+    return certificates(scope, template, files, ca, certificate);
   }
 
-  private static Procedure certificates(
-      OperationTarget target,
+  private static RotationProcedure<?, ?> certificates(
+      RotationScope scope,
       PodTemplate template,
       CertificateEntries files,
       CertificateText ca,
       Optional<NewCertificate> certificate) {
+    OperationTarget target = scope.target();
+    scope.requireShared(
+        it -> CertificateEntries.of(files.kube(), files.namespace(), it).both(), true);
     CertificateEntries.Read present = files.read();
     certificate.ifPresent(
         it ->
             it.check(
                 present.certificate().view(present.ca()),
-                target.set().hostNames(),
+                scope.hostNames(),
                 target.clock().instant()));
     MongodAccess own = target.access();
     boolean hasKeyFile = template.member().filter(it -> it.has("--keyFile")).isPresent();
     Optional<KeyFileEntry> keyFile =
-        keyFileIf(own.credentials().isEmpty() && hasKeyFile, target, template);
+        keyFileIf(scope.prefersKey(own) && hasKeyFile, target, template);
     MemberTlsCredentials tls =
         MemberTlsCredentials.of(
             own,
@@ -97,7 +125,13 @@ public final class Rotation {
             joined(present.ca(), ca),
             certificate.map(NewCertificate::text),
             target.clock());
-    Members members = new RotationClient(target, tls, keyFile);
+    Members members =
+        scope.open(
+            tls,
+            keyFile,
+            set ->
+                !CertificateRotator.covers(
+                    present.certificate().view(present.ca()), set.hostNames().getFirst()));
     return new RotationProcedure<>(
         target,
         template,
@@ -105,7 +139,8 @@ public final class Rotation {
         new CertificateRotator(files, ca, certificate, members, target.patches(), target.clock()));
   }
 
-  private static Procedure renewal(OperationTarget target, boolean wantsNewCa) {
+  private static Procedure renewal(RotationScope scope, boolean wantsNewCa) {
+    OperationTarget target = scope.target();
     String namespace = target.set().namespace();
     PodTemplate template = target.template();
     CertificateEntries files = CertificateEntries.of(target.kube(), namespace, template);
@@ -116,7 +151,7 @@ public final class Rotation {
         renewal,
         stored,
         files,
-        certificates(target, template, files, renewal.trusted(), renewal.certificate()),
+        certificates(scope, template, files, renewal.trusted(), renewal.certificate()),
         new Commands(target.place(), namespace));
   }
 

@@ -51,11 +51,15 @@ final class RotationClient implements Members {
 
   @Override
   public Outcome changePassword(ObservedSet set, Credentials next) {
+    return changePassword(now(), set, next);
+  }
+
+  static Outcome changePassword(SetClient client, ObservedSet set, Credentials next) {
     return set.snapshot()
         .selfPod()
         .flatMap(
             primary ->
-                now()
+                client
                     .observer()
                     .send(primary, (mongods, at) -> answer(mongods.changePassword(at, next))))
         .orElseGet(() -> new Outcome.Unknown(""));
@@ -67,7 +71,10 @@ final class RotationClient implements Members {
 
   @Override
   public List<Optional<CertificateView>> served(ObservedSet set) {
-    SetClient client = now();
+    return served(now(), set);
+  }
+
+  static List<Optional<CertificateView>> served(SetClient client, ObservedSet set) {
     return set.snapshot().pods().stream()
         .map(pod -> client.observer().send(pod, (mongods, at) -> mongods.servedCertificate(at)))
         .toList();
@@ -75,9 +82,7 @@ final class RotationClient implements Members {
 
   /** The set, with connections that the members accept now. */
   private SetClient now() {
-    MongodAccess wanted =
-        new MongodAccess(
-            keyFile.map(it -> it.read().login()).or(tls.given()::credentials), tls.now());
+    MongodAccess wanted = tls.access(keyFile);
     if (opened.filter(it -> it.access().equals(wanted)).isEmpty()) {
       disconnect();
       opened = Optional.of(new Opened(wanted, target.openAsUser(wanted)));

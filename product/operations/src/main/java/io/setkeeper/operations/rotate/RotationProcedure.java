@@ -1,8 +1,10 @@
 package io.setkeeper.operations.rotate;
 
-import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.Lockstep;
 import io.setkeeper.core.plan.SecretRotation;
+import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.BlockedException;
@@ -12,19 +14,32 @@ import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.Procedure;
 import io.setkeeper.operations.RollOutChecks;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.cluster.ClusterClient;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.problem.Commands;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The course of every rotation. Its {@link Rotator} knows the secret. */
+/**
+ * The course of every rotation, for one set or for the parts of a cluster in {@link Lockstep}. Its
+ * {@link Rotator} knows the secret.
+ */
 final class RotationProcedure<R, S> implements Procedure {
   private final OperationTarget target;
   private final PodTemplate template;
   private final Members members;
   private final Rotator<R, S> rotator;
   private Optional<Rotator.Start> start = Optional.empty();
+  private List<ObservedSet> sets = List.of();
+
+  /** A StatefulSet, and what the rotator has read for it. */
+  private record Part<R>(ObservedSet set, R now) {}
 
   RotationProcedure(
       OperationTarget target, PodTemplate template, Members members, Rotator<R, S> rotator) {
@@ -36,44 +51,92 @@ final class RotationProcedure<R, S> implements Procedure {
 
   @Override
   public ObservedSet read() {
-    ObservedSet set = members.read();
+    sets = members.readParts();
+    ObservedSet set = ClusterClient.focus(sets);
     if (set.status().mongodb().standIn()) {
       throw new BlockedException(RotationReason.STAND_IN.with());
     }
     return set;
   }
 
+  /** The names of all pods at the last read. */
+  List<String> pods() {
+    return sets.stream().flatMap(it -> it.podObjects().stream()).map(Json::name).toList();
+  }
+
+  private List<Part<R>> parts() {
+    return sets.stream().map(it -> new Part<>(it, rotator.read(it))).toList();
+  }
+
+  private List<S> left(Part<R> part) {
+    return rotator.left(part.now(), part.set());
+  }
+
+  /** A rotation has begun if any part shows that, and has ended only if all do. */
+  private Rotator.Start start(List<Part<R>> parts) {
+    Part<R> first =
+        parts.stream()
+            .sorted(
+                Comparator.<Part<R>, Boolean>comparing(it -> !rotator.hasBegun(it.now(), it.set()))
+                    .thenComparing(it -> left(it).isEmpty())
+                    .thenComparing(
+                        it ->
+                            !rotator.hasBegun(it.now(), it.set())
+                                || it.set().forPlan().rollOut().isEmpty()))
+            .findFirst()
+            .orElseThrow();
+    return rotator.start(first.now(), first.set());
+  }
+
   @Override
   public Plan plan(ObservedSet set) {
-    R now = rotator.read(set);
+    List<Part<R>> parts = parts();
     // The first read sets the goal. If a rotation ends after it, no second one begins.
-    Rotator.Start found = start.orElseGet(() -> rotator.start(now, set));
+    Rotator.Start found = start.orElseGet(() -> start(parts));
     start = Optional.of(found);
     if (found.nothingToDo().isPresent()) {
       return new Plan(
           List.of(), List.of(), List.of(), List.of(), List.of(found.nothingToDo().get()));
     }
-    List<S> left = rotator.left(now, set);
-    List<StepReason> obstacles = new ArrayList<>();
+    List<Lockstep.Turn<S>> turns = rotator.order().merge(parts.stream().map(this::left).toList());
+    List<S> left = turns.stream().map(Lockstep.Turn::step).toList();
+    Set<StepReason> obstacles = new LinkedHashSet<>();
     List<StepReason> notes = new ArrayList<>();
-    if (rotator.replacesPods(left)) {
-      obstacles.addAll(RollOutChecks.obstacles(set, template));
-      notes.addAll(members.warnings(set));
-    }
     SecretReaders others =
-        new SecretReaders(target.set(), target.kube().list(Kind.POD, target.set().namespace()));
-    obstacles.addAll(rotator.obstacles(now, template, others));
+        new SecretReaders(
+            target.set(),
+            target.kube().list(Kind.POD, target.set().namespace()),
+            set.view().cluster().flatMap(_ -> ShardedCluster.of(target.kube(), target.set())));
+    for (Part<R> part : parts) {
+      ObservedSet it = part.set();
+      PodTemplate own =
+          parts.size() == 1 ? template : MongoSet.template(target.kube(), it.statefulSet());
+      if (rotator.replacesPods(left(part)) && !(it.isRouter() && left(part).isEmpty())) {
+        RollOutChecks.obstacles(it, own).forEach(why -> obstacles.add(it.about(why)));
+        members.warnings(it).forEach(note -> notes.add(it.about(note)));
+      }
+      obstacles.addAll(rotator.obstacles(part.now(), own, others));
+    }
+    if (rotator.shutsOthersOut(left)) {
+      obstacles.addAll(members.elsewhere());
+    }
     notes.addAll(rotator.notes(left, others));
     List<Plan.Step> steps =
         left.isEmpty()
             ? List.of(new Plan.Step(RotationReason.AWAIT_PODS.with()))
-            : left.stream().map(step -> new Plan.Step(rotator.describe(step, set))).toList();
+            : turns.stream().map(this::describe).toList();
     return new Plan(
         found.state(),
         steps,
         List.copyOf(obstacles),
         List.copyOf(notes),
         List.of(RotationReason.EACH_STEP_WAITS.with()));
+  }
+
+  private Plan.Step describe(Lockstep.Turn<S> turn) {
+    ObservedSet set = sets.get(turn.part());
+    StepReason what = rotator.describe(turn.step(), set);
+    return new Plan.Step(rotator.order().isOwn(turn.step()) ? set.about(what) : what);
   }
 
   @Override
@@ -86,7 +149,8 @@ final class RotationProcedure<R, S> implements Procedure {
     Optional<StepReason> unhealthy =
         start
             .filter(it -> it.nothingToDo().isEmpty())
-            .flatMap(it -> SecretRotation.obstacle(set.forPlan(), it.hasBegun()));
+            .flatMap(it -> SecretRotation.obstacle(set.forPlan(), it.hasBegun()))
+            .map(set::about);
     if (unhealthy.isPresent()) {
       throw new BlockedException(
           new StepResult.Blocked(unhealthy.get(), true, List.of(whenUnhealthy())));
@@ -108,16 +172,32 @@ final class RotationProcedure<R, S> implements Procedure {
     if (nothingToDo.isPresent()) {
       return new StepResult.Done(List.of(nothingToDo.get()));
     }
-    R now = rotator.read(set);
-    Next<S> next = rotator.next(set.forPlan(), rotator.left(now, set));
+    List<Part<R>> parts = parts();
+    List<Lockstep.Part<S>> plans = parts.stream().map(this::decide).toList();
+    int turn = rotator.order().next(plans);
+    Part<R> part = parts.get(turn);
     return carryOut(
-        next, set, target.patches(), step -> rotator.apply(step, now, set), this::summary);
+        plans.get(turn).next().map(step -> step, part.set()::about),
+        part.set(),
+        target.patches(),
+        step -> apply(step, part),
+        this::summary);
+  }
+
+  private Lockstep.Part<S> decide(Part<R> part) {
+    SetState state = part.set().forPlan();
+    return new Lockstep.Part<>(state, left(part), rotator.next(state, left(part)));
+  }
+
+  private StepResult apply(S step, Part<R> part) {
+    StepResult result = rotator.apply(step, part.now(), part.set());
+    return rotator.order().isOwn(step) ? result.map(part.set()::about) : result;
   }
 
   private List<StepReason> summary() {
     Commands commands = new Commands(target.place(), target.set().namespace());
     return Stream.concat(
-            Stream.of(rotator.reached()),
+            Stream.concat(Stream.of(rotator.reached()), members.afterwards().stream()),
             rotator.entries().stream()
                 .map(
                     it ->

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.rotate;
 
+import io.setkeeper.core.plan.Lockstep;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
@@ -29,7 +30,16 @@ interface Rotator<R, S> {
   /** Reads the secret. */
   R read(ObservedSet set);
 
-  /** Sets the goal. It is called once, with the first read. */
+  /** The order of the steps among the parts of a cluster. */
+  Lockstep<S> order();
+
+  /**
+   * Whether an earlier call has made a step that this set shows. It is called before {@link
+   * #start}.
+   */
+  boolean hasBegun(R now, ObservedSet set);
+
+  /** Sets the goal. It is called once, with the first read of a part that shows the most work. */
   Start start(R now, ObservedSet set);
 
   /** The steps that are left. */
@@ -45,6 +55,9 @@ interface Rotator<R, S> {
   default boolean replacesPods(List<S> left) {
     return true;
   }
+
+  /** Whether the members stop accepting a process that takes no part in the rotation. */
+  boolean shutsOthersOut(List<S> left);
 
   /** What a person must do before the first step. */
   List<StepReason> obstacles(R now, PodTemplate template, SecretReaders others);

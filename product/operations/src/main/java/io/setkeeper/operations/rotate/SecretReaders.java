@@ -4,7 +4,9 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -12,8 +14,14 @@ import tools.jackson.databind.JsonNode;
  * The pods of others that use an entry of a set's Secret. Pure.
  *
  * @param pods all pods of the namespace
+ * @param cluster the sharded cluster whose pods all take part, if the set is in one
  */
-record SecretReaders(MongoSet set, List<? extends JsonNode> pods) {
+record SecretReaders(
+    MongoSet set, List<? extends JsonNode> pods, Optional<ShardedCluster> cluster) {
+  SecretReaders(MongoSet set, List<? extends JsonNode> pods) {
+    this(set, pods, Optional.empty());
+  }
+
   /** The names of the pods that get the entry as a file or a variable. */
   List<String> of(SecretEntry entry) {
     return others().filter(pod -> uses(pod, entry)).map(Json::name).toList();
@@ -38,7 +46,11 @@ record SecretReaders(MongoSet set, List<? extends JsonNode> pods) {
   }
 
   private Stream<? extends JsonNode> others() {
-    return pods.stream().filter(pod -> !set.owns(Json.name(pod)));
+    List<MongoSet> own =
+        cluster
+            .map(it -> it.parts().stream().map(ShardedCluster.Part::set).toList())
+            .orElse(List.of(set));
+    return pods.stream().filter(pod -> own.stream().noneMatch(it -> it.owns(Json.name(pod))));
   }
 
   private static boolean uses(JsonNode pod, SecretEntry entry) {

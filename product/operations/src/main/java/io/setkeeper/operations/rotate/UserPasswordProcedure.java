@@ -2,8 +2,10 @@ package io.setkeeper.operations.rotate;
 
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.UserCensus;
 import io.setkeeper.core.plan.UserRotation;
 import io.setkeeper.core.plan.UserRotationStep;
+import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.core.users.UsersView;
@@ -17,6 +19,9 @@ import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.Procedure;
 import io.setkeeper.operations.SetClient;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.cluster.ClusterClient;
+import io.setkeeper.operations.cluster.ClusterReason;
+import io.setkeeper.operations.cluster.ClusterTarget;
 import io.setkeeper.status.problem.Commands;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +38,11 @@ public final class UserPasswordProcedure implements Procedure {
   private final Optional<String> password;
   private final String name;
   private final SetClient client;
+  private final Optional<ClusterClient> cluster;
   private boolean hasSwitched;
 
-  private UserPasswordProcedure(OperationTarget target, UserPasswordRequest request) {
+  private UserPasswordProcedure(
+      OperationTarget target, Optional<ClusterTarget> whole, UserPasswordRequest request) {
     this.target = target;
     this.request = request;
     this.password = request.password().map(NewPassword::of);
@@ -43,12 +50,26 @@ public final class UserPasswordProcedure implements Procedure {
       throw new BlockedException(UserPasswordReason.BAD_PASSWORD.with());
     }
     this.name = UserSecret.find(target, request.user());
-    this.client = target.openAsUser(target.access());
+    this.cluster = whole.map(ClusterClient::asUser);
+    this.client =
+        cluster
+            .map(it -> it.client(target.set()))
+            .orElseGet(() -> target.openAsUser(target.access()));
   }
 
   /** The operation that a request asks for. */
   public static Operation of(OperationTarget target, UserPasswordRequest request) {
-    return new Operation(() -> new UserPasswordProcedure(target, request));
+    return new Operation(
+        () -> {
+          ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, "rotate password");
+          return new UserPasswordProcedure(target, Optional.empty(), request);
+        });
+  }
+
+  /** The same for a user of a sharded cluster, whom its config servers declare. */
+  public static Operation of(ClusterTarget cluster, UserPasswordRequest request) {
+    return new Operation(
+        () -> new UserPasswordProcedure(cluster.config(), Optional.of(cluster), request));
   }
 
   @Override
@@ -128,8 +149,19 @@ public final class UserPasswordProcedure implements Procedure {
         UserAnnotations.of(Fields.strings(set.statefulSet(), "metadata", "annotations"))
             .orders(Principal.Kind.USER),
         set.snapshot().users(),
-        UserCensusReader.read(client.observer(), set.snapshot(), set.primary().orElseThrow()),
+        census(set),
         request.force());
+  }
+
+  private UserCensus census(ObservedSet set) {
+    UserCensusReader reader = new UserCensusReader();
+    reader.askMembers(client.observer(), set.snapshot(), set.primary().orElseThrow());
+    if (cluster.isEmpty()) {
+      return reader.census(set.versions().filter(Compatibility::sharded).isPresent());
+    }
+    ClusterClient all = cluster.get();
+    all.routerPods().forEach(pod -> reader.askRouter(all, pod));
+    return reader.census(all.routersElsewhere(all.requireRegistry(set), _ -> true).isPresent());
   }
 
   private Next<UserRotationStep> next(UserRotation now, UserSecret secret) {
@@ -207,6 +239,6 @@ public final class UserPasswordProcedure implements Procedure {
 
   @Override
   public void close() {
-    client.close();
+    cluster.ifPresentOrElse(ClusterClient::close, client::close);
   }
 }

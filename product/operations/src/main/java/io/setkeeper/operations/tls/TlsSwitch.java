@@ -13,6 +13,8 @@ import io.setkeeper.operations.certificate.CertificateAuthority;
 import io.setkeeper.operations.certificate.Issuance;
 import io.setkeeper.operations.certificate.IssuanceReason;
 import io.setkeeper.operations.certificate.SetNames;
+import io.setkeeper.operations.cluster.ClusterReason;
+import io.setkeeper.operations.cluster.ClusterTarget;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.status.problem.Commands;
 import java.net.HttpURLConnection;
@@ -26,10 +28,12 @@ public final class TlsSwitch {
 
   public static Operation of(OperationTarget target, TlsRequest request) {
     return new Operation(
-        () ->
-            request instanceof TlsRequest.On on && on.secret().isEmpty()
-                ? withoutNamedSecret(target, on)
-                : open(target, request, List.of()));
+        () -> {
+          ClusterTarget.refusePart(target, ClusterReason.NOT_SWITCHED, "tls");
+          return request instanceof TlsRequest.On on && on.secret().isEmpty()
+              ? withoutNamedSecret(target, on)
+              : open(target, request, List.of());
+        });
   }
 
   /** A set keeps the files that it has. Any other gets a new certificate. */

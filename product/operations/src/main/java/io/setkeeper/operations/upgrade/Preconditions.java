@@ -8,7 +8,9 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.RemovedOptions;
 import io.setkeeper.manifests.template.ShellOfMongo;
 import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.remote.cluster.MongoSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,16 @@ record Preconditions(
     boolean dropsOptions,
     List<StepReason> common,
     Kernels kernels) {
+
+  /** Reads what the checks need beside the state of the set. */
+  static Preconditions read(OperationTarget target, ObservedSet set, List<StepReason> common) {
+    return new Preconditions(
+        set,
+        MongoSet.template(target.kube(), set.statefulSet()),
+        target.place().isLocal(),
+        common,
+        Kernels.of(target.kube(), set));
+  }
 
   /** What keeps the pods from being replaced by those of this release. */
   List<StepReason> obstacles(MongoVersion by) {
@@ -48,7 +60,7 @@ record Preconditions(
     if (by.isSince(8, 0)) {
       kernels.warning().ifPresent(found::add);
     }
-    template.member().stream()
+    template.server().stream()
         .flatMap(member -> member.gaps().stream())
         .forEach(gap -> found.add(UpgradeReason.OPTIONS_NOT_CHECKED.with(gap, by)));
     return List.copyOf(found);
@@ -62,7 +74,7 @@ record Preconditions(
   }
 
   private List<StepReason> options(MongoVersion by) {
-    return template.member().stream()
+    return template.server().stream()
         .flatMap(member -> member.options().stream())
         .filter(option -> RemovedOptions.isRefused(option, Optional.of(by)))
         .map(

@@ -59,7 +59,7 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
     return RollOutChecks.severalAtATime(set).filter(_ -> !rollback.image().equals(set.image()));
   }
 
-  private StepResult apply(Rollback.Step step, Rollback rollback, ObservedSet set) {
+  StepResult apply(Rollback.Step step, Rollback rollback, ObservedSet set) {
     return switch (step) {
       case WITHDRAW_ORDER -> {
         client.patches().annotate(set, Map.of(Annotations.COMPATIBILITY, Optional.empty()));
@@ -84,6 +84,11 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
   }
 
   private Rollback rollback(ObservedSet set) {
+    return rollback(set, set);
+  }
+
+  /** The way of a part back to the image that a set has noted. */
+  Rollback rollback(ObservedSet set, ObservedSet part) {
     String image =
         named
             .or(() -> FormerRelease.image(set))
@@ -96,10 +101,10 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
     return new Rollback(
         image,
         release,
-        image.equals(set.image()),
+        image.equals(part.image()),
         noted,
-        set.annotation(Annotations.COMPATIBILITY),
-        set.primary().isPresent());
+        part.annotation(Annotations.COMPATIBILITY),
+        part.primary().isPresent());
   }
 
   /**

@@ -4,6 +4,8 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.SetClient;
 import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.cluster.ClusterReason;
+import io.setkeeper.operations.cluster.ClusterTarget;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -19,16 +21,11 @@ record UpgradeClient(
     Runnable closer) {
 
   static UpgradeClient open(OperationTarget target) {
+    ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, "upgrade");
     SetClient client = target.openAsUser(target.access());
     return new UpgradeClient(
         client::read,
-        set ->
-            new Preconditions(
-                set,
-                client.template(set),
-                target.place().isLocal(),
-                client.warnings(set),
-                Kernels.of(target.kube(), set)),
+        set -> Preconditions.read(target, set, client.warnings(set)),
         target.patches(),
         client::close);
   }

@@ -2,6 +2,7 @@ package io.setkeeper.operations.upgrade;
 
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.cluster.ClusterTarget;
 import java.util.Optional;
 
 /** The operations that change the release of MongoDB. */
@@ -13,6 +14,11 @@ public final class UpgradeOperation {
     return new Operation(() -> new UpgradeProcedure(UpgradeClient.open(target), request));
   }
 
+  /** Upgrades a sharded cluster. */
+  public static Operation of(ClusterTarget target, UpgradeRequest request) {
+    return new Operation(() -> new ClusterUpgradeProcedure(target, request));
+  }
+
   /**
    * Returns from an upgrade that is not finished.
    *
@@ -20,5 +26,10 @@ public final class UpgradeOperation {
    */
   public static Operation back(OperationTarget target, Optional<String> image) {
     return new Operation(() -> new RollbackProcedure(UpgradeClient.open(target), image));
+  }
+
+  /** Does the same for a sharded cluster. */
+  public static Operation back(ClusterTarget target, Optional<String> image) {
+    return new Operation(() -> new ClusterRollbackProcedure(target, image));
   }
 }

@@ -17,6 +17,7 @@ import io.setkeeper.operations.ReplacementTime;
 import io.setkeeper.operations.StepResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +71,7 @@ final class UpgradeProcedure implements Procedure {
     return steps;
   }
 
-  private Plan.Step describe(MongoVersion by, String image, ObservedSet set) {
+  Plan.Step describe(MongoVersion by, String image, ObservedSet set) {
     Preconditions checks = client.preconditions().apply(set);
     Duration time = ReplacementTime.time(set.podObjects()).multipliedBy(set.pods());
     return new Plan.Step(
@@ -108,6 +109,12 @@ final class UpgradeProcedure implements Procedure {
     if (refusal.isPresent()) {
       throw new BlockedException(refusal.get());
     }
+    checkWay(set);
+    isChecked = true;
+  }
+
+  /** Refuses an image for a release that the set will not run. */
+  void checkWay(ObservedSet set) {
     MongoVersion running = versions(set).release();
     Optional<MongoVersion> unused = target(set).offTheWay(running);
     if (unused.isPresent()) {
@@ -117,7 +124,6 @@ final class UpgradeProcedure implements Procedure {
               .toList();
       throw new BlockedException(UpgradeReason.NOT_ON_THE_WAY.with(unused.get(), running, way));
     }
-    isChecked = true;
   }
 
   @Override
@@ -144,7 +150,7 @@ final class UpgradeProcedure implements Procedure {
     };
   }
 
-  private StepResult replacePods(MongoVersion by, ObservedSet set) {
+  StepResult replacePods(MongoVersion by, ObservedSet set) {
     String image = target(set).image(by, set.image());
     if (image.equals(set.image())) {
       return StepResult.Blocked.refused(
@@ -156,7 +162,12 @@ final class UpgradeProcedure implements Procedure {
       return StepResult.Blocked.before(obstacles, it -> UpgradeReason.CANT_REPLACE.with(by, it));
     }
     request.provide().accept(by, target(set));
-    client.patches().replacePods(set, MongodImage.patch(set, image), FormerRelease.of(set));
+    Map<String, Optional<String>> notes = new HashMap<>(FormerRelease.of(set));
+    if (set.view().cluster().isPresent()) {
+      // An order from before the set became a shard would contradict the cluster's next FCV.
+      notes.put(Annotations.COMPATIBILITY, Optional.empty());
+    }
+    client.patches().replacePods(set, MongodImage.patch(set, image), notes);
     return new StepResult.Applied(
         UpgradeReason.REPLACING_PODS.with(image), warnings(checks, by, image));
   }
@@ -210,7 +221,7 @@ final class UpgradeProcedure implements Procedure {
     return target.orElseThrow();
   }
 
-  private static Compatibility versions(ObservedSet set) {
+  static Compatibility versions(ObservedSet set) {
     return set.versions()
         .orElseThrow(() -> new BlockedException(UpgradePlanReason.RELEASE_UNKNOWN.with()));
   }

@@ -1,7 +1,10 @@
 package io.setkeeper.operations.upgrade;
 
 import io.setkeeper.core.state.MongoVersion;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -14,4 +17,20 @@ import java.util.function.BiConsumer;
 public record UpgradeRequest(
     Optional<UpgradeTarget> target,
     boolean finish,
-    BiConsumer<MongoVersion, UpgradeTarget> provide) {}
+    BiConsumer<MongoVersion, UpgradeTarget> provide) {
+  /** The request as the words of a command, without the set. */
+  String command() {
+    List<String> words = new ArrayList<>(List.of("upgrade"));
+    target.ifPresent(
+        it -> {
+          words.add("--to " + it.tag());
+          it.image().ifPresent(image -> words.add("--image " + image));
+          new TreeMap<>(it.via())
+              .forEach((release, image) -> words.add("--via " + release + "=" + image));
+        });
+    if (finish) {
+      words.add("--finish");
+    }
+    return String.join(" ", words);
+  }
+}

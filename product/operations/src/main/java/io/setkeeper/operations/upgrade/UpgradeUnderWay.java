@@ -59,6 +59,10 @@ public final class UpgradeUnderWay {
 
   /** An admission webhook may give a pod's image another registry, or a digest. */
   private static String nameAndTag(Mongod mongod) {
-    return mongod.container().image().replaceAll("^.*/|@.*$", "");
+    return nameAndTag(mongod.container().image());
+  }
+
+  static String nameAndTag(String image) {
+    return image.replaceAll("^.*/|@.*$", "");
   }
 }

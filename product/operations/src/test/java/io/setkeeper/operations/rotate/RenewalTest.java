@@ -110,7 +110,7 @@ class RenewalTest {
   private Procedure call(ObedientObjects objects, boolean newCa) {
     objects.read();
     Renewal renewal = Renewal.of(files.read(), stored(), newCa, now);
-    Procedure rotation =
+    RotationProcedure<?, ?> rotation =
         new RotationProcedure<>(
             target,
             MongoSet.template(target.kube(), SET),
@@ -214,7 +214,7 @@ class RenewalTest {
   @Test
   void neitherAPlanNorASetThatIsNotHealthyGetsANewCa() {
     ObedientObjects objects = aged(3000, 10);
-    assertThat(call(objects, false).plan(objects.read()).steps()).hasSize(3);
+    assertThat(new Operation(() -> call(objects, false)).plan().steps()).hasSize(3);
     objects.fallIll();
 
     assertThat(Trial.results(call(objects, false))).last().isInstanceOf(StepResult.Blocked.class);

@@ -154,7 +154,7 @@ class RotationProcedureTest {
   void aPlanHasTheStepsAndChangesNothing() {
     ObedientObjects objects = with("key", "b2xk\n");
 
-    Plan plan = keyRotation(objects, Optional.empty()).plan(objects.read());
+    Plan plan = new Operation(() -> keyRotation(objects, Optional.empty())).plan();
 
     assertThat(plan.steps())
         .extracting(step -> step.what().code())
@@ -171,7 +171,7 @@ class RotationProcedureTest {
     ObedientObjects objects = with("key", "- b2xk\n- bmV3\n");
     Procedure rotation = keyRotation(objects, Optional.empty());
 
-    assertThat(rotation.plan(objects.read()).state())
+    assertThat(rotation.plan(rotation.read()).state())
         .containsExactly(RotationReason.KEY_BEGUN.with());
     Trial.results(rotation);
 

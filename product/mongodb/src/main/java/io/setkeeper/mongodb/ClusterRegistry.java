@@ -1,0 +1,57 @@
+package io.setkeeper.mongodb;
+
+import com.mongodb.MongoException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonString;
+
+/**
+ * The shards and routers that the config servers know, wherever those run. Unlike a router, a
+ * config server accepts the key file as a login.
+ *
+ * @param shards the names of the shards' replica sets
+ * @param draining those of them that are being drained
+ * @param routers the version of each router that has reported lately, by its host name
+ */
+public record ClusterRegistry(
+    List<String> shards, List<String> draining, Map<String, String> routers) {
+  /** Routers report every few seconds. The entry of one that has ended stays. */
+  private static final String LATELY = "{$expr: {$gt: ['$ping', {$subtract: ['$$NOW', 120000]}]}}";
+
+  static Optional<ClusterRegistry> read(Commands configServer) {
+    try {
+      List<BsonDocument> shards = find(configServer, "shards", "{}");
+      Map<String, String> routers = new TreeMap<>();
+      for (BsonDocument router : find(configServer, "mongos", LATELY)) {
+        routers.put(
+            Replies.text(router, "_id").orElse("").replaceFirst("[.:].*", ""),
+            Replies.text(router, "mongoVersion").orElse(""));
+      }
+      return Optional.of(
+          new ClusterRegistry(
+              setNames(shards.stream()),
+              setNames(shards.stream().filter(it -> Replies.flag(it, "draining"))),
+              routers));
+    } catch (MongoException unanswered) {
+      return Optional.empty();
+    }
+  }
+
+  private static List<String> setNames(Stream<BsonDocument> shards) {
+    return shards.map(it -> Replies.text(it, "host").orElse("").replaceFirst("/.*", "")).toList();
+  }
+
+  private static List<BsonDocument> find(Commands mongod, String collection, String filter) {
+    BsonDocument command =
+        new BsonDocument("find", new BsonString(collection))
+            .append("filter", BsonDocument.parse(filter))
+            .append("batchSize", new BsonInt32(Integer.MAX_VALUE));
+    return Replies.documents(mongod.ask("config", command).getDocument("cursor"), "firstBatch")
+        .toList();
+  }
+}

@@ -1,0 +1,28 @@
+package io.setkeeper.operations.cluster;
+
+import io.setkeeper.core.plan.StepReason;
+
+/** The reason codes of the operations on all parts of a sharded cluster. */
+public enum ClusterReason implements StepReason.Code {
+  ONLY_TOGETHER("cluster verb"),
+  NOT_SWITCHED("cluster verb"),
+  NO_PART("what"),
+  REGISTRY_UNKNOWN("obstacle"),
+  SHARDS_ELSEWHERE("shards"),
+  ROUTERS_ELSEWHERE("routers"),
+  OTHER_SECRET("part first"),
+  NO_ROUTER_PROBE(""),
+  ONE_ROUTER(""),
+  NEW_NAMES("part pods");
+
+  private final String facts;
+
+  ClusterReason(String facts) {
+    this.facts = facts;
+  }
+
+  @Override
+  public String facts() {
+    return facts;
+  }
+}

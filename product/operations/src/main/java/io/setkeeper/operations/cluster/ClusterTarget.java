@@ -1,0 +1,70 @@
+package io.setkeeper.operations.cluster;
+
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The sharded cluster that an operation changes.
+ *
+ * @param any the target of any of its parts
+ * @param cluster as it was when the operation was opened
+ */
+public record ClusterTarget(OperationTarget any, ShardedCluster cluster) {
+  /**
+   * Keeps an operation from changing one set of a cluster alone.
+   *
+   * @param why has the cluster and the verb as facts
+   * @throws BlockedException if the set is a part of a cluster
+   */
+  public static void refusePart(OperationTarget target, ClusterReason why, String verb) {
+    Optional<String> cluster =
+        target.kube().find(target.set().ref()).flatMap(it -> new StatefulSetObject(it).cluster());
+    if (cluster.isPresent()) {
+      throw new BlockedException(why.with(cluster.get(), verb));
+    }
+  }
+
+  /** The target of one part. */
+  public OperationTarget of(MongoSet set) {
+    return new OperationTarget(any.kube(), any.place(), set, any.login(), any.clock());
+  }
+
+  /**
+   * The target of the config servers.
+   *
+   * @throws BlockedException if there are none
+   */
+  public OperationTarget config() {
+    return of(
+        cluster
+            .config()
+            .filter(it -> it.replicas() > 0)
+            .orElseThrow(() -> new BlockedException(ClusterReason.NO_PART.with("config servers"))));
+  }
+
+  /**
+   * Reads the parts that want pods, also those that have appeared since.
+   *
+   * @throws Refusal if one is gone: its pods may still run, and must not be left behind
+   */
+  public List<ShardedCluster.Part> parts() {
+    MongoSet config = config().set();
+    ShardedCluster now =
+        ShardedCluster.find(any.kube(), cluster.namespace(), cluster.name())
+            .orElseThrow(config::gone);
+    for (ShardedCluster.Part part : cluster.parts()) {
+      if (!now.has(part.set())) {
+        throw part.set().gone();
+      }
+    }
+    return now.parts().stream()
+        .filter(it -> it.set().replicas() > 0 || it.role() == ClusterRole.CONFIG)
+        .toList();
+  }
+}

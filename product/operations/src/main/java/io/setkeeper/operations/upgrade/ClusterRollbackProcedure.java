@@ -1,0 +1,132 @@
+package io.setkeeper.operations.upgrade;
+
+import io.setkeeper.core.plan.ClusterRollback;
+import io.setkeeper.core.plan.ClusterStep;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.Rollback;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.RollOutChecks;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.cluster.ClusterTarget;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The procedure that carries out a {@link ClusterRollback}. All parts return to the former image of
+ * the config servers. These are upgraded first, so only their note is surely of the last upgrade.
+ *
+ * @param named the image to return to; empty for that one
+ */
+record ClusterRollbackProcedure(HeldCluster cluster, Optional<String> named) implements Procedure {
+  ClusterRollbackProcedure(ClusterTarget target, Optional<String> named) {
+    this(
+        new HeldCluster(target, "upgrade --back" + named.map(" --image "::concat).orElse("")),
+        named);
+  }
+
+  @Override
+  public ObservedSet read() {
+    return cluster.read();
+  }
+
+  @Override
+  public Plan plan(ObservedSet focus) {
+    Optional<StepReason> refusal = rollback().refusal();
+    if (refusal.isPresent()) {
+      throw new BlockedException(refusal.get());
+    }
+    String image = rollback(cluster.config()).image();
+    List<ObservedSet> left =
+        cluster.parts().reversed().stream().filter(it -> !it.image().equals(image)).toList();
+    return new Plan(
+        List.of(),
+        List.of(),
+        left.stream()
+            .flatMap(it -> RollOutChecks.severalAtATime(it).map(it::about).stream())
+            .toList(),
+        cluster.leftOut(),
+        Stream.concat(
+                left.stream().map(it -> it.about(UpgradeReason.WILL_RETURN.with(image))),
+                Stream.of(ClusterUpgradeReason.WILL_RESUME.with()))
+            .toList());
+  }
+
+  @Override
+  public List<StepReason> begin(ObservedSet focus) {
+    Plan plan = plan(focus);
+    if (!plan.obstacles().isEmpty()) {
+      throw new BlockedException(StepResult.Blocked.before(plan.obstacles(), it -> it));
+    }
+    return plan.notes();
+  }
+
+  @Override
+  public StepResult step(ObservedSet focus) {
+    Next<ClusterStep<Rollback.Step>> next = rollback().next();
+    ObservedSet part = cluster.concerned(next);
+    return carryOut(next, part, cluster.patches(part), this::apply, this::summary);
+  }
+
+  private StepResult apply(ClusterStep<Rollback.Step> step) {
+    return switch (step) {
+      case ClusterStep.OfPart<Rollback.Step>(String name, var it) -> {
+        ObservedSet part = cluster.part(name);
+        yield procedure(part).apply(it, rollback(part), part).map(part::about);
+      }
+      case ClusterStep.OfHold<Rollback.Step>(var it) ->
+          switch (it) {
+            case HOLD -> cluster.take(Map.of());
+            case NOTE_BALANCER -> cluster.noteBalancer();
+            case STOP_BALANCER -> cluster.setBalancer(false);
+            case START_BALANCER -> cluster.setBalancer(true);
+            case RELEASE -> release();
+          };
+    };
+  }
+
+  private StepResult release() {
+    cluster.parts().stream()
+        .skip(1)
+        .filter(it -> FormerRelease.image(it).isPresent())
+        .forEach(it -> cluster.patches(it).annotate(it, FormerRelease.FORGOTTEN));
+    cluster.release(FormerRelease.FORGOTTEN);
+    return new StepResult.Done(summary());
+  }
+
+  private List<StepReason> summary() {
+    return Stream.concat(
+            Stream.of(UpgradeReason.RETURNED.with(cluster.config().image())),
+            cluster.manifestAdvice().stream())
+        .toList();
+  }
+
+  private ClusterRollback rollback() {
+    return new ClusterRollback(
+        cluster.parts().stream().map(this::forPlan).toList(), cluster.hold());
+  }
+
+  private ClusterRollback.Part forPlan(ObservedSet part) {
+    ObservedSet withData = part.isRouter() ? cluster.config() : part;
+    return new ClusterRollback.Part(
+        part.name(), part.forPlan().with(withData.versions()), rollback(part));
+  }
+
+  private Rollback rollback(ObservedSet part) {
+    return procedure(part).rollback(cluster.config(), part);
+  }
+
+  private RollbackProcedure procedure(ObservedSet part) {
+    return new RollbackProcedure(cluster.client(part), named);
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

@@ -1,0 +1,277 @@
+package io.setkeeper.operations.upgrade;
+
+import io.setkeeper.core.plan.ClusterHold;
+import io.setkeeper.core.plan.ClusterStep;
+import io.setkeeper.core.plan.ClusterUpgrade;
+import io.setkeeper.core.plan.Lockstep;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.UpgradeStep;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.cluster.ClusterTarget;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The procedure that carries out a {@link ClusterUpgrade}, with an {@link UpgradeProcedure} for
+ * each part.
+ */
+final class ClusterUpgradeProcedure implements Procedure {
+  private final HeldCluster cluster;
+  private final UpgradeRequest request;
+
+  /** The image that this command has given to a part. */
+  private final Map<String, String> written = new HashMap<>();
+
+  private Optional<UpgradeTarget> target;
+
+  ClusterUpgradeProcedure(ClusterTarget on, UpgradeRequest request) {
+    this.cluster = new HeldCluster(on, request.command());
+    this.request = request;
+    this.target = request.target();
+  }
+
+  @Override
+  public ObservedSet read() {
+    return cluster.read();
+  }
+
+  @Override
+  public Plan plan(ObservedSet focus) {
+    return plan(upgrade());
+  }
+
+  private Plan plan(ClusterUpgrade upgrade) {
+    check(upgrade);
+    List<Plan.Step> steps = describe(upgrade.left());
+    List<StepReason> obstacles = steps.isEmpty() ? List.of() : obstacles(upgrade);
+    if (!steps.isEmpty() && !upgrade.hold().hasBegun()) {
+      steps.addFirst(new Plan.Step(ClusterUpgradeReason.WILL_PAUSE.with()));
+    }
+    if (!steps.isEmpty() || upgrade.hold().hasBegun()) {
+      steps.add(new Plan.Step(ClusterUpgradeReason.WILL_RESUME.with()));
+    }
+    List<StepReason> state =
+        cluster.parts().stream()
+            .flatMap(it -> it.versions().stream())
+            .min(Comparator.comparing(Compatibility::release))
+            .map(it -> UpgradeReason.PRESENT_RELEASE.with(it.release(), it.features()))
+            .stream()
+            .toList();
+    return new Plan(
+        state,
+        steps,
+        obstacles,
+        cluster.leftOut(),
+        List.of(
+            steps.isEmpty()
+                ? OperationReason.NOTHING_TO_DO.with()
+                : UpgradeReason.STOPS_AT_FAILURE.with()));
+  }
+
+  private void check(ClusterUpgrade upgrade) {
+    Optional<StepReason> refusal =
+        upgrade.refusal().or(() -> upgrade.incomplete().filter(_ -> request.target().isEmpty()));
+    if (refusal.isPresent()) {
+      throw new BlockedException(refusal.get());
+    }
+    if (!upgrade.hold().hasBegun()) {
+      new ClusterChecks(cluster).requireHealth();
+      procedure(cluster.config()).checkWay(cluster.config());
+    }
+  }
+
+  /** An upgrade that has begun may itself be why the config servers do not answer. */
+  private List<StepReason> obstacles(ClusterUpgrade upgrade) {
+    if (upgrade.hold().hasBegun() && !cluster.config().status().healthy()) {
+      return List.of();
+    }
+    return new ClusterChecks(cluster)
+        .obstacles(
+            cluster.client().requireRegistry(cluster.config()),
+            upgrade.left().stream().map(Lockstep.Turn::step).toList());
+  }
+
+  private List<Plan.Step> describe(List<Lockstep.Turn<UpgradeStep>> left) {
+    List<Plan.Step> steps = new ArrayList<>();
+    Map<String, String> images = new HashMap<>();
+    for (Lockstep.Turn<UpgradeStep> turn : left) {
+      ObservedSet part = cluster.parts().get(turn.part());
+      switch (turn.step()) {
+        case UpgradeStep.ReplacePods(MongoVersion by) -> {
+          String image = target().image(by, images.getOrDefault(part.name(), part.image()));
+          images.put(part.name(), image);
+          Plan.Step step = procedure(part).describe(by, image, part);
+          steps.add(
+              new Plan.Step(
+                  part.about(step.what()),
+                  step.obstacles().stream().map(part::about).toList(),
+                  step.notes()));
+        }
+        case UpgradeStep.RaiseFeatures(MongoVersion to) ->
+            steps.add(new Plan.Step(UpgradeReason.WILL_RAISE_FEATURES.with(to)));
+      }
+    }
+    return steps;
+  }
+
+  /** The checks of all parts, for every release on the way, come before the first change. */
+  @Override
+  public List<StepReason> begin(ObservedSet focus) {
+    ClusterUpgrade upgrade = upgrade();
+    Plan plan = plan(upgrade);
+    requireNone(
+        Stream.concat(
+                plan.obstacles().stream(),
+                plan.steps().stream().flatMap(it -> it.obstacles().stream()))
+            .distinct()
+            .toList());
+    for (UpgradeStep step : upgrade.left().stream().map(Lockstep.Turn::step).distinct().toList()) {
+      if (step instanceof UpgradeStep.ReplacePods(MongoVersion by)) {
+        request.provide().accept(by, target());
+      }
+    }
+    return plan.notes();
+  }
+
+  private static void requireNone(List<StepReason> obstacles) {
+    if (!obstacles.isEmpty()) {
+      throw new BlockedException(
+          StepResult.Blocked.before(obstacles, ClusterUpgradeReason.CANT_BEGIN::with));
+    }
+  }
+
+  @Override
+  public StepResult step(ObservedSet focus) {
+    if (cluster.parts().stream()
+        .anyMatch(it -> !written.getOrDefault(it.name(), it.image()).equals(it.image()))) {
+      throw HeldCluster.takenBack();
+    }
+    ClusterUpgrade upgrade = upgrade();
+    Next<ClusterStep<UpgradeStep>> next = upgrade.next();
+    ObservedSet part = cluster.concerned(next);
+    return carryOut(next, part, cluster.patches(part), step -> apply(step, upgrade), this::summary);
+  }
+
+  private StepResult apply(ClusterStep<UpgradeStep> step, ClusterUpgrade upgrade) {
+    return switch (step) {
+      case ClusterStep.OfHold<UpgradeStep>(var it) -> apply(it, upgrade);
+      case ClusterStep.OfPart<UpgradeStep>(String name, UpgradeStep.ReplacePods(var by)) -> {
+        ObservedSet part = cluster.part(name);
+        StepResult result = procedure(part).replacePods(by, part);
+        written.put(name, target().image(by, part.image()));
+        yield result.map(part::about);
+      }
+      case ClusterStep.OfPart<UpgradeStep>(String _, UpgradeStep.RaiseFeatures(var to)) -> {
+        requireNone(obstacles(upgrade));
+        yield cluster.send(
+            "setFeatureCompatibilityVersion",
+            (mongods, at) -> mongods.raiseCompatibility(at, to),
+            ClusterUpgradeReason.FEATURES_SET.with(to));
+      }
+    };
+  }
+
+  private StepResult apply(ClusterHold.Step step, ClusterUpgrade upgrade) {
+    return switch (step) {
+      case HOLD -> {
+        // With the notes, the way back can release the hold even before the first pod is replaced.
+        Lockstep.Turn<UpgradeStep> first = upgrade.left().getFirst();
+        boolean isStart = first.part() == 0 && first.step() instanceof UpgradeStep.ReplacePods;
+        yield cluster.take(isStart ? FormerRelease.of(cluster.config()) : Map.of());
+      }
+      case NOTE_BALANCER -> cluster.noteBalancer();
+      case STOP_BALANCER -> cluster.setBalancer(false);
+      case START_BALANCER -> cluster.setBalancer(true);
+      case RELEASE -> {
+        cluster.release(Map.of());
+        yield new StepResult.Done(summary());
+      }
+    };
+  }
+
+  private List<StepReason> summary() {
+    MongoVersion release = target().release();
+    boolean isFinished = cluster.config().versions().filter(it -> it.isAt(release)).isPresent();
+    return Stream.concat(
+            Stream.of(
+                (isFinished ? UpgradeReason.FINISHED : UpgradeReason.UNFINISHED).with(release)),
+            cluster.manifestAdvice().stream())
+        .toList();
+  }
+
+  private ClusterUpgrade upgrade() {
+    return new ClusterUpgrade(
+        target().release(),
+        request.finish(),
+        cluster.parts().stream().map(this::forPlan).toList(),
+        cluster.hold());
+  }
+
+  private ClusterUpgrade.Part forPlan(ObservedSet part) {
+    return new ClusterUpgrade.Part(
+        part.name(),
+        part.isRouter() ? part.forPlan().with(versionsOfRouters(part)) : part.forPlan(),
+        target().exactImage(part.image()).filter(it -> !it.equals(part.image())).isPresent());
+  }
+
+  /** The oldest release among the routers; empty unless all answer. */
+  private Optional<Compatibility> versionsOfRouters(ObservedSet routers) {
+    List<MongoVersion> releases =
+        routers.podObjects().stream()
+            .filter(_ -> routers.status().healthy())
+            .flatMap(
+                pod ->
+                    cluster
+                        .client()
+                        .toRouter(pod, Mongods::version)
+                        .flatMap(MongoVersion::parse)
+                        .stream())
+            .toList();
+    return cluster
+        .config()
+        .versions()
+        .filter(_ -> !releases.isEmpty() && releases.size() == routers.pods())
+        .map(it -> new Compatibility(Collections.min(releases), it.features(), it.changing()));
+  }
+
+  private UpgradeProcedure procedure(ObservedSet part) {
+    return new UpgradeProcedure(
+        cluster.client(part),
+        new UpgradeRequest(Optional.of(target()), request.finish(), request.provide()));
+  }
+
+  /** If the user names no target, it is the release of the config servers at the first read. */
+  private UpgradeTarget target() {
+    if (target.isEmpty()) {
+      new ClusterChecks(cluster).requireHealth();
+      MongoVersion release = UpgradeProcedure.versions(cluster.config()).release();
+      target = Optional.of(new UpgradeTarget(release, release.toString(), Optional.empty()));
+    }
+    return target.orElseThrow();
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet focus) {
+    return cluster.advice();
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}
