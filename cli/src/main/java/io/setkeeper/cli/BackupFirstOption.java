@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,15 +48,28 @@ final class BackupFirstOption {
    *
    * @param offers whether a user who has not chosen is asked
    */
-  void before(List<SetOption.Opened> sets, boolean isDryRun, boolean offers)
+  void before(SetOption.Opened opened, boolean isDryRun, boolean offers)
+      throws InterruptedException {
+    if (isDue(opened, isDryRun, offers)) {
+      new CopyRun(opened, CopyRun.TIMEOUT, streams::println).run();
+    }
+  }
+
+  /** Does the same for all sets of a sharded cluster. */
+  void before(SetOption.OpenedCluster opened, boolean isDryRun, boolean offers)
+      throws InterruptedException {
+    if (isDue(opened.open(opened.cluster().config().orElseThrow()), isDryRun, offers)) {
+      new ClusterCopyRun(opened, CopyRun.TIMEOUT, streams::println).run();
+    }
+  }
+
+  private boolean isDue(SetOption.Opened opened, boolean isDryRun, boolean offers)
       throws InterruptedException {
     if (wanted && isDryRun) {
       streams.println("First: make a copy, and prove it");
-    } else if (wanted || (offers && !declined && isAccepted(sets.getFirst(), isDryRun))) {
-      for (SetOption.Opened opened : sets) {
-        new CopyRun(opened, CopyRun.TIMEOUT, streams::println).run();
-      }
+      return false;
     }
+    return wanted || (offers && !declined && isAccepted(opened, isDryRun));
   }
 
   private boolean isAccepted(SetOption.Opened opened, boolean isDryRun)

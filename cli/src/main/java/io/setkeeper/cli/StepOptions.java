@@ -5,7 +5,6 @@ import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.cluster.ClusterTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -49,37 +48,32 @@ final class StepOptions {
       Function<OperationTarget, Operation> ofSet,
       Function<ClusterTarget, Operation> ofCluster)
       throws InterruptedException {
-    return runAfter((_, _) -> {}, rights, ofSet, ofCluster);
+    return runAfter((_, _) -> {}, (_, _) -> {}, rights, ofSet, ofCluster);
   }
 
-  /** What precedes an operation that has steps left, for all replica sets that it changes. */
-  interface Prelude {
-    void run(List<SetOption.Opened> sets, boolean isDryRun) throws InterruptedException;
+  /** The counterpart of {@link RunOptions.Prelude} for a sharded cluster. */
+  interface ClusterPrelude {
+    void run(SetOption.OpenedCluster opened, boolean isDryRun) throws InterruptedException;
   }
 
   /** Does the same after a prelude. */
   int runAfter(
-      Prelude prelude,
+      RunOptions.Prelude prelude,
+      ClusterPrelude ofAll,
       String rights,
       Function<OperationTarget, Operation> ofSet,
       Function<ClusterTarget, Operation> ofCluster)
       throws InterruptedException {
     return set.withEither(
         rights,
-        opened -> steps.run(opened, ofSet, (it, isDryRun) -> prelude.run(List.of(it), isDryRun)),
+        opened -> steps.run(opened, ofSet, prelude),
         opened -> {
           ShardedCluster cluster = opened.cluster();
           OperationTarget any = opened.open(cluster.parts().getFirst().set()).target();
           return steps.run(
               Wording.ofCluster(opened.place(), cluster),
               ofCluster.apply(new ClusterTarget(any, cluster)),
-              () ->
-                  prelude.run(
-                      cluster.sets().stream()
-                          .filter(it -> it.replicas() > 0)
-                          .map(opened::open)
-                          .toList(),
-                      steps.isDryRun()));
+              () -> ofAll.run(opened, steps.isDryRun()));
         });
   }
 }

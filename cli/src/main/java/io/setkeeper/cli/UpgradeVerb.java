@@ -93,6 +93,7 @@ final class UpgradeVerb implements Callable<Integer> {
     target.ifPresent(UpgradeVerb::checkImages);
     return steps.runAfter(
         (opened, isDryRun) -> backupFirst.before(opened, isDryRun, !back),
+        (cluster, isDryRun) -> backupFirst.before(cluster, isDryRun, !back),
         ClusterRights.TO_UPGRADE,
         on ->
             back ? UpgradeOperation.back(on, image) : UpgradeOperation.of(on, request(on, target)),
