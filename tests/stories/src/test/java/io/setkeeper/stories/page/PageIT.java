@@ -70,18 +70,13 @@ class PageIT {
   void aMemberIsCutOffUntilItIsReconnectedOrTheCommandEnds() throws IOException {
     String first = primary();
     browser.press("Start the writer");
-    awaitWrites(120);
+    awaitWrites(3);
     failOver("Cut off");
     browser.awaitText("#playground", "keeps MongoDB’s timeouts");
-    awaitWrites(30);
+    awaitWrites(3);
     browser.shoot("sandbox-cut-off", "#history");
     browser.press("Reconnect " + first);
     browser.awaitText(".title", "Healthy");
-    awaitWrites(80);
-    failOver("Kill");
-    browser.awaitText(".title", "Healthy");
-    awaitWrites(80);
-    browser.shoot("sandbox", "#history .legend");
 
     browser.press("Cut off");
     browser.awaitText(".member", "Cut off");
@@ -92,8 +87,20 @@ class PageIT {
 
   @Test
   @Tag("long")
-  void theButtonsDeleteAPodAndScaleTheSet() {
-    failOver("Delete pod");
+  void theWriterGoesOnAfterThePrimaryIsDeletedAndItsSuccessorIsKilled() throws IOException {
+    browser.press("Start the writer");
+    awaitWrites(130);
+    for (String fault : List.of("Delete pod", "Kill")) {
+      failOver(fault);
+      browser.awaitText(".title", "Healthy");
+      awaitWrites(130);
+    }
+    browser.shoot("sandbox", "#history .legend");
+  }
+
+  @Test
+  @Tag("long")
+  void theButtonsScaleTheSet() {
     browser.press("Add a pod");
     browser.awaitText(".member.secondary", "mongo-3");
     browser.press("Remove a pod");
