@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.cli.view.ClusterExplanation;
 import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.reconcile.NodeFailure;
 import io.setkeeper.core.state.Snapshot;
@@ -15,6 +16,7 @@ import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.NamespaceObjects;
+import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.explain.ExplainJson;
 import io.setkeeper.status.explain.ExplainText;
@@ -24,6 +26,9 @@ import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemJson;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.sharding.ClusterJson;
+import io.setkeeper.status.sharding.ClusterStatus;
+import io.setkeeper.status.sharding.ClusterStatusReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +43,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "explain",
     description = {
-      "Shows the state of a replica set, and what its sidecar would do next and why. Changes"
-          + " nothing.",
+      "Shows the state of a replica set or a sharded cluster, and what its sidecar would do next"
+          + " and why. Changes nothing.",
       ClusterRights.WHICH_CLUSTER_TO_READ,
       "In a cluster, it reaches the mongods through the API server's port-forward, or else at their"
           + " pods' addresses.",
@@ -62,15 +67,16 @@ final class ExplainVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Explained explained = set.reading(ClusterRights.TO_READ, ExplainVerb::explained);
+    Explained explained =
+        set.readingEither(ClusterRights.TO_READ, ExplainVerb::explained, ExplainVerb::ofCluster);
     if (format == OutputFormat.json) {
-      ObjectNode json = ExplainJson.of(explained.explanation());
+      ObjectNode json = explained.json();
       json.set("problems", ProblemJson.of(explained.problems()));
       ArrayNode findings = json.putArray("findings");
       explained.findings().forEach(finding -> findings.add(FindingText.json(finding)));
       streams.println(json.toPrettyString());
     } else {
-      ExplainText.lines(explained.explanation()).forEach(streams::println);
+      explained.lines().forEach(streams::println);
       ProblemText.of(explained.problems()).stream()
           .flatMap(problem -> problem.lines().stream())
           .forEach(streams::println);
@@ -88,7 +94,21 @@ final class ExplainVerb implements Callable<Integer> {
    * @param findings the faults of the set's manifests that matter where it runs
    */
   private record Explained(
-      SetExplanation explanation, List<Problem> problems, List<Finding> findings) {}
+      ObjectNode json, List<String> lines, List<Problem> problems, List<Finding> findings) {}
+
+  private static Explained ofCluster(SetOption.OpenedCluster opened) {
+    try (ClusterStatusReader reader = opened.statusReader()) {
+      ClusterStatus status = reader.read();
+      Scope scope =
+          NamespaceObjects.of(
+              opened.kube(), status.cluster(), "namespace " + status.cluster().namespace());
+      return new Explained(
+          ClusterJson.of(status),
+          ClusterExplanation.lines(status, opened.place()),
+          status.problems(),
+          findings(opened.place(), scope));
+    }
+  }
 
   private static Explained explained(SetOption.Opened opened) {
     MongoSet set = opened.set();
@@ -105,7 +125,12 @@ final class ExplainVerb implements Callable<Integer> {
     }
     SetExplanation explanation = explain(opened, snapshot);
     problems.addAll(problems(opened, explanation));
-    return new Explained(explanation, problems, findings(opened));
+    Scope scope = NamespaceObjects.of(opened.kube(), set, "namespace " + set.namespace());
+    return new Explained(
+        ExplainJson.of(explanation),
+        ExplainText.lines(explanation),
+        problems,
+        findings(opened.place(), scope));
   }
 
   private static List<Problem> problems(SetOption.Opened opened, SetExplanation explanation) {
@@ -126,10 +151,8 @@ final class ExplainVerb implements Callable<Integer> {
     }
   }
 
-  private static List<Finding> findings(SetOption.Opened opened) {
-    Scope scope =
-        NamespaceObjects.of(opened.kube(), opened.set(), "namespace " + opened.set().namespace());
-    return opened.place().isLocal() ? Checks.runInSandbox(scope) : Checks.run(scope);
+  private static List<Finding> findings(Place place, Scope scope) {
+    return place.isLocal() ? Checks.runInSandbox(scope) : Checks.run(scope);
   }
 
   private static SetExplanation explain(SetOption.Opened opened, Snapshot snapshot) {

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.status.history.ClusterHistory;
 import io.setkeeper.status.history.HistoryJson;
 import io.setkeeper.status.history.HistoryReader;
 import io.setkeeper.status.history.HistoryText;
@@ -11,13 +12,14 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code setkeeper history}. */
 @Command(
     name = "history",
     description = {
       "Shows what happened to a replica set: who was primary when, which pod or mongod ended and"
-          + " why, and what the sidecars did.",
+          + " why, and what the sidecars did. For a sharded cluster, it shows all its sets.",
       "The sidecars keep up to 14 days. This asks no mongod, so it needs no login.",
       ClusterRights.WHICH_CLUSTER_TO_READ
     },
@@ -47,15 +49,25 @@ final class HistoryVerb implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     ZoneId zone = ZoneId.systemDefault();
     Instant from = since.map(text -> Since.of(text, Instant.now(), zone)).orElse(Instant.EPOCH);
-    SetHistory history =
-        set.reading(
-                ClusterRights.TO_READ_HISTORY,
-                opened -> HistoryReader.read(opened.kube(), opened.set(), Instant.now()))
-            .since(from);
+    return set.readingEither(
+        ClusterRights.TO_READ_HISTORY,
+        opened -> {
+          SetHistory history =
+              HistoryReader.read(opened.kube(), opened.set(), Instant.now()).since(from);
+          return print(HistoryJson.of(history), new HistoryText(history, zone));
+        },
+        opened -> {
+          ClusterHistory history =
+              ClusterHistory.read(opened.kube(), opened.cluster(), Instant.now()).since(from);
+          return print(history.json(), new HistoryText(history.merged(), zone));
+        });
+  }
+
+  private int print(ObjectNode json, HistoryText text) {
     if (format == OutputFormat.json) {
-      streams.println(HistoryJson.of(history).toPrettyString());
+      streams.println(json.toPrettyString());
     } else {
-      new HistoryText(history, zone).lines().forEach(streams::println);
+      text.lines().forEach(streams::println);
     }
     return ExitCode.OK;
   }

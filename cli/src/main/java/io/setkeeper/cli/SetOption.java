@@ -11,6 +11,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.StatusReader;
+import io.setkeeper.status.sharding.ClusterStatusReader;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -66,6 +67,16 @@ final class SetOption {
 
   /** An existing sharded cluster, and a client of the API server that has it. */
   record OpenedCluster(Kube kube, Place place, ShardedCluster cluster) {
+    /** Opens a reader with the login and TLS of this process's environment. */
+    ClusterStatusReader statusReader() {
+      return new ClusterStatusReader(
+          kube,
+          place,
+          cluster,
+          set -> Access.at(place, set, Environment.ofProcess()),
+          InstantSource.system());
+    }
+
     /** One of its sets. */
     Opened open(MongoSet set) {
       return new Opened(kube, place, set);

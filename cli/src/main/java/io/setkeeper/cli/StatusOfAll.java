@@ -2,14 +2,16 @@ package io.setkeeper.cli;
 
 import io.setkeeper.cli.view.OverviewTable;
 import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.status.overview.Overview;
 import io.setkeeper.status.overview.OverviewJson;
 import io.setkeeper.status.overview.SetSummary;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code setkeeper status -A}. */
 record StatusOfAll(StatusVerb.Format format, Streams streams) {
@@ -17,37 +19,35 @@ record StatusOfAll(StatusVerb.Format format, Streams streams) {
 
   /** Prints the list once, and returns the exit code. */
   int show(PlaceOption.Opened at) throws InterruptedException {
-    List<SetSummary> sets = read(at);
+    Overview.Listing listing = read(at);
     if (format == StatusVerb.Format.json) {
-      streams.println(OverviewJson.of(sets).toPrettyString());
+      streams.println(OverviewJson.of(listing).toPrettyString());
     } else {
-      printTable(at, sets);
+      printTable(at, listing);
     }
-    return sets.stream().allMatch(set -> set.health() == SetSummary.Health.HEALTHY)
-        ? ExitCode.OK
-        : ExitCode.NOT_HEALTHY;
+    return listing.healthy() ? ExitCode.OK : ExitCode.NOT_HEALTHY;
   }
 
   /** Prints the list whenever it changes, until the output is closed. */
   int watch(PlaceOption.Opened at) throws InterruptedException {
-    Optional<List<SetSummary>> printed = Optional.empty();
+    Optional<ObjectNode> printed = Optional.empty();
     while (!streams.out().checkError()) {
-      List<SetSummary> sets = read(at);
-      if (!printed.equals(Optional.of(sets))) {
+      Overview.Listing listing = read(at);
+      if (!printed.equals(Optional.of(OverviewJson.of(listing)))) {
         if (format == StatusVerb.Format.json) {
-          streams.println(OverviewJson.of(sets));
+          streams.println(OverviewJson.of(listing));
         } else {
-          printTable(at, sets);
+          printTable(at, listing);
           streams.println("");
         }
-        printed = Optional.of(sets);
+        printed = Optional.of(OverviewJson.of(listing));
       }
       Thread.sleep(PAUSE);
     }
     return ExitCode.OK;
   }
 
-  private List<SetSummary> read(PlaceOption.Opened at) throws InterruptedException {
+  private Overview.Listing read(PlaceOption.Opened at) throws InterruptedException {
     Environment environment = Environment.ofProcess();
     Overview overview =
         new Overview(
@@ -68,14 +68,15 @@ record StatusOfAll(StatusVerb.Format format, Streams streams) {
     streams.err().flush();
   }
 
-  private void printTable(PlaceOption.Opened at, List<SetSummary> sets) {
-    if (sets.isEmpty()) {
+  private void printTable(PlaceOption.Opened at, Overview.Listing listing) {
+    if (listing.sets().isEmpty() && listing.clusters().isEmpty()) {
       streams.err().println("There is no StatefulSet with a mongod --replSet in " + at.place());
       return;
     }
-    OverviewTable.render(sets, Instant.now()).forEach(streams::println);
-    sets.stream()
-        .map(SetSummary::remedy)
+    OverviewTable.render(listing, Instant.now()).forEach(streams::println);
+    Stream.concat(
+            listing.sets().stream().map(SetSummary::remedy),
+            listing.clusters().stream().flatMap(it -> it.failure().stream()).map(Refusal::remedy))
         .filter(remedy -> !remedy.isEmpty())
         .distinct()
         .forEach(streams.err()::println);

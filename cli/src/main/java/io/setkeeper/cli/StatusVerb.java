@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = {
-      "Shows the state of a replica set. Exits with 0 if it is healthy, and with 1 if it is not.",
+      "Shows the state of a replica set or a sharded cluster. Exits with 0 if it is healthy, and"
+          + " with 1 if it is not.",
       ClusterRights.WHICH_CLUSTER_TO_READ,
       "If the mongods require a login or TLS, set the sidecar's variables in this command's"
           + " environment: MONGODB_USERNAME, MONGODB_PASSWORD, MONGO_SSL_ENABLED, MONGO_TLS_CA and"
@@ -38,6 +39,7 @@ final class StatusVerb implements Callable<Integer> {
 
   @Mixin private Streams streams = new Streams();
   @Mixin private SetOption set = new SetOption();
+  @Mixin private WaitOption waiting = new WaitOption();
 
   @Option(
       names = {"-o", "--output"},
@@ -53,14 +55,17 @@ final class StatusVerb implements Callable<Integer> {
   @Option(
       names = {"-A", "--all-namespaces"},
       description =
-          "Lists the replica sets of all namespaces, a line each, with health, version and last"
-              + " proof. Exits with 0 if all of them are healthy.")
+          "Lists the replica sets and sharded clusters of all namespaces, a line each, with health,"
+              + " version and last proof. Exits with 0 if all of them are healthy.")
   private boolean all;
 
   @Override
   public Integer call() throws InterruptedException {
+    waiting.check(!all && !watch);
     if (!all) {
-      return set.reading(ClusterRights.TO_READ, this::show);
+      StatusOfCluster cluster = new StatusOfCluster(format, waiting, streams);
+      return set.readingEither(
+          ClusterRights.TO_READ, this::show, watch ? cluster::watch : cluster::show);
     }
     if (set.named().isPresent()) {
       throw new Refusal(
@@ -73,7 +78,12 @@ final class StatusVerb implements Callable<Integer> {
 
   private Integer show(SetOption.Opened opened) throws InterruptedException {
     try (StatusReader observer = opened.statusReader()) {
-      StatusSnapshot snapshot = observer.read();
+      StatusSnapshot snapshot =
+          waiting.read(
+              observer::read,
+              it -> it.status().healthy(),
+              it -> it.status().obstacle(),
+              streams.err());
       if (watch) {
         watch(observer, snapshot);
       } else if (format == Format.json) {

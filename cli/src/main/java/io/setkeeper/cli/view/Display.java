@@ -2,6 +2,7 @@ package io.setkeeper.cli.view;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.sharding.ClusterStatus;
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -38,6 +39,19 @@ public final class Display implements StatusOutput {
       Changes.between(last, now).forEach(out::println);
     }
     last = now;
+    out.flush();
+  }
+
+  /** Shows a sharded cluster. Without a terminal, it writes the tables again after each change. */
+  public void show(ClusterStatus now) {
+    List<String> lines = ClusterTable.render(now, colours);
+    if (redraws) {
+      redraw(lines);
+    } else if (!lines.equals(drawn)) {
+      lines.forEach(out::println);
+      out.println();
+      drawn = lines;
+    }
     out.flush();
   }
 

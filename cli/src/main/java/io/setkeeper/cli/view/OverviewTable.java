@@ -2,27 +2,51 @@ package io.setkeeper.cli.view;
 
 import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.status.explain.Columns;
+import io.setkeeper.status.overview.ClusterSummary;
+import io.setkeeper.status.overview.Overview;
 import io.setkeeper.status.overview.SetSummary;
 import io.setkeeper.system.DurationText;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The table of all replica sets, with one line for each. Pure. */
+/**
+ * The table of all replica sets, with one line for each. Sharded clusters follow, each before its
+ * sets. Pure.
+ */
 public final class OverviewTable {
   private static final String NONE = "-";
 
   private OverviewTable() {}
 
   /** The lines, without line ends. */
-  public static List<String> render(List<SetSummary> sets, Instant now) {
+  public static List<String> render(Overview.Listing all, Instant now) {
+    Stream<List<String>> rows =
+        Stream.concat(
+            all.sets().stream()
+                .filter(set -> all.clusterOf(set).isEmpty())
+                .map(set -> row(set, now)),
+            all.clusters().stream().flatMap(cluster -> rows(cluster, now)));
     return Columns.aligned(
         Stream.concat(
                 Stream.of(
                     List.of(
                         "NAMESPACE", "NAME", "READY", "HEALTH", "VERSION", "LAST PROOF", "REASON")),
-                sets.stream().map(set -> row(set, now)))
+                rows)
             .toList());
+  }
+
+  private static Stream<List<String>> rows(ClusterSummary summary, Instant now) {
+    List<String> own =
+        List.of(
+            summary.cluster().namespace(),
+            summary.cluster().toString(),
+            summary.ready() + "/" + summary.replicas(),
+            summary.health().toString(),
+            summary.versions().isEmpty() ? NONE : String.join(",", summary.versions()),
+            NONE,
+            oneLine(summary.reason()));
+    return Stream.concat(Stream.of(own), summary.sets().stream().map(set -> row(set, now)));
   }
 
   private static List<String> row(SetSummary set, Instant now) {
@@ -33,7 +57,11 @@ public final class OverviewTable {
         set.health().toString(),
         set.versions().isEmpty() ? NONE : String.join(",", set.versions()),
         proof(set, now),
-        set.reason().replaceAll("[\\s\\p{Cntrl}]+", " "));
+        oneLine(set.reason()));
+  }
+
+  private static String oneLine(String text) {
+    return text.replaceAll("[\\s\\p{Cntrl}]+", " ");
   }
 
   private static String proof(SetSummary set, Instant now) {

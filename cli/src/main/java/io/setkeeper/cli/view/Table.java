@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The table for a snapshot. Pure. */
@@ -44,7 +45,12 @@ public final class Table {
     if (!snapshot.status().mongodb().toString().isEmpty()) {
       lines.add(snapshot.status().mongodb().toString());
     }
-    snapshot.connection().ifPresent(lines::add);
+    snapshot
+        .status()
+        .cluster()
+        .map("This set is a part of cluster/%s. Clients connect to its routers."::formatted)
+        .or(snapshot::connection)
+        .ifPresent(lines::add);
     return List.copyOf(lines);
   }
 
@@ -85,11 +91,12 @@ public final class Table {
     return seconds.isPresent() ? seconds.getAsLong() + "s" : "";
   }
 
-  private static String coloured(String word, String padded, Colours colours) {
-    if (word.equals("PRIMARY") || word.equals("SECONDARY")) {
+  static String coloured(String word, String padded, Colours colours) {
+    if (Set.of("PRIMARY", "SECONDARY", "healthy").contains(word)) {
       return colours.good(padded);
     }
-    boolean bad = Stream.of("BackOff", "Error", "ErrImage", "DOWN").anyMatch(word::contains);
+    boolean bad =
+        Stream.of("BackOff", "Error", "ErrImage", "DOWN", "unhealthy").anyMatch(word::contains);
     return bad ? colours.bad(padded) : padded;
   }
 }

@@ -25,6 +25,7 @@ import java.util.OptionalLong;
  * @param risks its single points of failure
  * @param open the protections that it lacks
  * @param users its declared users and roles
+ * @param cluster the sharded cluster whose label it has
  */
 public record SetStatus(
     String set,
@@ -40,7 +41,8 @@ public record SetStatus(
     Optional<BackupStatus> backup,
     Risks risks,
     List<Exposure> open,
-    List<UserStatus> users) {
+    List<UserStatus> users,
+    Optional<String> cluster) {
 
   public SetStatus {
     issues = List.copyOf(issues);
@@ -78,7 +80,8 @@ public record SetStatus(
         backup,
         Risks.NONE,
         List.of(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** The status of a set of which only the name is known. */
@@ -101,42 +104,49 @@ public record SetStatus(
   public SetStatus with(MongodVersion version) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, version, problems, backup,
-        risks, open, users);
+        risks, open, users, cluster);
   }
 
   /** The same status, with the problems. */
   public SetStatus with(List<Problem> found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, found, backup,
-        risks, open, users);
+        risks, open, users, cluster);
   }
 
   /** The same status, with the state of the backups. */
   public SetStatus with(Optional<BackupStatus> backups) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backups,
-        risks, open, users);
+        risks, open, users, cluster);
   }
 
   /** The same status, with the single points of failure. */
   public SetStatus with(Risks found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        found, open, users);
+        found, open, users, cluster);
   }
 
   /** The same status, with the protections that the set lacks. */
   public SetStatus withOpen(List<Exposure> found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        risks, found, users);
+        risks, found, users, cluster);
   }
 
   /** The same status, with the declared users and roles. */
   public SetStatus withUsers(List<UserStatus> found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        risks, open, found);
+        risks, open, found, cluster);
+  }
+
+  /** The same status, with the set's sharded cluster. */
+  public SetStatus withCluster(Optional<String> name) {
+    return new SetStatus(
+        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
+        risks, open, users, name);
   }
 
   /** Whether the set is whole, each member's pod is ready, and its data is that of the primary. */

@@ -1,9 +1,13 @@
 package io.setkeeper.status;
 
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
+import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.status.problem.ProblemJson;
 import io.setkeeper.status.risk.Exposure;
+import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,6 +23,7 @@ public final class StatusJson {
   public static ObjectNode of(SetStatus status) {
     ObjectNode json = JsonMapper.shared().createObjectNode();
     json.put("set", status.set());
+    status.cluster().ifPresent(name -> json.put("cluster", name));
     json.put("healthy", status.healthy());
     var issues = json.putArray("issues");
     status.issues().forEach(issues::add);
@@ -57,25 +62,28 @@ public final class StatusJson {
     return json;
   }
 
+  /** The latest seconds that can be restored, and the last proof. */
+  public static ObjectNode restorable(Optional<Window> latest, Optional<ProofResult> proved) {
+    ObjectNode json = Json.object();
+    ObjectNode restorable = json.putObject("restorable");
+    latest.ifPresentOrElse(
+        window -> restorable.put("from", window.from()).put("to", window.to()),
+        () -> restorable.putNull("from").putNull("to"));
+    ObjectNode proof = json.putObject("proof");
+    proved.ifPresentOrElse(
+        last ->
+            proof
+                .put("ended", last.ended().getEpochSecond())
+                .put("seconds", last.took().toSeconds())
+                .put("identical", last.fault().isEmpty())
+                .put("fault", last.fault()),
+        () -> proof.putNull("ended").putNull("seconds").putNull("identical").putNull("fault"));
+    return json;
+  }
+
   /** Only a set with backups has this object. Times are seconds since 1970. */
   private static void put(ObjectNode json, BackupReport report) {
-    ObjectNode restorable = json.putObject("restorable");
-    report
-        .window()
-        .ifPresentOrElse(
-            window -> restorable.put("from", window.from()).put("to", window.to()),
-            () -> restorable.putNull("from").putNull("to"));
-    ObjectNode proof = json.putObject("proof");
-    report
-        .proof()
-        .ifPresentOrElse(
-            last ->
-                proof
-                    .put("ended", last.ended().getEpochSecond())
-                    .put("seconds", last.took().toSeconds())
-                    .put("identical", last.fault().isEmpty())
-                    .put("fault", last.fault()),
-            () -> proof.putNull("ended").putNull("seconds").putNull("identical").putNull("fault"));
+    json.setAll(restorable(report.window(), report.proof()));
     json.put("trouble", report.trouble());
     json.put("step", report.progress().step());
     json.put("snapshotFault", report.snapshotFault());

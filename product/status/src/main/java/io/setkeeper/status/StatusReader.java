@@ -93,6 +93,7 @@ public final class StatusReader implements AutoCloseable {
     last = Optional.of(snapshot);
     SetStatus status =
         Assessment.of(set, snapshot, pods, clock.instant(), place::rssMiB)
+            .withCluster(statefulSet.flatMap(it -> new StatefulSetObject(it).cluster()))
             .withUsers(UserStatus.of(snapshot.users()))
             .withOpen(statefulSet.map(it -> exposures(it, own, snapshot)).orElse(List.of()))
             .with(MongodVersion.of(set, own, pod -> versions.of(snapshot, pod)))
@@ -142,11 +143,15 @@ public final class StatusReader implements AutoCloseable {
         Stream.concat(Stream.of(template.spec()), own.stream().map(pod -> pod.path("spec")))
             .map(spec -> new PodTemplate(spec, once))
             .toList();
-    return new Exposures(
-            templates,
-            "statefulset/" + set.name() + place.options(set.namespace()),
-            place.isLocal())
-        .find(() -> reportedLogin(snapshot));
+    List<Exposure> found =
+        new Exposures(
+                templates,
+                "statefulset/" + set.name() + place.options(set.namespace()),
+                place.isLocal())
+            .find(() -> reportedLogin(snapshot));
+    return new StatefulSetObject(statefulSet).cluster().isPresent()
+        ? found.stream().map(Exposure::inCluster).toList()
+        : found;
   }
 
   private Optional<LoginMode> reportedLogin(Snapshot snapshot) {

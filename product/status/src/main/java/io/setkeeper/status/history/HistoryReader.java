@@ -37,7 +37,10 @@ public final class HistoryReader {
    * Reads the set's Lease and its pods. Errors of the API server are thrown as {@code ApiRefusal}.
    */
   public static SetHistory read(Kube kube, MongoSet set, Instant now) {
-    List<JsonNode> pods = set.pods(kube);
+    return read(kube, set, set.pods(kube), now);
+  }
+
+  static SetHistory read(Kube kube, MongoSet set, List<JsonNode> pods, Instant now) {
     Ref lease = Ref.to(Kind.LEASE, set.namespace(), DeclaredSet.recordName(set.name()));
     String value =
         kube.find(lease).map(it -> Meta.annotation(it, HistoryAnnotation.KEY)).orElse("");

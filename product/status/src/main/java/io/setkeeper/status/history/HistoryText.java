@@ -61,8 +61,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
   private List<Entry> entries() {
     List<Entry> entries = new ArrayList<>();
     for (SetHistory.Stretch stretch : history.withoutPrimary()) {
-      String what = stretch.state() == LaneState.AWAY ? "No primary" : "The primary came and went";
-      entries.add(new Entry(stretch.from(), true, "", what + length(stretch)));
+      entries.add(new Entry(stretch.from(), true, "", outage(history, stretch)));
     }
     for (SetHistory.MemberLane lane : history.lanes()) {
       lane.stretches().stream()
@@ -73,7 +72,11 @@ public record HistoryText(SetHistory history, ZoneId zone) {
                       .ifPresent(
                           what ->
                               entries.add(
-                                  new Entry(it.from(), false, lane.member(), what + length(it)))));
+                                  new Entry(
+                                      it.from(),
+                                      false,
+                                      lane.member(),
+                                      what + length(history, it)))));
     }
     history
         .marks()
@@ -111,7 +114,13 @@ public record HistoryText(SetHistory history, ZoneId zone) {
             : "");
   }
 
-  private String length(SetHistory.Stretch stretch) {
+  /** The words for a time without a primary. */
+  static String outage(SetHistory history, SetHistory.Stretch stretch) {
+    String what = stretch.state() == LaneState.AWAY ? "No primary" : "The primary came and went";
+    return what + length(history, stretch);
+  }
+
+  private static String length(SetHistory history, SetHistory.Stretch stretch) {
     return " for "
         + length(Duration.between(stretch.from(), stretch.to()))
         + (stretch.to().equals(history.to()) ? " so far" : "");

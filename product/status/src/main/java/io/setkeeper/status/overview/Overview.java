@@ -1,13 +1,26 @@
 package io.setkeeper.status.overview;
 
+import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.sharding.ClusterStatusReader;
+import io.setkeeper.status.sharding.Routing;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The reader of all replica sets of a place. It reads several at once, and each has a time limit.
@@ -24,6 +37,23 @@ public record Overview(Kube kube, Place place, MongodAccess given, String rights
   /** Each set opens a port-forward to each of its members. */
   static final int AT_ONCE = 16;
 
+  /** All sets, also those of the sharded clusters, and these clusters. */
+  public record Listing(List<SetSummary> sets, List<ClusterSummary> clusters) {
+    public boolean healthy() {
+      return Stream.concat(
+              sets.stream().map(SetSummary::health), clusters.stream().map(ClusterSummary::health))
+          .allMatch(SetSummary.Health.HEALTHY::equals);
+    }
+
+    /** The cluster that a set is a part of. */
+    public Optional<ShardedCluster> clusterOf(SetSummary set) {
+      return clusters.stream()
+          .map(ClusterSummary::cluster)
+          .filter(it -> it.has(set.set()))
+          .findFirst();
+    }
+  }
+
   /** An observer of the reading. */
   @FunctionalInterface
   public interface Progress {
@@ -31,19 +61,72 @@ public record Overview(Kube kube, Place place, MongodAccess given, String rights
   }
 
   /**
-   * Reads the sets, sorted by namespace and name.
+   * Reads the sets and the sharded clusters, sorted by namespace and name.
    *
    * @throws ApiRefusal if the StatefulSets of all namespaces can't be listed
    */
-  public List<SetSummary> read(Progress progress) throws InterruptedException {
+  public Listing read(Progress progress) throws InterruptedException {
+    List<JsonNode> statefulSets = kube.list(Kind.STATEFUL_SET, "");
     List<SummaryReader> readers =
-        kube.list(Kind.STATEFUL_SET, "").stream()
+        statefulSets.stream()
             .sorted(Comparator.comparing(Json::namespace).thenComparing(Json::name))
             .map(statefulSet -> new SummaryReader(this, statefulSet))
             .toList();
-    return LimitedTasks.run(readers, AT_ONCE, limit, ended -> progress.read(ended, readers.size()))
-        .stream()
-        .flatMap(outcome -> outcome.task().summary(outcome.failure()).stream())
-        .toList();
+    List<SetSummary> sets =
+        LimitedTasks.run(readers, AT_ONCE, limit, ended -> progress.read(ended, readers.size()))
+            .stream()
+            .flatMap(outcome -> outcome.task().summary(outcome.failure()).stream())
+            .toList();
+    List<RoutingTask> tasks =
+        clusters(statefulSets).stream().map(it -> new RoutingTask(this, it)).toList();
+    return new Listing(
+        sets,
+        LimitedTasks.run(tasks, AT_ONCE, limit, _ -> {}).stream()
+            .map(it -> it.task().summary(it.failure(), sets))
+            .toList());
+  }
+
+  /** The sharded clusters that these StatefulSets form. */
+  public List<ShardedCluster> clusters(List<JsonNode> statefulSets) {
+    return ShardedCluster.among(statefulSets, it -> MongoSet.template(kube, it));
+  }
+
+  /** Opens a reader of a sharded cluster. */
+  public ClusterStatusReader open(ShardedCluster cluster) {
+    return new ClusterStatusReader(kube, place, cluster, this::access, InstantSource.system());
+  }
+
+  /** Reads a sharded cluster once, without its sets. */
+  public Routing routing(ShardedCluster cluster) {
+    try (ClusterStatusReader reader = open(cluster)) {
+      return reader.routing();
+    }
+  }
+
+  /** The login and TLS settings for a set. */
+  public MongodAccess access(MongoSet set) {
+    return access(set, MongoSet.template(kube, kube.find(set.ref()).orElseThrow(set::gone)));
+  }
+
+  /** The sets of a cluster differ, and a mongod refuses a login or TLS that it does not have. */
+  MongodAccess access(MongoSet set, PodTemplate template) {
+    MongodAccess found = place.access(set, this::given);
+    var mongod = template.server().orElseThrow();
+    boolean isShown = mongod.gaps().isEmpty();
+    return new MongodAccess(
+        found.credentials().filter(_ -> !isShown || mongod.demandsLogin()),
+        found.tls().filter(_ -> !isShown || mongod.tlsMode() != TlsMode.DISABLED),
+        found.keyFile().filter(_ -> mongod.demandsLogin()));
+  }
+
+  /** The reason why a reading has ended early. */
+  Refusal explained(Throwable failure, String remedy) {
+    return switch (failure) {
+      case Refusal refusal -> refusal;
+      case ApiRefusal refusal -> place.refusal(refusal, rights);
+      case TimeoutException _ ->
+          new Refusal("no answer within %d s".formatted(limit.toSeconds()), remedy);
+      default -> new Refusal(failure.toString(), remedy);
+    };
   }
 }

@@ -2,7 +2,7 @@ package io.setkeeper.status.overview;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
-import java.util.List;
+import io.setkeeper.remote.Refusal;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,10 +14,27 @@ public final class OverviewJson {
   private OverviewJson() {}
 
   /** The object for all sets. */
-  public static ObjectNode of(List<SetSummary> sets) {
+  public static ObjectNode of(Overview.Listing all) {
     ObjectNode json = Json.object();
     ArrayNode list = json.putArray("sets");
-    sets.forEach(set -> put(list.addObject(), set));
+    for (SetSummary set : all.sets()) {
+      ObjectNode entry = list.addObject();
+      put(entry, set);
+      all.clusterOf(set).ifPresent(it -> entry.put("cluster", it.name()));
+    }
+    all.clusters().forEach(it -> Json.list(json, "clusters").add(of(it)));
+    return json;
+  }
+
+  static ObjectNode of(ClusterSummary summary) {
+    ObjectNode json =
+        Json.object()
+            .put("namespace", summary.cluster().namespace())
+            .put("cluster", summary.cluster().name());
+    json.put("replicas", summary.replicas()).put("readyReplicas", summary.ready());
+    json.put("health", summary.health().toString()).put("reason", summary.reason());
+    json.put("remedy", summary.failure().map(Refusal::remedy).orElse(""));
+    summary.versions().forEach(json.putArray("versions")::add);
     return json;
   }
 

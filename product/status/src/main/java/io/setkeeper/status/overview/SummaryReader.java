@@ -1,6 +1,5 @@
 package io.setkeeper.status.overview;
 
-import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -9,7 +8,6 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusReader;
@@ -20,7 +18,6 @@ import io.setkeeper.status.problem.Problem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -61,19 +58,8 @@ final class SummaryReader implements Runnable {
       known = Optional.of(summary);
     }
     MongoSet set = summary.set();
-    MongodAccess access = connections.access(set, () -> access(set, template));
+    MongodAccess access = connections.access(set, () -> all.access(set, template));
     known = Optional.of(askMembers(summary, access, connections));
-  }
-
-  /** The sets of a cluster differ, and a mongod refuses a login or TLS that it does not have. */
-  private MongodAccess access(MongoSet set, PodTemplate template) {
-    MongodAccess given = all.place().access(set, all::given);
-    var mongod = template.member().orElseThrow();
-    boolean isShown = mongod.gaps().isEmpty();
-    return new MongodAccess(
-        given.credentials().filter(_ -> !isShown || mongod.demandsLogin()),
-        given.tls().filter(_ -> !isShown || mongod.tlsMode() != TlsMode.DISABLED),
-        given.keyFile().filter(_ -> mongod.demandsLogin()));
   }
 
   private SetSummary askMembers(SetSummary summary, MongodAccess access, RowReader connections) {
@@ -131,14 +117,7 @@ final class SummaryReader implements Runnable {
   }
 
   private SetSummary failed(SetSummary summary, Throwable failure) {
-    Refusal why =
-        switch (failure) {
-          case Refusal refusal -> refusal;
-          case ApiRefusal refusal -> all.place().refusal(refusal, all.rights());
-          case TimeoutException _ ->
-              new Refusal("no answer within %d s".formatted(all.limit().toSeconds()), alone());
-          default -> new Refusal(failure.toString(), alone());
-        };
+    Refusal why = all.explained(failure, alone());
     return summary.unknown(why.what(), why.remedy());
   }
 

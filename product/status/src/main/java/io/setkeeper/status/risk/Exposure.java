@@ -10,7 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
  * A protection that a set lacks, or of which that is not known. It does not count for its health.
  *
  * @param text the lack in a few words
- * @param remedy the command that adds the protection; empty if it is not known to be missing
+ * @param remedy the command that adds the protection; empty if it is not known to be missing, or if
+ *     there is no such command
  */
 public record Exposure(Protection what, State state, String text, Optional<String> remedy) {
   /** What protects a set's data. */
@@ -26,6 +27,11 @@ public record Exposure(Protection what, State state, String text, Optional<Strin
     /** Clients may do without it. */
     OPTIONAL,
     UNKNOWN
+  }
+
+  /** The same lack in a sharded cluster, whose login and TLS no command switches. */
+  public Exposure inCluster() {
+    return new Exposure(what, state, text, remedy.filter(_ -> what == Protection.BACKUP));
   }
 
   /** The line of {@code status}; empty if nothing is open. */

@@ -28,7 +28,7 @@ public record Exposures(List<PodTemplate> templates, String arguments, boolean i
    * @param reported asks a mongod, if the manifests do not show all of its options
    */
   public List<Exposure> find(Supplier<Optional<LoginMode>> reported) {
-    List<Mongod> mongods = templates.stream().flatMap(it -> it.member().stream()).toList();
+    List<Mongod> mongods = templates.stream().flatMap(it -> it.server().stream()).toList();
     return Stream.of(login(mongods, reported), tls(mongods), backup())
         .flatMap(Optional::stream)
         .toList();

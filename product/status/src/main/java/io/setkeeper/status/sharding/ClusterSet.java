@@ -5,6 +5,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
+import java.util.Locale;
 
 /** A replica set of a sharded cluster, with its state. */
 public record ClusterSet(MongoSet set, ClusterRole role, StatusSnapshot state) {
@@ -15,6 +16,11 @@ public record ClusterSet(MongoSet set, ClusterRole role, StatusSnapshot state) {
 
   public SetStatus status() {
     return state.status();
+  }
+
+  /** The role in text and JSON. */
+  public String roleLabel() {
+    return role.name().toLowerCase(Locale.ROOT);
   }
 
   /** The number of its ready pods. */

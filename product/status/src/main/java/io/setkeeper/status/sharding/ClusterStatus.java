@@ -1,5 +1,6 @@
 package io.setkeeper.status.sharding;
 
+import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.backup.sharding.ClusterBackups;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
@@ -8,6 +9,7 @@ import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.Problem;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -66,12 +68,14 @@ public record ClusterStatus(
 
   /** Why it is not healthy, in a few words each. */
   public List<String> issues() {
-    return Stream.concat(
-            needed()
-                .filter(it -> !it.status().healthy())
-                .map(it -> it.name() + ": " + it.status().obstacle()),
-            routing.issues().stream())
-        .toList();
+    return Stream.concat(setIssues(), routing.issues().stream()).toList();
+  }
+
+  /** The sets that are not healthy, with the reason. */
+  public Stream<String> setIssues() {
+    return needed()
+        .filter(it -> !it.status().healthy())
+        .map(it -> it.name() + ": " + it.status().obstacle());
   }
 
   /** The first reason why it is not healthy; empty if it is. */
@@ -109,7 +113,23 @@ public record ClusterStatus(
         false);
   }
 
-  Stream<ClusterSet> needed() {
+  /** What can be restored, and what the proofs have said; empty if no set has backups. */
+  public Optional<String> restorable(ZoneId zone) {
+    if (needed().allMatch(it -> it.status().backup().isEmpty())) {
+      return Optional.empty();
+    }
+    String lack =
+        config().flatMap(it -> it.status().backup()).isPresent()
+            ? " yet: its config servers have not reported on their backups."
+            : ": its config servers have no backups.";
+    return Optional.of(
+        backups
+            .map(it -> it.sentence(new ReportText(at, zone)))
+            .orElse("The cluster %s can't be restored%s".formatted(cluster().name(), lack)));
+  }
+
+  /** The sets that count for its health. */
+  public Stream<ClusterSet> needed() {
     return sets.stream().filter(it -> routing.needs(it.name()));
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.status.sharding;
 
+import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.sharding.ClusterReconciler;
 import io.setkeeper.core.sharding.ClusterRole;
@@ -57,6 +58,15 @@ public record Routing(
         .findFirst();
   }
 
+  /** The state of the balancer in a few words. */
+  public String balancer() {
+    return snapshot
+        .known()
+        .map(Catalog.Known::balancer)
+        .map(it -> it.on() ? it.window().map("on from "::concat).orElse("on") : "off")
+        .orElse("not known");
+  }
+
   /** The problems of the routers' pods, and then those of the cluster. */
   public List<Problem> problems() {
     return Stream.concat(podProblems.stream(), new ClusterProblems(this).all()).toList();
@@ -70,7 +80,8 @@ public record Routing(
         .toList();
   }
 
-  Stream<String> routerIssues() {
+  /** The routers that are missing, or do not serve. */
+  public Stream<String> routerIssues() {
     return Stream.concat(
         routers.stream().flatMap(it -> it.issue().stream()),
         Stream.of(

@@ -1,0 +1,51 @@
+package io.setkeeper.cli;
+
+import io.setkeeper.cli.view.ClusterTable;
+import io.setkeeper.cli.view.Colours;
+import io.setkeeper.cli.view.Display;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.status.sharding.ClusterJson;
+import io.setkeeper.status.sharding.ClusterStatus;
+import io.setkeeper.status.sharding.ClusterStatusReader;
+import java.time.Duration;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code setkeeper status} for a sharded cluster. */
+record StatusOfCluster(StatusVerb.Format format, WaitOption waiting, Streams streams) {
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  /** Prints the status once, and returns the exit code. */
+  int show(SetOption.OpenedCluster opened) throws InterruptedException {
+    try (ClusterStatusReader reader = opened.statusReader()) {
+      ClusterStatus status =
+          waiting.read(
+              reader::read, ClusterStatus::healthy, ClusterStatus::obstacle, streams.err());
+      if (format == StatusVerb.Format.json) {
+        streams.println(ClusterJson.of(status).toPrettyString());
+      } else {
+        ClusterTable.render(status, Colours.NONE).forEach(streams::println);
+      }
+      return status.healthy() ? ExitCode.OK : ExitCode.NOT_HEALTHY;
+    }
+  }
+
+  /** Prints the status whenever it changes, until the output is closed. */
+  int watch(SetOption.OpenedCluster opened) throws InterruptedException {
+    Display display = new Display(opened.cluster().name(), Environment.ofProcess(), streams.out());
+    ObjectNode printed = Json.object();
+    try (ClusterStatusReader reader = opened.statusReader()) {
+      while (!streams.out().checkError()) {
+        ClusterStatus status = reader.read();
+        if (format == StatusVerb.Format.table) {
+          display.show(status);
+        } else if (!ClusterJson.of(status).equals(printed)) {
+          printed = ClusterJson.of(status);
+          streams.println(printed);
+        }
+        Thread.sleep(PAUSE);
+      }
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,142 @@
+package io.setkeeper.cli.view;
+
+import io.setkeeper.core.sharding.ClusterDecision;
+import io.setkeeper.core.state.Plural;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.UserOutput;
+import io.setkeeper.status.explain.Columns;
+import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.sharding.ClusterSet;
+import io.setkeeper.status.sharding.ClusterStatus;
+import io.setkeeper.status.sharding.ClusterWarnings;
+import io.setkeeper.status.sharding.RouterStatus;
+import io.setkeeper.status.sharding.ShardStatus;
+import io.setkeeper.system.SizeText;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The tables for the status of a sharded cluster: its sets, routers and shards. Pure. */
+public final class ClusterTable {
+  private static final String NONE = "-";
+
+  private ClusterTable() {}
+
+  /** The lines, without line ends. */
+  public static List<String> render(ClusterStatus status, Colours colours) {
+    List<String> lines = new ArrayList<>(tables(status, colours));
+    lines.addAll(health(status, colours));
+    ProblemText.of(status.problems()).forEach(text -> lines.addAll(text.lines()));
+    ShardStatus.all(status).forEach(it -> it.progress().ifPresent(lines::add));
+    ClusterDecision next = status.routing().decision();
+    if (status.healthy() && !(next instanceof ClusterDecision.Converged)) {
+      lines.add("Next: %s (%s)".formatted(next.reason().what(), next.reason().why()));
+    }
+    status
+        .routing()
+        .hold()
+        .ifPresent(
+            it -> lines.add("No shard is added or drained until this operation ends: " + it));
+    ClusterWarnings warnings = new ClusterWarnings(status);
+    warnings
+        .risks()
+        .forEach(
+            it ->
+                lines.addAll(
+                    List.of(colours.waiting("Warning: " + it.cause()), "  " + it.remedy())));
+    Exposure.line(warnings.open()).ifPresent(lines::add);
+    status.config().ifPresent(it -> lines.addAll(UserOutput.lines(it.status().users())));
+    status.restorable(ZoneId.systemDefault()).ifPresent(lines::add);
+    status
+        .snapshot()
+        .known()
+        .ifPresent(
+            it ->
+                lines.add(
+                    "%s, FCV %s, balancer %s"
+                        .formatted(status.mongodb(), it.features(), status.routing().balancer())));
+    status.connection().ifPresent(lines::add);
+    return List.copyOf(lines);
+  }
+
+  /** The tables that have rows, with an empty line after each. */
+  static List<String> tables(ClusterStatus status, Colours colours) {
+    return Stream.of(
+            table(
+                List.of("SET", "ROLE", "READY", "HEALTH", "PRIMARY", "VERSION"),
+                status.sets().stream().map(ClusterTable::set),
+                colours),
+            table(
+                List.of("ROUTER", "READY", "STATUS", "RESTARTS", "VERSION"),
+                status.routers().stream().map(ClusterTable::router),
+                colours),
+            table(
+                List.of("SHARD", "STATE", "DATA", "CHUNKS", "DATABASES"),
+                ShardStatus.all(status).stream().map(ClusterTable::shard),
+                colours))
+        .flatMap(it -> it)
+        .toList();
+  }
+
+  private static Stream<String> table(
+      List<String> head, Stream<List<String>> rows, Colours colours) {
+    List<String> lines =
+        Columns.aligned(
+            Stream.concat(Stream.of(head), rows).toList(),
+            (word, padded) -> Table.coloured(word, padded, colours));
+    return lines.size() == 1 ? Stream.empty() : Stream.concat(lines.stream(), Stream.of(""));
+  }
+
+  private static List<String> health(ClusterStatus status, Colours colours) {
+    if (status.healthy()) {
+      return List.of(
+          colours.good(
+              "%s is healthy: %s, %s"
+                  .formatted(
+                      status.cluster(),
+                      Plural.of(status.snapshot().known().orElseThrow().shards().size(), "shard"),
+                      Plural.of(status.routers().size(), "router"))));
+    }
+    return Stream.concat(
+            Stream.of(colours.waiting(status.cluster() + " is not healthy")),
+            Stream.concat(status.setIssues(), status.routing().routerIssues()).map("  "::concat))
+        .toList();
+  }
+
+  private static List<String> set(ClusterSet set) {
+    List<String> versions = set.status().mongodb().versions();
+    return List.of(
+        set.name(),
+        set.roleLabel(),
+        set.ready() + "/" + set.state().wanted(),
+        set.status().healthy() ? "healthy" : "unhealthy",
+        set.status().primary().orElse(NONE),
+        versions.isEmpty() ? NONE : String.join(",", versions));
+  }
+
+  private static List<String> router(RouterStatus router) {
+    PodInfo pod = router.pod();
+    return List.of(
+        pod.name(),
+        pod.readiness(),
+        pod.status(),
+        Integer.toString(pod.restarts()),
+        router.version().orElse(NONE));
+  }
+
+  private static List<String> shard(ShardStatus shard) {
+    return List.of(
+        shard.name()
+            + shard
+                .statefulSet()
+                .filter(it -> !it.equals(shard.name()))
+                .map(" (%s)"::formatted)
+                .orElse(""),
+        shard.state(),
+        shard.bytes().map(SizeText::of).orElse(NONE),
+        shard.listed().map(it -> Long.toString(it.chunks())).orElse(NONE),
+        shard.listed().map(it -> Integer.toString(it.databases().size())).orElse(NONE));
+  }
+}

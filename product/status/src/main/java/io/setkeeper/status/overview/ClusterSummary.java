@@ -1,0 +1,86 @@
+package io.setkeeper.status.overview;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.overview.SetSummary.Health;
+import io.setkeeper.status.sharding.Routing;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A sharded cluster in a list of many. Pure.
+ *
+ * @param routing empty if its routers have not been asked
+ * @param failure why they could not be asked
+ * @param sets any sets; it keeps its own
+ */
+public record ClusterSummary(
+    ShardedCluster cluster,
+    Optional<Routing> routing,
+    Optional<Refusal> failure,
+    List<SetSummary> sets) {
+  private record Verdict(Health health, String reason) {}
+
+  public ClusterSummary {
+    sets = sets.stream().filter(it -> cluster.has(it.set())).toList();
+  }
+
+  public Health health() {
+    return verdict().health();
+  }
+
+  /** Why it is not healthy, or why that is not known; empty if it is healthy or not read yet. */
+  public String reason() {
+    return verdict().reason();
+  }
+
+  /** What keeps the caller from a set, such as a missing login, also keeps it from the routers. */
+  private Verdict verdict() {
+    return ofSets(Health.UNHEALTHY)
+        .or(() -> ofSets(Health.UNKNOWN))
+        .or(() -> failure.map(it -> new Verdict(Health.UNKNOWN, it.what())))
+        .or(
+            () ->
+                routing
+                    .flatMap(it -> it.issues().stream().findFirst())
+                    .map(it -> new Verdict(Health.UNHEALTHY, it.replace(cluster + ": ", ""))))
+        .orElseGet(() -> new Verdict(routing.isPresent() ? Health.HEALTHY : Health.UNKNOWN, ""));
+  }
+
+  private Optional<Verdict> ofSets(Health health) {
+    String words = health == Health.UNHEALTHY ? " is not healthy" : " can't be read";
+    return sets.stream()
+        .filter(it -> needs(it) && it.health() == health)
+        .findFirst()
+        .map(it -> new Verdict(health, it.reason().isEmpty() ? "" : it.set().name() + words));
+  }
+
+  boolean needs(SetSummary set) {
+    return routing.map(it -> it.needs(set.set().name())).orElse(true);
+  }
+
+  /** The number of the wanted pods, with the routers. */
+  public int replicas() {
+    return cluster.parts().stream().mapToInt(it -> it.set().replicas()).sum();
+  }
+
+  public int ready() {
+    return cluster.parts().stream()
+        .mapToInt(it -> Fields.number(it.statefulSet(), 0, "status", "readyReplicas"))
+        .sum();
+  }
+
+  /** The versions of its mongods and routers. */
+  public List<String> versions() {
+    return Stream.concat(
+            sets.stream().filter(this::needs).flatMap(it -> it.versions().stream()),
+            routing.stream()
+                .flatMap(it -> it.routers().stream())
+                .flatMap(it -> it.version().stream()))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+}
