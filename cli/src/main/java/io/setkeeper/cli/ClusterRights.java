@@ -48,6 +48,10 @@ final class ClusterRights {
   static final String TO_SWITCH_LOGIN = "get and create on secrets, " + TO_UPGRADE;
   static final String TO_ROTATE = "get and patch on secrets, " + TO_UPGRADE;
 
+  static final String TO_DRAIN = "patch on statefulsets.apps, " + TO_READ;
+  static final String TO_SHARD =
+      "get, list and create on statefulsets.apps, services, serviceaccounts, roles, rolebindings, poddisruptionbudgets and networkpolicies, the sidecar's own rights, "
+          + TO_ROTATE;
   static final String TO_RESIZE =
       "get, list, create, patch and delete on statefulsets.apps, configmaps and"
           + " persistentvolumeclaims, get, list and delete on pods, get on"

@@ -28,7 +28,10 @@ record SetChoice(PlaceOption.Opened at, List<MongoSet> sets, List<ShardedCluster
             it ->
                 named
                     .map(it.name()::equals)
-                    .orElseGet(() -> clusters.size() == 1 && sets.stream().allMatch(it::has)))
+                    .orElseGet(
+                        () ->
+                            clusters.size() == 1
+                                && sets.stream().allMatch(set -> belongs(set, it))))
         .findFirst();
   }
 
@@ -93,6 +96,11 @@ record SetChoice(PlaceOption.Opened at, List<MongoSet> sets, List<ShardedCluster
         cluster.sets().isEmpty()
             ? "It has only routers: apply the manifests of its config servers and shards"
             : "Name one of its sets: " + cluster.sets().stream().map(MongoSet::name).toList());
+  }
+
+  /** A set that is being converted has the name of its cluster before it has the label. */
+  private static boolean belongs(MongoSet set, ShardedCluster cluster) {
+    return cluster.has(set) || set.name().equals(cluster.name());
   }
 
   private List<String> names() {

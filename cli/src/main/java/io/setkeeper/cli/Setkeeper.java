@@ -28,6 +28,8 @@ final class Setkeeper {
           UpgradeVerb.class,
           ResizeVerb.class,
           ReplaceVerb.class,
+          ShardVerb.class,
+          DrainVerb.class,
           AuthVerb.class,
           TlsVerb.class,
           RotateVerb.class,

@@ -73,7 +73,7 @@ public final class OwnPod {
                 REASON,
                 reason,
                 SidecarContract.CAPABILITIES,
-                SidecarContract.DRAINS_WRITES)));
+                SidecarContract.DRAINS_WRITES + "," + SidecarContract.COORDINATES_SHARDS)));
   }
 
   /** Writes the state of the backups on the pod. */

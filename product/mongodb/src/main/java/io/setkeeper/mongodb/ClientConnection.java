@@ -22,7 +22,7 @@ public record ClientConnection(
       """
       [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false, localOps: true}},
        {$project: {client: 1, appName: 1, effectiveUsers: 1, session: "$lsid.id",
-                   driver: "$clientMetadata.driver.name"}}]
+                   driver: "$clientMetadata.driver.name", router: "$clientMetadata.mongos", runBy: 1}}]
       """;
 
   /** The connections of a mongod or a mongos, without those of other members. */
@@ -30,6 +30,20 @@ public record ClientConnection(
     return CurrentOperations.read(mongod, PIPELINE).stream()
         .map(ClientConnection::of)
         .filter(ClientConnection::isClients)
+        .toList();
+  }
+
+  /**
+   * Those that bypass the routers. A command that a router passes on shows the application's name
+   * and user, too.
+   */
+  static List<ClientConnection> readDirect(Commands mongod) {
+    return CurrentOperations.read(mongod, PIPELINE).stream()
+        .filter(it -> !it.containsKey("router") && !it.containsKey("runBy"))
+        .map(ClientConnection::of)
+        .filter(
+            it ->
+                it.isClients() && !it.host.isEmpty() && !it.driver.startsWith("NetworkInterfaceTL"))
         .toList();
   }
 

@@ -156,6 +156,11 @@ public final class Mongods implements AutoCloseable {
     return ClusterRegistry.read(connection(address));
   }
 
+  /** The commands before a set becomes a shard, or stops being one. */
+  public ShardCommands shard(HostPort address) {
+    return new ShardCommands(connection(address));
+  }
+
   /** The commands about who logs in to a mongod. */
   public Logins logins(HostPort address) {
     return new Logins(connection(address));

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * protection.
  */
 final class HelmFields {
-  private static final String APPLIED_VALUES = "chart.setkeeper.io/applied-values";
+  static final String APPLIED_VALUES = "chart.setkeeper.io/applied-values";
 
   private HelmFields() {}
 

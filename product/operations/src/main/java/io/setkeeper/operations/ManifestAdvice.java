@@ -1,6 +1,7 @@
 package io.setkeeper.operations;
 
 import io.setkeeper.core.plan.StepReason;
+import java.util.Optional;
 
 /**
  * The advice on what to write into the manifest or the Helm values, so that the next apply changes
@@ -11,6 +12,16 @@ public final class ManifestAdvice {
   private static final String RELEASE = "meta.helm.sh/release-name";
 
   private ManifestAdvice() {}
+
+  /** The Helm release of the StatefulSet; empty if it has none. */
+  public static Optional<String> release(ObservedSet set) {
+    return set.annotation(RELEASE);
+  }
+
+  /** Whether Setkeeper's chart has made the StatefulSet. */
+  public static boolean isOfOwnChart(ObservedSet set) {
+    return set.annotation(HelmFields.APPLIED_VALUES).isPresent();
+  }
 
   /** The advice for the tool that the StatefulSet was created with. */
   public static StepReason of(ObservedSet set, StepReason fields, StepReason values) {

@@ -38,6 +38,11 @@ public record StatefulSetPatches(Kube kube, Ref statefulSet) {
       ObservedSet seen, ObjectNode template, Map<String, Optional<String>> annotations) {
     ObjectNode patch = patch(seen, annotations);
     patch.putObject("spec").set("template", template);
+    replacePods(seen, patch);
+  }
+
+  /** Does the same with a patch of the whole StatefulSet, which names its version. */
+  public void replacePods(ObservedSet seen, ObjectNode patch) {
     kube.patch(statefulSet, patch);
     if (HelmFields.areReturned(seen.statefulSet())) {
       returnFieldsToHelm();

@@ -15,6 +15,9 @@ public final class SidecarContract {
   /** The capability to drain the writes before a hand-over between two login modes. */
   public static final String DRAINS_WRITES = "drain-writes";
 
+  /** The capability to add and drain shards, beside a config server. */
+  public static final String COORDINATES_SHARDS = "shards";
+
   /**
    * The label for the member's role. A Service that selects {@code primary} follows the primary.
    */

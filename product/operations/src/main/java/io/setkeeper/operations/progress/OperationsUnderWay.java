@@ -6,10 +6,12 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.drain.DrainProcedure;
 import io.setkeeper.operations.replace.ReplaceUnderWay;
 import io.setkeeper.operations.resize.ResizeUnderWay;
 import io.setkeeper.operations.restore.RestoreUnderWay;
 import io.setkeeper.operations.rotate.RotationUnderWay;
+import io.setkeeper.operations.shard.ConversionUnderWay;
 import io.setkeeper.operations.upgrade.UpgradeUnderWay;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -53,6 +55,8 @@ public final class OperationsUnderWay {
     List<OperationProgress> all =
         Stream.of(
                 RestoreUnderWay.of(set).stream(),
+                ConversionUnderWay.of(set).stream(),
+                DrainProcedure.underWay(set).stream(),
                 ReplaceUnderWay.of(set, claims).stream(),
                 ResizeUnderWay.of(set, claims).stream(),
                 UpgradeUnderWay.of(change).stream().filter(_ -> isAlone),

@@ -1,0 +1,210 @@
+package io.setkeeper.operations.drain;
+
+import io.setkeeper.core.plan.Drain;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.sharding.Shard;
+import io.setkeeper.core.state.Plural;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ManifestAdvice;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationReason;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.SetClient;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.sharding.ClusterStatusReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The drain of a shard, as {@link Drain} decides it. */
+public final class DrainProcedure implements Procedure {
+  private final OperationTarget target;
+  private final ShardedCluster cluster;
+  private final DrainRequest request;
+  private final ClusterStatusReader reader;
+
+  private DrainProcedure(OperationTarget target, ShardedCluster cluster, DrainRequest request) {
+    this.target = target;
+    this.cluster = cluster;
+    this.request = request;
+    this.reader =
+        new ClusterStatusReader(
+            target.kube(),
+            target.place(),
+            cluster,
+            set -> target.place().access(set, target.login()),
+            target.clock());
+  }
+
+  /** The operation for the target, which is a shard of this cluster. */
+  public static Operation of(OperationTarget target, ShardedCluster cluster, DrainRequest request) {
+    return new Operation(() -> new DrainProcedure(target, cluster, request));
+  }
+
+  /** The drain that a set's StatefulSet orders. Only the routers know how far it has come. */
+  public static Optional<OperationProgress> underWay(ObservedSet set) {
+    return set.annotation(ClusterAnnotations.DRAIN)
+        .filter("true"::equals)
+        .map(
+            _ ->
+                OperationProgress.of(
+                        DrainReason.UNDER_WAY.with(),
+                        List.of(DrainReason.MOVE.with(), DrainReason.DELETION.with()),
+                        0,
+                        false)
+                    .continuedBy("drain shard"));
+  }
+
+  @Override
+  public ObservedSet read() {
+    return new SetClient(target.kube(), target.set(), reader.reader(target.set())).read();
+  }
+
+  private Drain drain() {
+    return new Drain(reader.routing().snapshot(), target.set().name());
+  }
+
+  @Override
+  public Plan plan(ObservedSet set) {
+    Drain drain = drain();
+    Next<Drain.Step> next = drain.next();
+    if (next instanceof Next.Refuse<Drain.Step>(StepReason why)) {
+      throw new BlockedException(why);
+    }
+    if (drain.cluster().shard(drain.statefulSet()).isEmpty()) {
+      return new Plan(
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          next instanceof Next.Wait<Drain.Step>(StepReason why) ? List.of(why) : summary(set));
+    }
+    Shard shard = drain.shard();
+    return new Plan(
+        List.of(
+            DrainReason.STATE.with(
+                cluster.toString(),
+                Plural.of(shard.chunks(), "chunk"),
+                Plural.of(shard.databases().size(), "database"))),
+        Stream.of(DrainReason.ORDER, DrainReason.MOVE, DrainReason.REMOVE)
+            .skip(drain.isOrdered() ? 1 : 0)
+            .map(it -> new Plan.Step(it.with()))
+            .toList(),
+        switch (next) {
+          case Next.Do<Drain.Step> _ -> obstacles(drain);
+          case Next.Halt<Drain.Step>(StepReason why) -> List.of(why);
+          default -> List.of();
+        },
+        notes(drain),
+        List.of(DrainReason.DELETES_NOTHING.with()));
+  }
+
+  @Override
+  public StepResult step(ObservedSet set) {
+    Drain drain = drain();
+    Next<Drain.Step> next = drain.next();
+    return next instanceof Next.Wait<Drain.Step>(StepReason why)
+        ? new StepResult.Waiting(why, drain.mayTakeLong())
+        : carryOut(next, set, target.patches(), _ -> order(set, drain), () -> summary(set));
+  }
+
+  private StepResult order(ObservedSet set, Drain drain) {
+    List<StepReason> obstacles = obstacles(drain);
+    if (!obstacles.isEmpty()) {
+      return StepResult.Blocked.before(obstacles, UnaryOperator.identity());
+    }
+    target.patches().annotate(set, Map.of(ClusterAnnotations.DRAIN, Optional.of("true")));
+    return new StepResult.Applied(DrainReason.ORDERED.with(), notes(drain));
+  }
+
+  private List<StepReason> obstacles(Drain drain) {
+    return new DrainChecks(request, this::freeBytes).obstacles(drain);
+  }
+
+  /** An arbiter gets no data. */
+  private Optional<Long> freeBytes(String statefulSet, Pod pod) {
+    return cluster
+        .part(statefulSet)
+        .flatMap(
+            it ->
+                reader
+                    .reader(it.set())
+                    .send(
+                        pod,
+                        (mongods, at) ->
+                            mongods
+                                .shard(at)
+                                .freeBytes()
+                                .or(
+                                    () ->
+                                        Optional.of(Long.MAX_VALUE)
+                                            .filter(_ -> mongods.isArbiter(at)))));
+  }
+
+  private static List<StepReason> notes(Drain drain) {
+    return drain.shard().chunks() == 0 || drain.cluster().known().orElseThrow().balancer().on()
+        ? List.of(DrainReason.NO_WAY_BACK.with())
+        : List.of(DrainReason.NO_WAY_BACK.with(), DrainReason.BALANCER_OFF.with());
+  }
+
+  private List<StepReason> summary(ObservedSet set) {
+    MongoSet shard = target.set();
+    OptionalInt ordinal = StatefulSetObject.ordinal(shard.name(), cluster.name() + "-shard");
+    String record = DeclaredSet.recordName(shard.name());
+    Stream<String> claims =
+        target.kube().list(Kind.PERSISTENT_VOLUME_CLAIM, shard.namespace()).stream()
+            .map(Json::name)
+            .filter(shard::ownsClaim)
+            .map("pvc/"::concat);
+    List<StepReason> lines = new ArrayList<>();
+    lines.add(DrainReason.REMOVED.with(cluster.toString()));
+    lines.add(
+        ManifestAdvice.release(set)
+            .map(
+                it ->
+                    ordinal.isPresent()
+                        ? DrainReason.DELETE_BY_HELM.with(it, ordinal.getAsInt())
+                        : DrainReason.KEEP_RELEASE.with(it))
+            .orElse(DrainReason.DELETE.with()));
+    lines.add(
+        DrainReason.DELETE_DATA.with(
+            Stream.concat(claims, Stream.of("configmap/" + record, "lease/" + record))
+                .collect(Collectors.joining(" "))));
+    set.status().backup().ifPresent(_ -> lines.add(DrainReason.KEEP_BACKUPS.with()));
+    return lines;
+  }
+
+  @Override
+  public int progress(ObservedSet set) {
+    return underWay(set).isPresent() ? 1 : 0;
+  }
+
+  @Override
+  public List<StepReason> advice(ObservedSet set) {
+    return List.of(
+        underWay(set).isPresent() ? DrainReason.GOES_ON.with() : OperationReason.SET_STAYS.with());
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+}

@@ -1,0 +1,42 @@
+package io.setkeeper.operations.shard;
+
+import io.setkeeper.core.plan.Conversion;
+import io.setkeeper.core.sharding.ClusterOrders;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.operations.progress.TemplateChange;
+import java.util.List;
+import java.util.Optional;
+
+/** The progress of a conversion, as far as the set's StatefulSet shows it. Pure. */
+public final class ConversionUnderWay {
+  private ConversionUnderWay() {}
+
+  /** The conversion that has begun; it lasts until the clients have moved. */
+  public static Optional<OperationProgress> of(ObservedSet set) {
+    boolean hasRole =
+        ClusterOrders.of(Fields.strings(set.statefulSet(), "metadata", "annotations"))
+            .directClients();
+    if (set.annotation(Conversion.MARK).isEmpty()) {
+      return hasRole
+          ? Optional.of(after(3, false).continuedBy("shard", "--finish"))
+          : Optional.empty();
+    }
+    boolean isRolling = hasRole && new TemplateChange(set).isRollingOut();
+    return Optional.of(after(!hasRole ? 0 : isRolling ? 1 : 2, isRolling).continuedBy("shard"));
+  }
+
+  private static OperationProgress after(int done, boolean isRunning) {
+    return OperationProgress.of(
+        ConversionReason.UNDER_WAY.with(),
+        List.of(
+            ConversionReason.PHASE_PARTS.with(),
+            ProgressReason.REPLACE_PODS.with(),
+            ConversionReason.ADMIT.with(),
+            ConversionReason.PHASE_CLIENTS.with()),
+        done,
+        isRunning);
+  }
+}
