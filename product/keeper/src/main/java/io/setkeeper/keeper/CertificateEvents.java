@@ -9,25 +9,43 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Events about the certificate of this pod's mongod, which are in the log, too. The same one is
- * repeated once a day, because Kubernetes keeps Events for an hour.
+ * The Events about the certificate of a mongod or a router, which are in the log, too. The same one
+ * is repeated once a day, because Kubernetes keeps Events for an hour.
  */
 final class CertificateEvents {
   private static final Logger log = LoggerFactory.getLogger(CertificateEvents.class);
   private static final Duration INTERVAL = Duration.ofDays(1);
 
   private final Consumer<EventRecorder.Note> write;
+  private final String server;
   private final String restart;
   private String last = "";
   private Instant repeat = Instant.MIN;
 
   /**
    * @param write writes an Event; it does not block
+   * @param server whose certificate it is, within a sentence
    * @param restart the command that restarts the set's pods
    */
-  CertificateEvents(Consumer<EventRecorder.Note> write, String restart) {
+  CertificateEvents(Consumer<EventRecorder.Note> write, String server, String restart) {
+    this.server = server;
     this.write = write;
     this.restart = restart;
+  }
+
+  /** The command that restarts the pods of a StatefulSet. */
+  static String restart(String namespace, String statefulSet) {
+    return "kubectl rollout restart -n %s statefulset/%s --field-manager=flux-client-side-apply"
+        .formatted(namespace, statefulSet);
+  }
+
+  void loaded(CertificateView next) {
+    log.info(
+        "{} has read its renewed certificate, which is valid until {}", subject(), next.until());
+  }
+
+  private String subject() {
+    return Character.toUpperCase(server.charAt(0)) + server.substring(1);
   }
 
   /**
@@ -36,8 +54,8 @@ final class CertificateEvents {
   void expires(CertificateView served, String why, Instant now) {
     report(
         "certificate-expires",
-        "The certificate of this pod's mongod is valid until %s, and %s. Renew it: setkeeper rotate certificates; or in its Secret, with the same subject, names and CA (docs/day-two.md, Renew certificates)"
-            .formatted(served.until(), why),
+        "The certificate of %s is valid until %s, and %s. Renew it: setkeeper rotate certificates; or in its Secret, with the same subject, names and CA (docs/day-two.md, Renew certificates)"
+            .formatted(server, served.until(), why),
         now);
   }
 
@@ -55,8 +73,8 @@ final class CertificateEvents {
         };
     report(
         "certificate-not-loaded",
-        "This pod's mongod has not read its renewed certificate (%s). The old one is valid until %s. If the files in the Secret are right, restart the pods: %s"
-            .formatted(why, served.until(), restart),
+        "%s has not read its renewed certificate (%s). The old one is valid until %s. If the files in the Secret are right, restart the pods: %s"
+            .formatted(subject(), why, served.until(), restart),
         now);
   }
 

@@ -10,8 +10,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A listener that makes this pod's mongod read its renewed certificate, and reports one that
@@ -19,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * it only learns whether the set may be changed.
  */
 final class CertificateRenewal implements ControlLoop.Listener {
-  private static final Logger log = LoggerFactory.getLogger(CertificateRenewal.class);
+
   private static final Duration INTERVAL = Duration.ofSeconds(30);
   private static final Duration SHORTEST_PAUSE = Duration.ofMinutes(1);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
@@ -54,7 +52,12 @@ final class CertificateRenewal implements ControlLoop.Listener {
 
   @Override
   public void taken(Reconciliation step, Instant begun) {
-    mayChange = step.snapshot().statefulSet() instanceof StatefulSetView.Known set && !set.paused();
+    allow(step.snapshot().statefulSet() instanceof StatefulSetView.Known set && !set.paused());
+  }
+
+  /** Sets whether the server may be changed. */
+  void allow(boolean changes) {
+    mayChange = changes;
   }
 
   /** Starts the thread, which runs until it is interrupted. */
@@ -104,7 +107,7 @@ final class CertificateRenewal implements ControlLoop.Listener {
   private void rotate(CertificateView old, CertificateView next, Instant now) {
     Outcome outcome = rotate.get();
     if (served.readAgain(now).filter(next::equals).isPresent()) {
-      log.info("mongod has read its renewed certificate, which is valid until {}", next.until());
+      events.loaded(next);
       return;
     }
     if (!pause.equals(SHORTEST_PAUSE)) {

@@ -20,6 +20,7 @@ import io.setkeeper.keeper.prestop.ExitPreparation;
 import io.setkeeper.keeper.prestop.PodTermination;
 import io.setkeeper.keeper.prestop.PreStopHook;
 import io.setkeeper.keeper.settings.SidecarSettings;
+import io.setkeeper.keeper.sharding.RouterUsers;
 import io.setkeeper.keeper.users.SidecarUserAccess;
 import io.setkeeper.keeper.users.UserReporter;
 import io.setkeeper.keeper.users.UserTask;
@@ -89,7 +90,8 @@ record ControllerWiring(
       copyOrder.readWith(() -> cluster.annotation(CopyOrder.ANNOTATION));
       Events events = new Events(client, scope.namespace(), settings.pod(), clock);
       EventRecorder setEvents = setEvents(events);
-      UserWorker users = userWorker(names, ownPod, setEvents, shutdown);
+      RouterUsers routers = new RouterUsers(wakeup::ring);
+      UserWorker users = userWorker(names, routers, ownPod, setEvents, shutdown);
       shutdown.onHalt(users::stop);
       SidecarClusterAccess clusterAccess =
           new SidecarClusterAccess(
@@ -132,8 +134,20 @@ record ControllerWiring(
       listeners.add((_, _) -> expectBackups(cluster));
       listeners.add(new BackupEvents(backups::latest, setEvents::record, clock));
       shutdown.onHalt(history.start()::interrupt);
+      HistoryObserver observer =
+          new HistoryObserver(cluster::objects, backups::latest, history::add, clock, steady);
+      listeners.add(observer);
       listeners.add(
-          new HistoryObserver(cluster::objects, backups::latest, history::add, clock, steady));
+          new CoordinatorWiring(settings, client, scope, clock, steady)
+              .listener(
+                  cluster::statefulSet,
+                  routers,
+                  setEvents,
+                  mark -> {
+                    observer.add(mark);
+                    wakeup.ring();
+                  },
+                  shutdown));
       ControlLoop loop =
           new ControlLoop(
               new GuardedAccess(clusterAccess, shutdown::checkpoint),
@@ -213,8 +227,8 @@ record ControllerWiring(
         clock,
         new CertificateEvents(
             podEvents::record,
-            "kubectl rollout restart -n %s statefulset/%s --field-manager=flux-client-side-apply"
-                .formatted(settings.namespace(), set.scope().statefulSet())));
+            "this pod's mongod",
+            CertificateEvents.restart(settings.namespace(), set.scope().statefulSet())));
   }
 
   private EventRecorder setEvents(Events events) {
@@ -236,10 +250,16 @@ record ControllerWiring(
   }
 
   private UserWorker userWorker(
-      MemberHostnames names, OwnPod ownPod, EventRecorder events, Shutdown shutdown) {
+      MemberHostnames names,
+      RouterUsers routers,
+      OwnPod ownPod,
+      EventRecorder events,
+      Shutdown shutdown) {
     SetScope scope = set.scope();
     return new UserWorker(
-        snapshot -> UserTask.of(snapshot, scope, settings.access().tls().isPresent()),
+        snapshot ->
+            UserTask.of(snapshot, scope, settings.access().tls().isPresent())
+                .map(task -> task.through(routers.hosts())),
         onChange ->
             new SidecarUserAccess(
                 new SecretCache(client, scope.namespace(), onChange),

@@ -36,7 +36,7 @@ class CertificateRenewalTest {
           () -> Optional.of(inFile),
           this::rotate,
           () -> now,
-          new CertificateEvents(events::add, "kubectl rollout restart"));
+          new CertificateEvents(events::add, "this pod's mongod", "kubectl rollout restart"));
 
   private Outcome rotate() {
     attempts++;

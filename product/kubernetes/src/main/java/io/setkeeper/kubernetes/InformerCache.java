@@ -137,6 +137,11 @@ public final class InformerCache implements AutoCloseable {
     return mappedPods.get().withBackup().contains(pod);
   }
 
+  /** The StatefulSet itself, as the watch shows it. */
+  public Optional<ObjectNode> statefulSet() {
+    return statefulSet.objects().stream().findFirst();
+  }
+
   /** An annotation of the StatefulSet, as the watch shows it. A missing one has no text. */
   public Optional<String> annotation(String name) {
     return statefulSet.objects().stream()

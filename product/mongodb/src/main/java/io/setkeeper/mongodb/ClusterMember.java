@@ -82,7 +82,12 @@ public final class ClusterMember {
     try {
       return move.get();
     } finally {
+      boolean interrupted = Thread.interrupted(); // the driver would send nothing
+
       replace(OWN_MILLIS, MONGODB_MILLIS);
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

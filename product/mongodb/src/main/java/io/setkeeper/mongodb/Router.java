@@ -73,6 +73,12 @@ public final class Router {
     }
   }
 
+  /** Makes the router read the users from the config servers again. */
+  public Outcome forgetUsers() {
+    return mongos.attempt(
+        new BsonDocument("invalidateUserCache", new BsonInt32(1)), Failures::outcome);
+  }
+
   /** Sends a command, and waits for its end. A move may take hours. */
   public Outcome perform(ClusterAction action) {
     try {

@@ -38,7 +38,7 @@ final class Remedies {
     if (text.startsWith("50876 ")) {
       return Optional.of("its mongod does not run as a shard; add --shardsvr, and keep its --port");
     }
-    if (text.startsWith("188 ") || text.contains("wire version")) {
+    if (text.startsWith("188 ") || text.matches("(?s).*(wire|binary) version.*")) {
       return Optional.of("the set runs another release; give it the image of the config servers");
     }
     return Optional.empty();

@@ -2,6 +2,7 @@ package io.setkeeper.core.users;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.setkeeper.core.state.HostPort;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,9 @@ import java.util.TreeMap;
 /**
  * How applications reach a set, and the connection Secret that follows from it (servicebinding.io).
  *
- * @param seeds members from which a driver learns the others; none if clients belong at a mongos
+ * @param setName empty for the routers of a sharded cluster
+ * @param seeds members from which a driver learns the others; none if clients belong at routers
+ *     that are unknown
  * @param primary the Service that follows the primary, for clients that take one host
  * @param outside the members' addresses outside the cluster, if they have any
  */
@@ -41,6 +44,36 @@ public record SetAddress(
   public SetAddress {
     seeds = List.copyOf(seeds);
     outside = List.copyOf(outside);
+  }
+
+  /**
+   * The address of a sharded cluster. A driver learns of no other routers, so all are listed. A
+   * client that takes one host gets the first: a Service before several would break its cursors.
+   */
+  public static SetAddress ofRouters(List<HostPort> routers, boolean tls) {
+    HostPort first = routers.getFirst();
+    return new SetAddress(
+        "",
+        routers.stream().map(HostPort::toString).toList(),
+        first.host(),
+        first.port(),
+        List.of(),
+        tls);
+  }
+
+  /**
+   * Whether a connection Secret needs no change. While the routers are unknown, an address in this
+   * namespace stays: applications use it during a failover of the config servers, and while their
+   * set becomes a shard.
+   *
+   * @param present its data with one of the {@link #KEYS}
+   */
+  public boolean isIn(Map<String, String> present, Declaration.User user, Optional<String> ca) {
+    Map<String, String> wanted = connection(user, ca);
+    boolean stays =
+        seeds.isEmpty()
+            && present.getOrDefault("host", "").endsWith(primary.replaceFirst("^[^.]*", ""));
+    return stays ? present.entrySet().containsAll(wanted.entrySet()) : present.equals(wanted);
   }
 
   /**
@@ -76,13 +109,13 @@ public record SetAddress(
 
   private String uri(Declaration.User user, List<String> hosts) {
     String database = user.principal().database();
-    return "mongodb://%s:%s@%s/%s?replicaSet=%s&authSource=%s"
+    return "mongodb://%s:%s@%s/%s?%sauthSource=%s"
         .formatted(
             encoded(user.principal().name()),
             encoded(user.password()),
             String.join(",", hosts),
             database,
-            encoded(setName),
+            setName.isEmpty() ? "" : "replicaSet=" + encoded(setName) + "&",
             database);
   }
 

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -46,6 +48,7 @@ public final class HistoryObserver implements ControlLoop.Listener {
   private BackupReport report = BackupReport.NONE;
   private Map<String, Instant> sidecarStarts = Map.of();
   private boolean hasFailed;
+  private final Queue<Mark> added = new ConcurrentLinkedQueue<>();
 
   /**
    * @param backups the last report of this pod's backup process
@@ -64,6 +67,11 @@ public final class HistoryObserver implements ControlLoop.Listener {
     this.writer = writer;
     this.clock = clock;
     this.steady = steady;
+  }
+
+  /** Hands a mark on with the next pass. Any thread may call it. */
+  public void add(Mark mark) {
+    added.add(mark);
   }
 
   @Override
@@ -94,6 +102,9 @@ public final class HistoryObserver implements ControlLoop.Listener {
     List<Mark> own = new ArrayList<>(PassMarks.own(pass, step, now));
     BackupReport latest = backups.get().orElse(report);
     own.addAll(BackupMarks.between(report, latest));
+    while (!added.isEmpty()) {
+      own.add(added.remove());
+    }
     Sighting next =
         sighting.next(step, objects.roles().filter(_ -> !snapshot.pods().isEmpty()), sidecarStarts);
     if (!next.equals(sighting) || !common.isEmpty() || !own.isEmpty()) {

@@ -63,7 +63,7 @@ record ConnectionSecrets(
     Map<String, String> present = new HashMap<>();
     SetAddress.KEYS.forEach(
         key -> data.bytes(key).ifPresent(it -> present.put(key, new String(it, UTF_8))));
-    return present.equals(address.connection(user, ca))
+    return address.isIn(present, user, ca)
         ? new Binding.Current()
         : new Binding.Outdated(committed.getAsBoolean());
   }

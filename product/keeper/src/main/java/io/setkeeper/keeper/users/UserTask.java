@@ -54,4 +54,13 @@ public record UserTask(UserAnnotations annotations, long term, SetAddress addres
             own.term(),
             new SetAddress(own.config().setName(), seeds, primary, scope.port(), outside, tls)));
   }
+
+  /**
+   * The task of config servers, whose clients connect to these routers; this one if there are none.
+   */
+  public UserTask through(List<HostPort> routers) {
+    return routers.isEmpty()
+        ? this
+        : new UserTask(annotations, term, SetAddress.ofRouters(routers, address.tls()));
+  }
 }

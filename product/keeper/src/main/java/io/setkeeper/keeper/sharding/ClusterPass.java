@@ -1,0 +1,27 @@
+package io.setkeeper.keeper.sharding;
+
+import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.sharding.ClusterDecision;
+import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.keeper.access.PodTransport;
+
+/**
+ * The result of a pass of the coordinator.
+ *
+ * @param decision the command that runs, if there is one
+ * @param servers reaches the cluster's pods
+ */
+public record ClusterPass(
+    ClusterSnapshot snapshot, ClusterDecision decision, PodTransport servers) {
+  /** A listener on the coordinator's thread. It may block. */
+  public interface Listener {
+    /** Called after a pass. */
+    void taken(ClusterPass pass);
+
+    /** Called when a command has ended. */
+    default void ended(ClusterDecision.Act act, Outcome outcome) {}
+
+    /** Called when this sidecar is no longer the coordinator. */
+    default void resigned() {}
+  }
+}
