@@ -149,4 +149,17 @@ class ExpiryTest {
           assertThat(after.dispensable(AnyHistory.SET, now, kept, ZoneOffset.UTC)).isEmpty();
         });
   }
+
+  @Test
+  void anOlderCopyOfAShardReachesTheEndOfItsDayAsThoseOfTheOtherSetsDo() {
+    Backups all = nights("2026-01-25", "2026-02-10", "30d");
+    Instant now = Instant.parse("2026-02-10T04:00:00Z");
+
+    Backups kept =
+        all.without(
+            all.dispensable(SET, now, Retention.parse("2d,monthly=2"), ZoneOffset.UTC, true));
+
+    assertThat(kept.plans(Instant.parse("2026-01-31T23:59:59Z").getEpochSecond())).isNotEmpty();
+    assertThat(kept.plans(Instant.parse("2026-02-01T12:00:00Z").getEpochSecond())).isEmpty();
+  }
 }

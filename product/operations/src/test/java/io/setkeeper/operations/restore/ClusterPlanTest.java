@@ -1,0 +1,324 @@
+package io.setkeeper.operations.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.setkeeper.backup.sharding.ClusterBackups;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.BackupWish;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.NetworkWish;
+import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.certificate.CertificateSource;
+import io.setkeeper.operations.create.NewSet;
+import io.setkeeper.operations.create.SetFiles;
+import io.setkeeper.operations.rebuild.Differences;
+import io.setkeeper.operations.rebuild.LostSet;
+import io.setkeeper.operations.rebuild.Rebuild;
+import io.setkeeper.operations.rebuild.Rebuilt;
+import io.setkeeper.operations.rebuild.RebuiltCluster;
+import io.setkeeper.operations.rebuild.RepositorySecret;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.testkit.FakeApi;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The objects of the restore of a cluster that {@code create} has written. */
+class ClusterPlanTest {
+  private static final Instant NOW = Instant.ofEpochSecond(10_000);
+  private static final String COPY = "shop-19700101-002500";
+  private static final List<ObjectNode> CREATED = created();
+
+  /** The converted set {@code mongo} has left at 2000, and the second shard has come at 3000. */
+  private static final Topology TOPOLOGY =
+      new Topology(
+          "shop",
+          List.of(
+              new Topology.Shard(
+                  "rs0", "mongo", new Window(1000, 2000), List.of(new Window(500, 2000))),
+              new Topology.Shard("shop-shard-0", "shop-shard-0", 1200),
+              new Topology.Shard("shop-shard-1", "shop-shard-1", 3000)),
+          List.of(new Topology.Change(new Window(1800, 1900), "a collection was being moved")));
+
+  private final List<ObjectNode> objects =
+      new ArrayList<>(CREATED.stream().map(ObjectNode::deepCopy).toList());
+  private final FakeApi api;
+  private final Kube kube;
+
+  ClusterPlanTest(@TempDir Path folder) throws IOException {
+    api = new FakeApi();
+    kube = Kube.open(api.kubeconfig(folder));
+    for (String set : List.of("shop-config", "shop-shard-0", "shop-shard-1")) {
+      ObjectNode pod = Meta.create("v1", "Pod", "prod", set + "-2");
+      BackupReport report =
+          new BackupReport(
+              NOW,
+              List.of(new Window(1000, 9000)),
+              Optional.empty(),
+              Optional.empty(),
+              "",
+              List.of(),
+              "",
+              Optional.empty(),
+              CopyProgress.NONE,
+              Optional.of(TOPOLOGY));
+      Json.with(pod, "metadata", "annotations").put(OwnPod.BACKUP, report.json());
+      objects.add(pod);
+    }
+  }
+
+  @AfterEach
+  void close() {
+    kube.close();
+    api.close();
+  }
+
+  @Test
+  void theShardsAreThoseOfTheSecondEvenIfOneIsDeleted() {
+    List<RestoredPart> parts = plan(request(1500));
+
+    assertThat(parts)
+        .map(it -> it.original().name())
+        .containsExactly("shop-config", "mongo", "shop-shard-0", "shop-router");
+    assertThat(parts.get(1).original().setName()).isEqualTo("rs0");
+    assertThat(parts.get(1).manifests().statefulSet().toString())
+        .contains("\"prod/mongo\"", "rs0/mongo-0.mongo." + COPY + ".svc.cluster.local:27017");
+    assertThat(all(parts))
+        .map(it -> it.ref().toString())
+        .doesNotHaveDuplicates()
+        .contains("service/mongo", "serviceaccount/mongo-setkeeper");
+  }
+
+  @Test
+  void noAddressOfTheOriginalAndNoOrderIsCopied() {
+    Json.with(statefulSet("shop-shard-0"), "metadata", "annotations")
+        .put(ClusterAnnotations.DRAIN, "true");
+    Json.with(statefulSet("shop-config"), "metadata", "annotations")
+        .put(ClusterAnnotations.HOLD, "upgrade");
+    Json.list(mongos(), "env")
+        .addObject()
+        .put("name", "URI")
+        .put("value", "mongodb://shop-router-0.shop-router.prod/shop");
+
+    List<RestoredPart> parts = plan(request(1500));
+
+    assertThat(all(parts).toString())
+        .doesNotContain(".prod", ClusterAnnotations.DRAIN, ClusterAnnotations.HOLD);
+    assertThat(parts.getLast().manifests().statefulSet().toString())
+        .contains("shop-config/shop-config-0.shop-config." + COPY, "--tlsAllowInvalidHostnames");
+  }
+
+  @Test
+  void routersWhoseConfigServersAreNotInTheManifestAreRefused() {
+    mongos()
+        .without("args")
+        .putArray("command")
+        .add("mongos")
+        .add("--configdb")
+        .add("$(FROM_A_SECRET)");
+
+    assertRefused(request(1500), "HIDDEN_CONFIG_DB");
+  }
+
+  @Test
+  void aPreparedSecretThatLeadsToTheOriginalIsRefused() {
+    ObjectNode secret = Meta.create("v1", "Secret", "mine", "shop-auth");
+    secret
+        .putObject("data")
+        .put(
+            "host",
+            Base64.getEncoder()
+                .encodeToString(
+                    "shop-router-0.shop-router.prod.svc:27017".getBytes(StandardCharsets.UTF_8)));
+    objects.add(secret);
+
+    assertRefused(request(1500).forParts("mine", "mongo"), "OLD_ADDRESS");
+  }
+
+  @Test
+  void aNamespaceWithAnotherShardOfTheClusterIsRefused() {
+    ObjectNode later = statefulSet("shop-shard-1").deepCopy();
+    Json.with(later, "metadata").put("namespace", "mine");
+    objects.add(later);
+
+    assertRefused(request(1500).forParts("mine", "mongo"), "PARTS_LEFT");
+  }
+
+  @Test
+  void aSecondThatCantBeRestoredIsRefusedWithItsCause() {
+    assertRefused(request(1850), "a collection was being moved");
+    assertRefused(request(700), "statefulset/mongo --from");
+  }
+
+  @Test
+  void aShardWithoutPodsIsRestoredButOnlyToANamedSecond() {
+    objects.removeIf(it -> Json.name(it).startsWith("shop-shard-1"));
+
+    assertThat(plan(request(5000))).map(it -> it.original().name()).contains("shop-shard-1");
+    assertRefused(
+        new RestoreRequest(
+            new RestoreTarget.Latest(),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
+        "LATEST_UNKNOWN");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theSetsOfALostClusterShareTheirNewSecretsWithNewRouters(boolean isLocal) {
+    ClusterBackups backups = live().archive().backups();
+    List<LostSet> lost =
+        Stream.of("shop-config", "shop-shard-0")
+            .map(
+                name ->
+                    new LostSet(
+                        statefulSet(name),
+                        List.of(),
+                        Map.of("MONGODB_USERNAME", "ann"),
+                        Json.object()))
+            .toList();
+    Rebuild.Wish wish =
+        new Rebuild.Wish(
+            isLocal,
+            false,
+            Differences.NONE,
+            new RepositorySecret(Map.of("RESTIC_PASSWORD", "sesame"), Map.of()),
+            new Environment(Map.of()),
+            _ -> List.of("localhost"),
+            Instant.now());
+    List<Rebuilt> rebuilt = RebuiltCluster.rebuild(backups, lost, wish);
+
+    List<RestoredPart> parts = plan(new RebuiltCluster(backups, rebuilt), request(2500));
+
+    assertThat(rebuilt.getLast().login()).isEqualTo(rebuilt.getFirst().login());
+    assertThat(rebuilt.getLast().files()).isNotEmpty().isEqualTo(rebuilt.getFirst().files());
+    assertThat(all(parts))
+        .map(it -> it.ref().toString())
+        .contains("secret/shop-ca", "service/shop-router")
+        .doesNotContain("secret/shop-restored-ca");
+    assertThat(parts.getLast().manifests().statefulSet().toString())
+        .contains("shop-auth", "shop-tls")
+        .doesNotContain(".prod");
+  }
+
+  private void assertRefused(RestoreRequest request, String words) {
+    assertThatThrownBy(() -> plan(request))
+        .isInstanceOfSatisfying(
+            BlockedException.class, e -> assertThat(e.blocked().toString()).contains(words));
+  }
+
+  private static RestoreRequest request(long second) {
+    return new RestoreRequest(Instant.ofEpochSecond(second), false, Optional.empty());
+  }
+
+  private List<RestoredPart> plan(RestoreRequest request) {
+    return plan(live(), request);
+  }
+
+  private List<RestoredPart> plan(ClusterSource source, RestoreRequest request) {
+    return new ClusterPlan(kube, source, request, ZoneOffset.UTC)
+        .choose(NOW, NOW)
+        .orElseThrow()
+        .parts();
+  }
+
+  private LiveCluster live() {
+    Map<String, ObjectNode> lists = new HashMap<>();
+    for (ObjectNode object : objects) {
+      String path = Ref.of(object, "prod").orElseThrow().path();
+      var _ = api.with("GET " + path, object.toString());
+      Json.list(
+              lists.computeIfAbsent(path.substring(0, path.lastIndexOf('/')), _ -> Json.object()),
+              "items")
+          .add(object);
+    }
+    lists.forEach(
+        (path, list) -> {
+          var _ = api.with("GET " + path, list.toString());
+        });
+    return new LiveCluster(
+        kube, ShardedCluster.in(kube, "prod").getFirst(), InstantSource.fixed(NOW), _ -> {});
+  }
+
+  private static List<Manifest> all(List<RestoredPart> parts) {
+    return parts.stream().flatMap(it -> it.manifests().manifests().stream()).toList();
+  }
+
+  private ObjectNode statefulSet(String name) {
+    return objects.stream()
+        .filter(it -> Meta.kind(it).equals("StatefulSet") && Json.name(it).equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private ObjectNode mongos() {
+    return Fields.objects(statefulSet("shop-router"), "spec", "template", "spec", "containers")
+        .getFirst();
+  }
+
+  private static List<ObjectNode> created() {
+    Quantity size = Quantity.parse("2Gi").orElseThrow();
+    ModernizeOptions options =
+        new ModernizeOptions(
+            "setkeeper/keeper:1",
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            "prod",
+            Optional.of(new BackupWish("rest:http://127.0.0.1/shop", "sesame", "1")),
+            Optional.empty(),
+            Optional.empty(),
+            NetworkWish.NONE);
+    SetFiles files =
+        SetFiles.of(
+            new NewSet(
+                "shop",
+                NewSet.DEFAULT_DOMAIN,
+                new NewSet.Members(3, NewSet.DEFAULT_IMAGE, size, "1", size),
+                new NewSet.User("app", "shop", "readWrite"),
+                new CertificateSource.OwnCa(),
+                List.of(),
+                options,
+                Optional.of(new NewSet.Sharding(2, 2))),
+            Instant.now());
+    return Stream.concat(
+            files.manifests().stream().map(it -> it.text()), Stream.of(files.secrets()))
+        .flatMap(text -> ParsedFile.of("", text).trees().stream())
+        .map(ObjectNode.class::cast)
+        .toList();
+  }
+}

@@ -1,0 +1,255 @@
+package io.setkeeper.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import io.setkeeper.testkit.Bank;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A cluster with login and TLS is restored to a second in which money moved between two shards. One
+ * of them has since been drained and deleted.
+ */
+@Needs({Need.MONGOD, Need.RESTIC, Need.KUBECTL})
+@Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ShardedRestoreIT {
+  private static final String FIRST = "shop-shard-0";
+  private static final String SECOND = "shop-shard-1";
+  private static final String TELLER = "teller";
+
+  private final AtomicLong acknowledged = new AtomicLong();
+  private Cli setkeeper;
+  private String repository;
+  private Instant second;
+  private long before;
+  private long after;
+
+  @BeforeAll
+  void aBankLosesAShard(@TempDir Path folder) throws IOException {
+    up(folder);
+    try (MongoClient client = client(setkeeper.ok("uri"))) {
+      client
+          .getDatabase("admin")
+          .runCommand(new Document("enableSharding", Bank.DATABASE).append("primaryShard", FIRST));
+      Bank bank = new Bank(client);
+      bank.open();
+      bank.moveHalfTo(SECOND);
+      assertThat(setkeeper.ok("backup", "now"))
+          .contains("The cluster shop can be restored to any second");
+      chooseASecondOfTransfers(bank);
+    }
+    kubectl("annotate", "statefulset/" + SECOND, "setkeeper.io/drain=true");
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(4))
+        .pollInterval(Duration.ofSeconds(5))
+        .until(
+            this::windows,
+            all ->
+                all.path(all.size() - 1).path("shards").size() == 1
+                    && all.valueStream().anyMatch(this::hasTheSecond));
+    kubectl("delete", "statefulset/" + SECOND);
+  }
+
+  /**
+   * Gives the files a folder as their repository, known passwords, and chunks that may move back at
+   * once.
+   */
+  private void up(Path folder) throws IOException {
+    repository = folder.resolve("repository").toString();
+    setkeeper =
+        Cli.sandbox(folder, folder.resolve("state"))
+            .with(
+                Map.of(
+                    "MONGODB_USERNAME",
+                    "setkeeper",
+                    "MONGODB_PASSWORD",
+                    "sesame",
+                    "RESTIC_PASSWORD",
+                    "sesame"));
+    Path files = folder.resolve("shop");
+    Path secrets = files.resolve("private/secrets.yaml");
+    String bucket = "s3:http://127.0.0.1/shop";
+    setkeeper
+        .bare()
+        .ok(
+            "create",
+            "shop",
+            "--shards=2",
+            "--routers=1",
+            "--backup",
+            bucket,
+            "-o",
+            files.toString());
+    Files.writeString(
+        secrets,
+        Files.readString(secrets)
+            .replace(bucket, repository)
+            .replaceAll("( password| RESTIC_PASSWORD): .*", "$1: sesame"));
+    for (String shard : List.of(FIRST, SECOND)) {
+      Path file = files.resolve(shard + ".yaml");
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replaceFirst(
+                  "( +- )\"--shardsvr\"", "$0\n$1--setParameter=orphanCleanupDelaySecs=0"));
+    }
+    setkeeper.up("-f", secrets.toString(), "-f", files.toString());
+  }
+
+  private void chooseASecondOfTransfers(Bank bank) {
+    AtomicBoolean goesOn = new AtomicBoolean(true);
+    CompletableFuture<Void> teller =
+        CompletableFuture.runAsync(
+            () -> {
+              while (goesOn.get()) {
+                bank.transfer(TELLER, acknowledged.get());
+                acknowledged.incrementAndGet();
+              }
+            });
+    try {
+      before =
+          Awaitility.await().atMost(Duration.ofMinutes(1)).until(acknowledged::get, it -> it > 5);
+      second = BackedUpSet.thisSecond();
+      after = acknowledged.get() + 1;
+      Awaitility.await().atMost(Duration.ofMinutes(1)).until(acknowledged::get, it -> it > after);
+    } finally {
+      goesOn.set(false);
+      teller.join();
+    }
+  }
+
+  @AfterAll
+  void down() {
+    setkeeper.run("down", "--volumes");
+  }
+
+  @Test
+  @Order(1)
+  void oneShardAloneIsRefused() {
+    Run refused = setkeeper.run("restore", FIRST, "--to", second.toString());
+
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.out()).contains("can't be restored alone");
+  }
+
+  @Test
+  @Order(2)
+  void theClusterGetsBothShardsBackAndTheOriginalStaysAsItIs() {
+    String said =
+        setkeeper.ok("restore", "--to", second.toString(), "--replicas=2", "--timeout=2m");
+    System.out.println(said);
+
+    try (MongoClient copy = client(said.lines().toList().getLast());
+        MongoClient original = client(setkeeper.ok("uri", "-n", "default"))) {
+      assertHasTheSecond(copy);
+      new Bank(copy).transfer("copy", 1);
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () ->
+                  assertThat(hosts(copy))
+                      .allMatch(it -> it.contains(",") && !it.contains(".default.")));
+      assertThat(hosts(original)).singleElement().asString().contains(".default.");
+      assertThat(new Bank(original).audit().transfers()).containsOnlyKeys(TELLER);
+    }
+  }
+
+  @Test
+  @Order(3)
+  void theRepositoryAloneOpensThatSecond() throws IOException {
+    setkeeper.ok("down", "--volumes");
+    assertThat(setkeeper.ok("backups", "--from", repository))
+        .contains("cluster/shop of the namespace default")
+        .doesNotContain("FAILED");
+
+    Process at =
+        setkeeper
+            .builder(
+                "at",
+                second.toString(),
+                "--from",
+                repository,
+                "--mongod",
+                Cli.MONGOD,
+                "--timeout=2m")
+            .start();
+    try (MongoClient past = client(BackedUpSet.awaitLine(at, "mongodb://"))) {
+      assertHasTheSecond(past);
+    } finally {
+      at.destroy();
+      at.onExit().join();
+    }
+  }
+
+  private void assertHasTheSecond(MongoClient client) {
+    Bank.Audit audit = new Bank(client).audit();
+    assertThat(audit.sum()).isEqualTo(Bank.SUM);
+    assertThat(audit.wrongAccounts()).isEmpty();
+    assertThat((long) audit.transfersOf(TELLER).size()).isBetween(before, after);
+    assertThat(new Bank(client).accountsByShard()).containsOnlyKeys(FIRST, SECOND);
+  }
+
+  private JsonNode windows() {
+    String said = setkeeper.ok("backups", "-o", "json");
+    return JsonMapper.shared()
+        .readTree(said.substring(said.indexOf('{')))
+        .at("/clusters/0/windows");
+  }
+
+  private boolean hasTheSecond(JsonNode window) {
+    return window.path("from").asLong() <= second.getEpochSecond()
+        && second.getEpochSecond() <= window.path("to").asLong();
+  }
+
+  private static List<String> hosts(MongoClient router) {
+    return router
+        .getDatabase("config")
+        .getCollection("shards")
+        .find()
+        .map(it -> it.getString("host"))
+        .into(new ArrayList<>());
+  }
+
+  private void kubectl(String... words) {
+    ProcessBuilder command =
+        new ProcessBuilder(
+            Need.KUBECTL.program().toString(),
+            "--kubeconfig=" + setkeeper.state().resolve("kubeconfig"));
+    command.command().addAll(List.of(words));
+    Run.of(command).succeeded();
+  }
+
+  private static MongoClient client(String uri) {
+    return MongoClients.create(uri.replace("mongodb://", "mongodb://setkeeper:sesame@"));
+  }
+}
