@@ -1,6 +1,6 @@
 apiVersion: v2
 name: setkeeper-mongo
-description: A MongoDB replica set that Setkeeper's sidecars form and maintain.
+description: A MongoDB replica set or sharded cluster that Setkeeper's sidecars form and maintain.
 type: application
 version: 0.1.0
 # The version of the sidecar, which is also the tag of its image.
@@ -10,3 +10,4 @@ kubeVersion: ">=1.20.0-0"
 keywords:
 - mongodb
 - replica set
+- sharding

@@ -23,6 +23,35 @@ replicaSet: rs0
 # change after the StatefulSet was created.
 labels: {}
 
+# A sharded cluster instead of a replica set (docs/deploy.md#a-sharded-cluster). The other values then describe each shard, and
+# apply to config servers and routers where these have none of their own.
+sharding:
+  # The number of shards, RELEASE-shard-0 and so on. 0: a replica set. A running release can't change between the two.
+  shards: 0
+  # The numbers of the shards that give their data to the others, and leave the cluster, such as [2]. Afterwards lower `shards`.
+  drain: []
+  # The numbers below `shards` that get no StatefulSet: those of removed shards that were not the last.
+  omit: []
+  configServers:
+    # Empty: `replicas`, but at most three.
+    replicas:
+    # Additional arguments. Of `mongod.args`, they get only those for login, TLS and the network.
+    args: []
+    # Empty: `mongod.resources`.
+    resources: {}
+    storage:
+      size: 20Gi
+      # Empty: `storage.className`. "": the cluster's default class.
+      className:
+  routers:
+    # Empty: two.
+    replicas:
+    # For mongos, as for the config servers.
+    args: []
+    resources: {}
+  # Whether `setkeeper shard` has made this release's replica set a shard. The release then has only this part of the cluster.
+  converted: false
+
 mongod:
   # MongoDB 5.0 or later; 4.4 for an existing set. Upgrade it in a separate step. Empty: mongo:8.0.23 for a new set, and a running
   # set keeps its image. Argo CD needs a value, and `helm template` gives mongo. See docs/deploy.md#kernels.
@@ -195,7 +224,7 @@ networkPolicy:
   clientNamespaces: {}
   # Further TCP ports of the pods that the same clients may use, such as [9216].
   extraPorts: []
-  # Further rules, as in a NetworkPolicy's `ingress`.
+  # Further rules, as in a NetworkPolicy's `ingress`. In a sharded cluster, only the routers get them.
   extraIngress: []
   # Whether the policy lets in the tunnel and the probes of Istio's ambient mode. Without that mesh, nothing uses these rules.
   istioAmbient: true

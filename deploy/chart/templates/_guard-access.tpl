@@ -12,9 +12,9 @@ it, so the applied values only have to say whether they had it.
 {{- $inTransition := has "--transitionToAuth" (concat (.Live.mongod.command | default list) (.Live.mongod.args | default list)) -}}
 {{- $live := empty $secret | ternary "off" (ternary "transition" "required" $inTransition) -}}
 {{- $wanted := include "setkeeper.loginMode" . -}}
-{{- $isHelms := hasKey (dig "f:template" "f:spec" "f:containers" `k:{"name":"mongo"}` dict .Live.helm) "f:command" -}}
+{{- $isHelms := hasKey (dig "f:template" "f:spec" "f:containers" (printf `k:{"name":%q}` (include "setkeeper.container" .)) dict .Live.helm) "f:command" -}}
 {{- $isStale := and (not $isHelms) (ne $inTransition (.Live.applied.transition | default false)) -}}
-{{- $skips := and (not (has "transition" (list $live $wanted))) (or $secret (gt (int .Live.set.spec.replicas) 1)) -}}
+{{- $skips := and (not (has "transition" (list $live $wanted))) (or $secret (include "setkeeper.role" .) (gt (int .Live.set.spec.replicas) 1)) -}}
 {{- $values := list (print "auth.secret=" ($secret | default `""`)) -}}
 {{- if and $secret (ne $live (.Values.auth.mode | default "required")) }}{{ $values = append $values (print "auth.mode=" $live) }}{{ end -}}
 {{- if and (not $secret) .Values.auth.generate }}{{ $values = list "auth.generate=false" (first $values) }}{{ end -}}
@@ -23,7 +23,7 @@ it, so the applied values only have to say whether they had it.
 {{- end -}}
 {{- if and (ne $live $wanted) (or $isStale $skips) -}}
 The mode of the login is {{ $live }}, and the values say {{ $wanted }}.
-{{- if $skips }} A running set takes one step at a time: off, transition, required. setkeeper auth takes them.{{ end }}|{{ join ", " $values }}
+{{- if $skips }} A running set takes one step at a time: off, transition, required.{{ if not (include "setkeeper.role" .) }} setkeeper auth takes them.{{ end }}{{ end }}|{{ join ", " $values }}
 {{ else if and (ne $live "required") (eq $wanted "required") (include "setkeeper.horizons" . | fromJsonArray) (not (get .Live.applied "setkeeper.io/external")) -}}
 The set is closed to the outside, and the values would open it before the members require a login.|external.pattern="" until this upgrade has ended
 {{ else if and $secret .Values.auth.generate (not .Values.auth.secret) (ne $secret (include "setkeeper.authSecret" .)) -}}
@@ -42,7 +42,7 @@ The members have the key file of Secret {{ $secret }}, and would refuse a genera
 The values change who makes the certificate. The members refuse one of another CA.|
 {{- if not $applied }}tls.secret={{ $live.secret }}, and no value for cert-manager
 {{- else if eq $applied.kind "ClusterIssuer" }}tls.clusterIssuer={{ $applied.name }}
-{{- else if eq $applied.name (print (include "setkeeper.name" .) "-ca") }}tls.certManager=true
+{{- else if eq $applied.name (print (include "setkeeper.sharedName" .) "-ca") }}tls.certManager=true
 {{- else }}tls.issuer={{ $applied.name }}
 {{- end }}
 {{ end -}}
@@ -50,7 +50,7 @@ The values change who makes the certificate. The members refuse one of another C
 
 {{/* Helm leaves an annotation alone that it never had. Values that lack all users were probably forgotten. */}}
 {{- define "setkeeper.checkUsers" -}}
-{{- range $kind := list "users" "roles" -}}
+{{- range $kind := include "setkeeper.declaredKinds" . | fromJsonArray -}}
 {{- $key := print "setkeeper.io/" $kind -}}
 {{- $wanted := include "setkeeper.declared" (list $ $kind) | fromJson -}}
 {{- $applied := get $.Live.applied $key | splitList "," | compact -}}

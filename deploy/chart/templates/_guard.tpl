@@ -5,31 +5,59 @@ Helm 3 writes every field of the manifest back, and so does Helm 4 with --force-
 the values, the values that Helm applied last, and the StatefulSet. A value that differs from the StatefulSet is an order only
 if it is new. If the StatefulSet lacks the applied values, only the fields that Helm still manages may change.
 
-Each check prints lines of the form `PROBLEM|VALUES TO WRITE`. The value `confirm` names one generation of one StatefulSet, so it
-works once, also with --reuse-values.
+Each check prints lines of the form `PROBLEM|VALUES TO WRITE`. The value `confirm` names the generation of the release's
+StatefulSets, so it works once, also with --reuse-values.
 */}}
 {{- define "setkeeper.guard" -}}
 {{- include "setkeeper.observe" . -}}
-{{- $name := include "setkeeper.name" . -}}
-{{- if .Live.set -}}
-{{- $token := printf "%s/%v" (.Live.set.metadata.uid | default $name | trunc 8) (.Live.set.metadata.generation | default 1) -}}
-{{- $risks := "" -}}
-{{- if ne (.Values.confirm | default "") $token -}}
-{{- range list "Replicas" "Image" "Tls" "Issuer" "Login" "Users" "External" }}{{ $risks = print $risks (include (print "setkeeper.check" .) $) }}{{ end -}}
+{{- include "setkeeper.divide" . -}}
+{{- if .Live.hasCluster -}}
+{{- include "setkeeper.requireSameKind" . -}}
+{{- if .Parts -}}
+{{- range list "Removed" "FormerShards" "FreshShards" }}{{ include (print "setkeeper.require" .) $ }}{{ end -}}
+{{- include "setkeeper.forEach" (list . "setkeeper.requireCovered") -}}
 {{- end -}}
-{{- with print $risks (include "setkeeper.checkStorage" .) | trim -}}
-{{- $message := printf "the values don't fit the StatefulSet %s/%s, so nothing was changed.\n" $.Release.Namespace $name -}}
-{{- range splitList "\n" . -}}
-{{- $message = printf "%s\n%s\n  To keep that, set %s" $message (splitList "|" . | first) (splitList "|" . | last) -}}
+{{- $running := list -}}
+{{- range .Parts | default (list .) -}}
+{{- if .Live.set }}{{ $running = append $running . }}{{ else }}{{ include "setkeeper.checkRemains" . }}{{ end -}}
 {{- end -}}
-{{- if $risks }}{{ $message = printf "%s\n\nTo apply the values all the same, set confirm=%s" $message $token }}{{ end -}}
-{{- if not $.Chart.IsRoot }}{{ $message = printf "%s\nThese values are below %s in those of the parent chart" $message $.Chart.Name }}{{ end -}}
-{{- fail $message -}}
-{{- end -}}
-{{- else if .Live.hasCluster -}}
-{{- include "setkeeper.checkRemains" . -}}
+{{- with $running }}{{ include "setkeeper.compare" . }}{{ end -}}
 {{- else -}}
 {{- include "setkeeper.checkArgo" . -}}
+{{- end -}}
+{{- end }}
+
+{{/* Runs the checks. Takes the contexts whose StatefulSets exist. A problem of several parts appears once, after their names. */}}
+{{- define "setkeeper.compare" -}}
+{{- $first := first . -}}
+{{- $name := include "setkeeper.sharedName" $first -}}
+{{- $generation := 0 -}}
+{{- range . }}{{ $generation = add $generation (.Live.set.metadata.generation | default 1) }}{{ end -}}
+{{- $token := printf "%s/%v" ($first.Live.set.metadata.uid | default $name | trunc 8) $generation -}}
+{{- if $first.Part }}{{ $token = print $token "/" $first.Release.Revision }}{{ end -}}
+{{- $checks := list "Replicas" "Image" "Order" "Lockstep" "Drain" "Tls" "Issuer" "Login" "Users" "External" -}}
+{{- if eq ($first.Values.confirm | default "") $token }}{{ $checks = list }}{{ end -}}
+{{- $lines := list -}}
+{{- $places := dict -}}
+{{- $isConfirmable := false -}}
+{{- range $context := . -}}
+{{- range $check := append $checks "Storage" -}}
+{{- range include (print "setkeeper.check" $check) $context | trim | splitList "\n" | compact -}}
+{{- $lines = append $lines . | uniq -}}
+{{- $_ := set $places . (append (get $places . | default list) (include "setkeeper.name" $context)) -}}
+{{- $isConfirmable = or $isConfirmable (ne $check "Storage") -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- if $lines -}}
+{{- $message := printf "the values don't fit the %s %s/%s, so nothing was changed.\n" (empty $first.Part | ternary "StatefulSet" "cluster") $first.Release.Namespace $name -}}
+{{- range $lines -}}
+{{- $place := eq (len (get $places .)) (len $) | ternary "" (print (get $places . | join ", ") ": ") -}}
+{{- $message = print $message "\n" $place (replace "|" "\n  To keep that, set " .) -}}
+{{- end -}}
+{{- if $isConfirmable }}{{ $message = printf "%s\n\nTo apply the values all the same, set confirm=%s" $message $token }}{{ end -}}
+{{- if not $first.Chart.IsRoot }}{{ $message = printf "%s\nThese values are below %s in those of the parent chart" $message $first.Chart.Name }}{{ end -}}
+{{- fail $message -}}
 {{- end -}}
 {{- end }}
 
@@ -41,7 +69,7 @@ works once, also with --reuse-values.
 {{- $isUnknown := and (ne $wanted $live) (not .Live.applied) (not $isHelms) -}}
 {{- $isMistaken := and .Live.applied.replicas (lt (int .Live.applied.replicas) $wanted) (lt $wanted $live) -}}
 {{- if or $isUnknown $isMistaken -}}
-The set was scaled to {{ $live }}, and the values say {{ $wanted }}.|replicas={{ $live | default "null" }}
+The set was scaled to {{ $live }}, and the values say {{ $wanted }}.|{{ (.Part).values | default "" }}replicas={{ $live | default "null" }}
 {{ end -}}
 {{- end }}
 
@@ -50,7 +78,7 @@ The set was scaled to {{ $live }}, and the values say {{ $wanted }}.|replicas={{
 {{- $wanted := include "setkeeper.image" . -}}
 {{- $live := .Live.mongod.image | default $wanted -}}
 {{- if ne $wanted $live -}}
-{{- $isHelms := hasKey (dig "f:template" "f:spec" "f:containers" `k:{"name":"mongo"}` dict .Live.helm) "f:image" -}}
+{{- $isHelms := hasKey (dig "f:template" "f:spec" "f:containers" (printf `k:{"name":%q}` (include "setkeeper.container" .)) dict .Live.helm) "f:image" -}}
 {{- $isStale := empty .Live.applied | ternary (not $isHelms) (eq $wanted (toString .Live.applied.image)) -}}
 {{- $from := include "setkeeper.release" $live -}}
 {{- $to := include "setkeeper.release" $wanted -}}
@@ -74,11 +102,11 @@ mongod runs {{ $live }}, and the values say {{ $wanted }}{{ if $isOlder }}, whic
 {{- $wanted := include "setkeeper.wantedTls" . | fromJson -}}
 {{- $live := include "setkeeper.liveTls" . | fromJson -}}
 {{- if not (deepEqual $wanted $live) -}}
-{{- $isHelms := hasKey (dig "f:template" "f:spec" "f:containers" `k:{"name":"mongo"}` dict .Live.helm) "f:command" -}}
+{{- $isHelms := hasKey (dig "f:template" "f:spec" "f:containers" (printf `k:{"name":%q}` (include "setkeeper.container" .)) dict .Live.helm) "f:command" -}}
 {{- $isStale := empty .Live.applied | ternary (not $isHelms) (not (deepEqual .Live.applied.tls $live)) -}}
 {{- $ranks := dict "disabled" 0 "allowTLS" 1 "preferTLS" 2 "requireTLS" 3 -}}
 {{- $steps := sub (get $ranks $wanted.mode) (get $ranks $live.mode) -}}
-{{- $skips := or (lt $steps -1) (and (gt $steps 1) (gt (int .Live.set.spec.replicas) 1)) -}}
+{{- $skips := or (lt $steps -1) (and (gt $steps 1) (or (include "setkeeper.role" .) (gt (int .Live.set.spec.replicas) 1))) -}}
 {{- if or $isStale $skips -}}
 {{- $values := list -}}
 {{- range $field := list "secret" "mode" "certificate" "ca" -}}
@@ -113,10 +141,10 @@ The mode of TLS is {{ $live.mode }}, and the values say {{ $wanted.mode }}.
 {{- $size := .spec.resources.requests.storage -}}
 {{- $class := .spec.storageClassName | default "" -}}
 {{- if ne (include "setkeeper.bytes" $size) (include "setkeeper.bytes" $.Values.storage.size) -}}
-The volumes have {{ $size }}, and the values say {{ $.Values.storage.size }}. Only setkeeper resize can change the size.|storage.size={{ $size }}
+The volumes have {{ $size }}, and the values say {{ $.Values.storage.size }}. Only setkeeper resize can change the size.|{{ ($.Part).values | default "" }}storage.size={{ $size }}
 {{ end -}}
 {{- if ne $class ($.Values.storage.className | default "") -}}
-The volumes have the class {{ quote $class }}, and the values say {{ quote $.Values.storage.className }}. Only setkeeper resize can change the class.|storage.className={{ $class | default `""` }}
+The volumes have the class {{ quote $class }}, and the values say {{ quote $.Values.storage.className }}. Only setkeeper resize can change the class.|{{ ($.Part).values | default "" }}storage.className={{ $class | default `""` }}
 {{ end -}}
 {{- end -}}
 {{- end -}}

@@ -106,3 +106,8 @@ tolerations:
 {{- end -}}
 {{ join "," $hosts }}
 {{- end }}
+
+{{/* The name of the container that runs MongoDB. */}}
+{{- define "setkeeper.container" -}}
+{{ eq (include "setkeeper.role" .) "router" | ternary "mongos" "mongo" }}
+{{- end }}

@@ -12,21 +12,27 @@ Reads the cluster once, into .Live:
 
   hasCluster  false under `helm template`, and in a dry run on the client
   sets        the StatefulSets of the namespace
-  set         that of this release; empty if it does not exist
-  mongod      mongod's container in it
+  set         that of this release or part; empty if it does not exist. For a whole cluster, that of the config servers
+  mongod      the container of mongod or mongos in it
+  peer        mongod's container in some set of the same cluster
   applied     what the values said when Helm last wrote it; empty if another version of the chart did, or another tool
   helm        the fields of its spec that Helm has set, and nobody has changed since
 */}}
 {{- define "setkeeper.observe" -}}
 {{- if not (hasKey . "Live") -}}
-{{- $list := dict -}}
-{{- if not (include "setkeeper.isTemplate" .) }}{{ $list = lookup "apps/v1" "StatefulSet" .Release.Namespace "" }}{{ end -}}
-{{- $live := dict "hasCluster" (not (empty $list)) "sets" ($list.items | default list) "set" dict "mongod" dict "helm" dict -}}
+{{- if not (or .Part (include "setkeeper.isTemplate" .)) }}{{ $_ := set . "StatefulSets" (lookup "apps/v1" "StatefulSet" .Release.Namespace "") }}{{ end -}}
+{{- $list := .StatefulSets | default dict -}}
+{{- $live := dict "hasCluster" (not (empty $list)) "sets" ($list.items | default list) "set" dict "mongod" dict "peer" dict "helm" dict -}}
+{{- $name := include "setkeeper.name" . -}}
+{{- if and (include "setkeeper.isCluster" .) (not .Part) }}{{ $name = print $name "-config" }}{{ end -}}
 {{- range $live.sets -}}
-{{- if eq .metadata.name (include "setkeeper.name" $) }}{{ $_ := set $live "set" . }}{{ end -}}
+{{- if eq .metadata.name $name }}{{ $_ := set $live "set" . }}{{ end -}}
+{{- if and $.Part (not $live.peer) (eq (dig "metadata" "labels" "setkeeper.io/cluster" "" .) (include "setkeeper.sharedName" $)) -}}
+{{- range .spec.template.spec.containers }}{{ if eq .name "mongo" }}{{ $_ := set $live "peer" . }}{{ end }}{{ end -}}
+{{- end -}}
 {{- end -}}
 {{- range dig "spec" "template" "spec" "containers" list $live.set -}}
-{{- if eq .name "mongo" }}{{ $_ := set $live "mongod" . }}{{ end -}}
+{{- if eq .name (include "setkeeper.container" $) }}{{ $_ := set $live "mongod" . }}{{ end -}}
 {{- end -}}
 {{- $_ := set $live "applied" (dig "metadata" "annotations" "chart.setkeeper.io/applied-values" "{}" $live.set | fromJson) -}}
 {{- range dig "metadata" "managedFields" list $live.set -}}
@@ -48,6 +54,7 @@ it, so that number counts as unchanged when it comes back.
 {{- $applied := dict "chart" .Chart.Name "image" (include "setkeeper.image" .) "tls" (include "setkeeper.wantedTls" . | fromJson) -}}
 {{- $_ := set $applied "replicas" (.Values.replicas | default .Live.applied.replicas | default (include "setkeeper.replicas" .) | int) -}}
 {{- $_ := merge $applied (include "setkeeper.appliedAccess" . | fromJson) -}}
+{{- if eq (include "setkeeper.role" .) "config" }}{{ $_ := set $applied "shards" (include "setkeeper.shardNames" . | fromJsonArray) }}{{ end -}}
 {{- with include "setkeeper.before" (list . $applied) }}{{ $_ := set $applied "before" (fromJson .) }}{{ end -}}
 chart.setkeeper.io/applied-values: {{ toJson $applied | quote }}
 {{- end -}}
@@ -76,7 +83,7 @@ that has failed counts as a part of the next one. Takes the root and the new app
 {{- if and .Live.set (has (int .Values.replicas) (list 0 (int .Live.applied.replicas))) -}}
 {{ .Live.set.spec.replicas }}
 {{- else -}}
-{{ .Values.replicas | default 3 }}
+{{ .Values.replicas | default (eq (include "setkeeper.role" .) "router" | ternary 2 3) }}
 {{- end -}}
 {{- end }}
 
@@ -89,7 +96,7 @@ that runs a later one, so they have the image of deploy/manifests.
 */}}
 {{- define "setkeeper.image" -}}
 {{- include "setkeeper.observe" . -}}
-{{ .Values.mongod.image | default .Live.mongod.image | default (ternary (include "setkeeper.newImage" .) "mongo" .Live.hasCluster) }}
+{{ .Values.mongod.image | default .Live.mongod.image | default .Live.peer.image | default (ternary (include "setkeeper.newImage" .) "mongo" .Live.hasCluster) }}
 {{- end }}
 
 {{/* The use of TLS that the values ask for, and the one that the StatefulSet has. Both have the same form, as JSON. */}}

@@ -1,6 +1,6 @@
 {{/* The Secret with the sidecars' user and the key file; empty for a set without a login. */}}
 {{- define "setkeeper.authSecret" -}}
-{{- if .Values.auth.secret }}{{ .Values.auth.secret }}{{ else if .Values.auth.generate }}{{ include "setkeeper.name" . }}-auth{{ end -}}
+{{- if .Values.auth.secret }}{{ .Values.auth.secret }}{{ else if .Values.auth.generate }}{{ include "setkeeper.sharedName" . }}-auth{{ end -}}
 {{- end }}
 
 {{/* The login that the values ask for: "off", "transition" or "required". */}}
@@ -30,21 +30,27 @@ of its Secret except the password, or none if the Secret is not the chart's.
 {{- $entries := dict "database" $value.database "roles" (join ", " $value.roles) -}}
 {{- if eq $kind "roles" -}}
 {{- $_ := merge $entries (dict "role" ($value.name | default $key) "privileges" (toJson $value.privileges)) -}}
-{{- $_ := set $declared (printf "%s-role-%s" (include "setkeeper.name" $root) $key) $entries -}}
+{{- $_ := set $declared (printf "%s-role-%s" (include "setkeeper.sharedName" $root) $key) $entries -}}
 {{- else if regexMatch "^(auth|tls|ca|backup|role-.*|.*-connection)$" $key -}}
 {{- fail (printf "the Secret of users.%s would have the name of another one of this set. Choose another key, and give it name: %[1]s" $key) -}}
 {{- else -}}
-{{- $_ := set $declared (printf "%s-%s" (include "setkeeper.name" $root) $key) (set $entries "username" ($value.name | default $key)) -}}
+{{- $_ := set $declared (printf "%s-%s" (include "setkeeper.sharedName" $root) $key) (set $entries "username" ($value.name | default $key)) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
 {{- toJson $declared -}}
 {{- end }}
 
-{{/* The annotations of the StatefulSet that declare users, roles and horizons, as JSON. */}}
+{{/* What a StatefulSet declares, as JSON. The users and roles of a sharded cluster are on its config servers. */}}
+{{- define "setkeeper.declaredKinds" -}}
+{{- has (include "setkeeper.role" .) (list "" "config") | ternary (list "users" "roles") list | toJson -}}
+{{- end }}
+
+{{/* The annotations of the StatefulSet that declare users, roles, horizons and a drain, as JSON. */}}
 {{- define "setkeeper.declarations" -}}
 {{- $annotations := dict -}}
-{{- range $kind := list "users" "roles" -}}
+{{- if (.Part).drains }}{{ $_ := set $annotations "setkeeper.io/drain" "true" }}{{ end -}}
+{{- range $kind := include "setkeeper.declaredKinds" . | fromJsonArray -}}
 {{- with include "setkeeper.declared" (list $ $kind) | fromJson -}}
 {{- $_ := set $annotations (print "setkeeper.io/" $kind) (keys . | sortAlpha | join ",") -}}
 {{- end -}}

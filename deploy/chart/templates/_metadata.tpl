@@ -3,6 +3,11 @@ The name of the StatefulSet and of its Service. The names of the other objects b
 "setkeeper.", because a parent chart shares their names.
 */}}
 {{- define "setkeeper.name" -}}
+{{ include "setkeeper.sharedName" . }}{{ with .Part }}{{ .suffix }}{{ end }}
+{{- end }}
+
+{{/* The same for a replica set. For a part of a sharded cluster, the cluster's name, which the Secrets begin with. */}}
+{{- define "setkeeper.sharedName" -}}
 {{- if .Values.fullnameOverride -}}
 {{ .Values.fullnameOverride }}
 {{- else -}}
@@ -12,7 +17,7 @@ The name of the StatefulSet and of its Service. The names of the other objects b
 
 {{/*
 The metadata of an object, without its name. It takes `root`, the object's own `labels` and `annotations`, and `isGlobal` for an
-object without a namespace.
+object without a namespace. Argo CD runs no checks, so it must not prune an object that `isVital` to a part of a cluster.
 */}}
 {{- define "setkeeper.metadata" -}}
 {{- $metadata := dict -}}
@@ -20,7 +25,9 @@ object without a namespace.
 {{- with merge dict (.labels | default dict) (.root.Values.commonLabels | default dict) -}}
 {{- $_ := set $metadata "labels" . -}}
 {{- end -}}
-{{- with merge dict (.annotations | default dict) (.root.Values.commonAnnotations | default dict) -}}
+{{- $kept := dict -}}
+{{- if and .isVital .root.Part (not (.root.Live).hasCluster) }}{{ $kept = dict "argocd.argoproj.io/sync-options" "Prune=false" }}{{ end -}}
+{{- with merge dict (.annotations | default dict) (.root.Values.commonAnnotations | default dict) $kept -}}
 {{- $_ := set $metadata "annotations" . -}}
 {{- end -}}
 {{- with $metadata }}{{ toYaml . }}{{ end -}}

@@ -6,10 +6,7 @@ replacing it, or its claims are left from an earlier release.
 {{- $name := include "setkeeper.name" . -}}
 {{- $namespace := .Release.Namespace -}}
 {{- range $set := .Live.sets -}}
-{{- $annotations := $set.metadata.annotations | default dict -}}
-{{- $applied := get $annotations "chart.setkeeper.io/applied-values" | default "{}" | fromJson -}}
-{{- $isOfOlderChart := and (not $applied) (eq $set.metadata.name $.Release.Name) (eq (toString $set.spec.template.spec.serviceAccountName) (print $.Release.Name "-setkeeper")) -}}
-{{- if and (eq (get $annotations "meta.helm.sh/release-name") $.Release.Name) (or $isOfOlderChart (eq (toString $applied.chart) $.Chart.Name)) -}}
+{{- if and (not $.Part) (include "setkeeper.isOfRelease" (list $ $set)) -}}
 {{- if ne ($.Values.confirm | default "") (print $set.metadata.name "/" $name) -}}
 {{- fail (printf "the values name the StatefulSet %s. Helm would delete %s/%s, and create an empty set. To keep the set, set fullnameOverride=%[3]s. To apply the values all the same, set confirm=%[3]s/%[1]s" $name $namespace $set.metadata.name) -}}
 {{- end -}}
@@ -23,8 +20,24 @@ replacing it, or its claims are left from an earlier release.
 {{- fail (printf "the claim %s/%s-0 has the data of an earlier set, and the chart can't see which release of MongoDB wrote it. Set mongod.image to the image that this set ran" $namespace $claim) -}}
 {{- end -}}
 {{- if and (not .Values.replicas) (lookup "v1" "PersistentVolumeClaim" $namespace (print $claim "-3")) -}}
-{{- fail (printf "the claim %s/%s-3 is of an earlier set with more than three members. Set replicas to the number that you want" $namespace $claim) -}}
+{{- fail (printf "the claim %s/%s-3 is of an earlier set with more than three members. Set %sreplicas to the number that you want" $namespace $claim ((.Part).values | default "")) -}}
 {{- end -}}
+{{- end }}
+
+{{/* "true" if this chart has made a StatefulSet for this release. Takes the root and the StatefulSet. */}}
+{{- define "setkeeper.isOfRelease" -}}
+{{- $root := first . -}}
+{{- $set := last . -}}
+{{- $annotations := $set.metadata.annotations | default dict -}}
+{{- $applied := get $annotations "chart.setkeeper.io/applied-values" | default "{}" | fromJson -}}
+{{- $isOfOlderChart := and (not $applied) (eq $set.metadata.name $root.Release.Name) (eq (toString $set.spec.template.spec.serviceAccountName) (print $root.Release.Name "-setkeeper")) -}}
+{{- $isOfCluster := and (not $applied) (eq (dig "metadata" "labels" "setkeeper.io/cluster" "" $set) (include "setkeeper.sharedName" $root)) -}}
+{{- if and (eq (get $annotations "meta.helm.sh/release-name") $root.Release.Name) (or $isOfOlderChart $isOfCluster (eq (toString $applied.chart) $root.Chart.Name)) }}true{{ end -}}
+{{- end }}
+
+{{/* The name of a StatefulSet's first claim; empty if that does not exist. Takes the root and the StatefulSet's name. */}}
+{{- define "setkeeper.firstClaim" -}}
+{{- with lookup "v1" "PersistentVolumeClaim" (first .).Release.Namespace (print "mongo-persistent-storage-" (last .) "-0") }}{{ .metadata.name }}{{ end -}}
 {{- end }}
 
 {{/*

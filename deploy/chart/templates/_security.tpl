@@ -7,7 +7,7 @@ mongod must own its files, and those belong to root.
 {{- include "setkeeper.observe" . -}}
 {{- $pod := dig "spec" "template" "spec" dict .Live.set -}}
 {{- range $pod.containers -}}
-{{- if and (eq .name "mongo") (not .securityContext) (not $pod.securityContext) -}}true{{- end -}}
+{{- if and (eq .name (include "setkeeper.container" $)) (not .securityContext) (not $pod.securityContext) -}}true{{- end -}}
 {{- end -}}
 {{- end -}}
 {{- end }}

@@ -4,7 +4,7 @@
 {{- if and .Values.tls.issuer .Values.tls.clusterIssuer -}}
 {{- fail "tls.issuer and tls.clusterIssuer name two issuers for one certificate. Remove one of them" -}}
 {{- end -}}
-{{- if .Values.tls.certManager }}{{ $issuer = dict "kind" "Issuer" "name" (print (include "setkeeper.name" .) "-ca") }}{{ end -}}
+{{- if .Values.tls.certManager }}{{ $issuer = dict "kind" "Issuer" "name" (print (include "setkeeper.sharedName" .) "-ca") }}{{ end -}}
 {{- with .Values.tls.issuer }}{{ $issuer = dict "kind" "Issuer" "name" . }}{{ end -}}
 {{- with .Values.tls.clusterIssuer }}{{ $issuer = dict "kind" "ClusterIssuer" "name" . }}{{ end -}}
 {{- if and $issuer .Values.tls.secret -}}
@@ -24,7 +24,7 @@
 {{- if or (ne .Values.tls.certificate "tls-combined.pem") (ne .Values.tls.ca "ca.crt") -}}
 {{- fail "tls.certificate and tls.ca name the keys in a Secret of your own. Remove them, or set tls.secret" -}}
 {{- end -}}
-{{- include "setkeeper.name" . }}-tls
+{{- include "setkeeper.sharedName" . }}-tls
 {{- else if .Values.tls.secret }}{{ .Values.tls.secret }}
 {{- end -}}
 {{- end }}
@@ -38,14 +38,21 @@
 
 {{/* The names in the members' certificate, as JSON. They are those of `setkeeper create`. */}}
 {{- define "setkeeper.certificateNames" -}}
-{{- $name := include "setkeeper.name" . -}}
+{{- $name := include "setkeeper.sharedName" . -}}
 {{- $names := list -}}
-{{- range list (print "*." $name) $name (print $name "-primary") -}}
+{{- $service := print $name (empty (include "setkeeper.isCluster" .) | ternary "" "-router") -}}
+{{- range list (print "*." $service) $service (print $name "-primary") -}}
 {{- $qualified := print . "." $.Release.Namespace -}}
 {{- $names = concat $names (list (print $qualified ".svc." $.Values.clusterDomain) (print $qualified ".svc") $qualified .) -}}
 {{- end -}}
 {{- /* OpenSSL ignores a wildcard with fewer than two labels after it. */ -}}
-{{- $names = append (without $names (print "*." $name)) "localhost" -}}
+{{- $names = append (without $names (print "*." $service)) "localhost" -}}
+{{- if include "setkeeper.isCluster" . -}}
+{{- /* With 16 spare names, a new shard starts with the certificate that exists. */ -}}
+{{- $sets := list "config" -}}
+{{- range add .Values.sharding.shards 16 | int | until }}{{ $sets = append $sets (print "shard-" .) }}{{ end -}}
+{{- range $sets }}{{ $names = append $names (printf "*.%s-%s.%s.svc.%s" $name . $.Release.Namespace $.Values.clusterDomain) }}{{ end -}}
+{{- end -}}
 {{- range include "setkeeper.horizons" . | fromJsonArray -}}
 {{- range .addresses }}{{ $names = append $names .certificateName }}{{ end -}}
 {{- end -}}

@@ -1,15 +1,18 @@
+{{- include "setkeeper.forEach" (list . "setkeeper.rights" "config" "shard") }}
+{{- define "setkeeper.rights" }}
+---
 # The rights of the sidecar at the API server. It needs no others. docs/access.md says what fails without each right.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{ include "setkeeper.account" . }}
-  {{- include "setkeeper.metadata" (dict "root" $ "labels" (.Values.serviceAccount).labels "annotations" (.Values.serviceAccount).annotations) | nindent 2 }}
+  {{- include "setkeeper.metadata" (dict "root" $ "isVital" true "labels" (.Values.serviceAccount).labels "annotations" (.Values.serviceAccount).annotations) | nindent 2 }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{ include "setkeeper.account" . }}
-  {{- include "setkeeper.metadata" (dict "root" $) | nindent 2 }}
+  {{- include "setkeeper.metadata" (dict "root" $ "isVital" true) | nindent 2 }}
 rules:
 - apiGroups: [apps]
   resources: [statefulsets]
@@ -38,12 +41,18 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [get, create, patch]
+{{- if eq (include "setkeeper.role" .) "config" }}
+# The coordinator finds the shards and the routers by their label.
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [get, list, watch]
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{ include "setkeeper.account" . }}
-  {{- include "setkeeper.metadata" (dict "root" $) | nindent 2 }}
+  {{- include "setkeeper.metadata" (dict "root" $ "isVital" true) | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -78,4 +87,5 @@ subjects:
 - kind: ServiceAccount
   name: {{ include "setkeeper.account" . }}
   namespace: {{ .Release.Namespace }}
+{{- end }}
 {{- end }}

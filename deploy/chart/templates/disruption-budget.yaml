@@ -1,4 +1,7 @@
+{{- include "setkeeper.forEach" (list . "setkeeper.budget") }}
+{{- define "setkeeper.budget" }}
 {{- if .Values.disruptionBudget }}
+---
 # A drain evicts one member at a time, so that the others keep a majority.
 apiVersion: policy/{{ semverCompare ">=1.21.0-0" .Capabilities.KubeVersion.Version | ternary "v1" "v1beta1" }}
 kind: PodDisruptionBudget
@@ -10,4 +13,5 @@ spec:
   selector:
     matchLabels:
       {{- include "setkeeper.labels" . | nindent 6 }}
+{{- end }}
 {{- end }}

@@ -1,5 +1,7 @@
 {{- /* A release of a chart without `monitoring` may be upgraded with its old values. */}}
-{{- if (.Values.monitoring).metrics }}
+{{- if (.Values.monitoring).metrics }}{{ include "setkeeper.forEach" (list . "setkeeper.metrics" "config" "shard") }}{{ end }}
+{{- define "setkeeper.metrics" }}
+---
 # Tells the Prometheus Operator to read the sidecars' metrics.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

@@ -1,4 +1,7 @@
+{{- include "setkeeper.forEach" (list . "setkeeper.policy") }}
+{{- define "setkeeper.policy" }}
 {{- if .Values.networkPolicy.enabled }}
+---
 # Limits the connections to the pods. Allowed are the pods of this namespace (members, sidecars, clients), and those of
 # namespaces with these labels. The kubelet's probes and hooks always pass.
 apiVersion: networking.k8s.io/v1
@@ -21,8 +24,24 @@ spec:
           {{- . | nindent 10 }}
     {{- end }}
     ports:
-    - port: 27017
+    {{- $role := (.Part).role | default "" }}
+    {{- $isInner := has $role (list "config" "shard") }}
+    {{- if $isInner }}
     - port: 8427
+    {{- range .Values.networkPolicy.extraPorts }}
+    - port: {{ int . }}
+    {{- end }}
+  # Only the cluster's own pods reach mongod. A client that bypasses the routers can lose its writes.
+  - from:
+    - podSelector:
+        matchLabels:
+          {{- include "setkeeper.clusterLabel" . | nindent 10 }}
+    ports:
+    {{- end }}
+    - port: 27017
+    {{- if ne $role "router" }}
+    - port: 8427
+    {{- end }}
     {{- $ambient := ne (toString .Values.networkPolicy.istioAmbient) "false" }}
     {{- if $ambient }}
     # In Istio's ambient mode, every connection from the mesh arrives at this port.
@@ -41,7 +60,8 @@ spec:
         cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
     {{- end }}
   {{- end }}
-  {{- with .Values.networkPolicy.extraIngress }}
+  {{- with and (not $isInner) .Values.networkPolicy.extraIngress }}
   {{- toYaml . | nindent 2 }}
   {{- end }}
+{{- end }}
 {{- end }}

@@ -1,9 +1,12 @@
+{{- include "setkeeper.forEach" (list . "setkeeper.services") }}
+{{- define "setkeeper.services" }}
+---
 # The governing Service. It gives each member its stable name.
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "setkeeper.name" . }}
-  {{- include "setkeeper.metadata" (dict "root" $ "labels" (dict "name" (include "setkeeper.name" .)) "annotations" (.Values.service).annotations) | nindent 2 }}
+  {{- include "setkeeper.metadata" (dict "root" $ "isVital" true "labels" (dict "name" (include "setkeeper.name" .)) "annotations" (.Values.service).annotations) | nindent 2 }}
 spec:
   {{- if .Values.ipFamilies }}
   {{- include "setkeeper.ipFamilies" . | nindent 2 }}
@@ -34,4 +37,5 @@ spec:
   selector:
     {{- include "setkeeper.labels" . | nindent 4 }}
     setkeeper.io/role: primary
+{{- end }}
 {{- end }}

@@ -1,6 +1,9 @@
+{{- include "setkeeper.forEach" (list . "setkeeper.snapshotRights" "config" "shard") }}
+{{- define "setkeeper.snapshotRights" }}
 {{- if and (.Values.backup).secret (.Values.backup).snapshotClass }}
 {{- $name := printf "%s-snapshot" (include "setkeeper.name" .) | quote }}
 {{- $labels := dict "setkeeper.io/snapshot-of" (include "setkeeper.name" .) }}
+---
 # The rights with which the sidecar takes a VolumeSnapshot for a backup, and starts a pod that saves it. Whoever may create pods
 # can read every Secret of the namespace.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -42,4 +45,5 @@ subjects:
 - kind: ServiceAccount
   name: {{ include "setkeeper.account" . }}
   namespace: {{ .Release.Namespace | quote }}
+{{- end }}
 {{- end }}

@@ -1,11 +1,15 @@
 {{- include "setkeeper.guard" . }}
+{{- include "setkeeper.forEach" (list . "setkeeper.statefulSet") }}
+{{- define "setkeeper.statefulSet" }}
+{{- $isMember := ne (include "setkeeper.role" .) "router" }}
 {{- $labels := include "setkeeper.labels" . }}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ include "setkeeper.name" . }}
   {{- $annotations := merge (include "setkeeper.appliedValues" . | fromYaml) (include "setkeeper.declarations" . | fromJson) ((.Values.statefulSet).annotations | default dict) }}
-  {{- include "setkeeper.metadata" (dict "root" $ "annotations" $annotations) | nindent 2 }}
+  {{- include "setkeeper.metadata" (dict "root" $ "isVital" true "labels" (include "setkeeper.clusterLabel" . | fromYaml) "annotations" $annotations) | nindent 2 }}
 spec:
   serviceName: {{ include "setkeeper.name" . }}
   replicas: {{ include "setkeeper.replicas" . }}
@@ -19,7 +23,7 @@ spec:
     metadata:
       labels:
         {{- $labels | nindent 8 }}
-        {{- range $key, $value := .Values.podLabels }}
+        {{- range $key, $value := merge (include "setkeeper.clusterLabel" . | fromYaml) (.Values.podLabels | default dict) }}
         {{- if hasKey (fromYaml $labels) $key }}
         {{- fail (printf "podLabels has the label %s, by which the StatefulSet selects its pods. Remove it from podLabels" $key) }}
         {{- end }}
@@ -30,7 +34,11 @@ spec:
         {{- . | nindent 8 }}
       {{- end }}
     spec:
+      {{- if $isMember }}
       serviceAccountName: {{ include "setkeeper.account" . }}
+      {{- else }}
+      automountServiceAccountToken: false
+      {{- end }}
       {{- with include "setkeeper.podSecurity" . }}
       securityContext:
         {{- . | nindent 8 }}
@@ -51,15 +59,13 @@ spec:
       {{- end }}
       {{- end }}
       containers:
-      - name: mongo
+      - name: {{ include "setkeeper.container" . }}
         image: {{ include "setkeeper.image" . | quote }}
         {{- with .Values.mongod.pullPolicy }}
         imagePullPolicy: {{ . }}
         {{- end }}
         command:
-        - mongod
-        - "--replSet"
-        - {{ .Values.replicaSet | quote }}
+        {{- include "setkeeper.server" . | nindent 8 }}
         - "--bind_ip_all"
         {{- if and .Values.mongod.failoverParameters (not (regexMatch ":4([.@-]|$)" (include "setkeeper.image" .))) }}
         {{- range list "oplogNetworkTimeoutBufferSeconds=1" "oplogFetcherSteadyStateMaxFetcherRestarts=0" }}
@@ -92,6 +98,12 @@ spec:
         {{- range .Values.mongod.args }}
         - {{ . | quote }}
         {{- end }}
+        {{- if and (not $isMember) (ne .Values.clusterDomain "cluster.local") }}
+        # Setkeeper derives the routers' names from this.
+        env:
+        - name: KUBERNETES_CLUSTER_DOMAIN
+          value: {{ .Values.clusterDomain | quote }}
+        {{- end }}
         ports:
         - name: mongodb
           containerPort: 27017
@@ -101,6 +113,7 @@ spec:
             port: 27017
           periodSeconds: 2
           timeoutSeconds: 5
+        {{- if $isMember }}
         # The sidecar's preStop hook. It returns when mongod may shut down: after the primary has handed over, or after
         # the member was removed.
         lifecycle:
@@ -110,6 +123,7 @@ spec:
               path: prestop
               port: 8427
         # If mongod fails, the kubelet copies the end of its log to the pod's status. The sidecar reads the reason there.
+        {{- end }}
         terminationMessagePolicy: FallbackToLogsOnError
         {{- with .Values.mongod.resources }}
         resources:
@@ -119,9 +133,13 @@ spec:
         securityContext:
           {{- . | nindent 10 }}
         {{- end }}
+        {{- if or $isMember (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) }}
         volumeMounts:
+        {{- end }}
+        {{- if $isMember }}
         - name: mongo-persistent-storage
           mountPath: /data/db
+        {{- end }}
         {{- if include "setkeeper.authSecret" . }}
         - name: key
           mountPath: /etc/mongod/key
@@ -132,7 +150,7 @@ spec:
           mountPath: /etc/mongod/tls
           readOnly: true
         {{- end }}
-      {{- if not (include "setkeeper.native" .) }}
+      {{- if and $isMember (not (include "setkeeper.native" .)) }}
       {{- include "setkeeper.keeper" . | nindent 6 }}
       {{- end }}
       {{- /* A release of a chart without `backup` may be upgraded with its old values. */}}
@@ -173,6 +191,7 @@ spec:
       {{- include "setkeeper.backupVolumes" . | nindent 6 }}
       {{- end }}
       {{- end }}
+  {{- if $isMember }}
   volumeClaimTemplates:
   - metadata:
       name: mongo-persistent-storage
@@ -185,3 +204,5 @@ spec:
       resources:
         requests:
           storage: {{ .Values.storage.size | quote }}
+  {{- end }}
+{{- end }}

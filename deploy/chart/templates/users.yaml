@@ -1,3 +1,5 @@
+{{- include "setkeeper.forEach" (list . "setkeeper.userObjects" "config") }}
+{{- define "setkeeper.userObjects" }}
 {{- /* The objects around the declared users and roles. The users' own Secrets have passwords: see secrets.yaml. */}}
 {{- $name := include "setkeeper.name" . }}
 {{- $users := include "setkeeper.declared" (list . "users") | fromJson }}
@@ -9,6 +11,10 @@
 {{- end }}
 {{- end }}
 {{- $connections := list }}
+{{- /* The config servers take over the users of a converted set when its direct clients have gone. */}}
+{{- include "setkeeper.observe" . }}
+{{- $writer := $name }}
+{{- if and (.Values.sharding).converted (not (dig "metadata" "annotations" "setkeeper.io/direct-clients" "" .Live.set)) }}{{ $writer = print $name "-config" }}{{ end }}
 {{- range keys $users | sortAlpha }}
 {{- $connections = append $connections (print . "-connection") }}
 ---
@@ -17,7 +23,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: {{ last $connections }}
-  {{- $metadata | nindent 2 }}
+  {{- include "setkeeper.metadata" (dict "root" $ "labels" (dict "setkeeper.io/users-of" $writer)) | nindent 2 }}
 type: servicebinding.io/mongodb
 {{- end }}
 {{- if or $users $roles }}
@@ -53,4 +59,5 @@ subjects:
 - kind: ServiceAccount
   name: {{ include "setkeeper.account" . }}
   namespace: {{ .Release.Namespace }}
+{{- end }}
 {{- end }}

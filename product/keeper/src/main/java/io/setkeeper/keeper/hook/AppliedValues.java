@@ -1,6 +1,7 @@
 package io.setkeeper.keeper.hook;
 
 import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -34,5 +35,9 @@ record AppliedValues(JsonNode fields) {
 
   boolean has(TlsMode mode) {
     return TlsMode.parse(Json.text(fields, "tls", "mode")).filter(mode::equals).isPresent();
+  }
+
+  boolean drains() {
+    return fields.has(ClusterAnnotations.DRAIN);
   }
 }

@@ -3,6 +3,7 @@ package io.setkeeper.keeper.hook;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.keeper.settings.ApiSettings;
+import io.setkeeper.kubernetes.ClusterObjects;
 import io.setkeeper.kubernetes.InCluster;
 import io.setkeeper.kubernetes.SetObjects;
 import io.setkeeper.mongodb.settings.UnusableSettings;
@@ -13,16 +14,17 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The program in the pod of a hook. It only reads, and prints its result to the pod's log, which
  * Helm shows. Its arguments are {@code helm-rollback STATEFULSET REVISION} or {@code helm-test
- * STATEFULSET DOMAIN}.
+ * STATEFULSET DOMAIN}. For a sharded cluster, {@code cluster/NAME} takes the place of the
+ * StatefulSet.
  */
 public final class HelmHook {
   private static final String ROLLBACK = "helm-rollback";
   private static final String TEST = "helm-test";
+  private static final String CLUSTER = "cluster/";
   private static final int FAILED = 1;
   private static final int UNUSABLE = 2;
 
@@ -34,11 +36,13 @@ public final class HelmHook {
   private final KubernetesClient client;
   private final String namespace;
   private final String name;
+  private final boolean isCluster;
 
-  private HelmHook(KubernetesClient client, String namespace, String name) {
+  private HelmHook(KubernetesClient client, String namespace, String target) {
     this.client = client;
     this.namespace = namespace;
-    this.name = name;
+    this.isCluster = target.startsWith(CLUSTER);
+    this.name = isCluster ? target.substring(CLUSTER.length()) : target;
   }
 
   /** Whether the arguments are those of a hook. */
@@ -55,7 +59,7 @@ public final class HelmHook {
           InCluster.client(api.serviceAccount(), api.host(), api.port())) {
         HelmHook hook = new HelmHook(client, namespace, arguments.get(1));
         return arguments.getFirst().equals(ROLLBACK)
-            ? hook.rollback(Revision.parse(arguments.getLast()))
+            ? hook.rollback(arguments.getLast())
             : hook.test(arguments.getLast());
       }
     } catch (UnusableSettings | IOException e) {
@@ -67,29 +71,41 @@ public final class HelmHook {
     }
   }
 
-  private int rollback(Revision revision) throws IOException {
-    Optional<String> refusal =
+  private int rollback(String json) throws IOException {
+    if (isCluster) {
+      var check =
+          new ClusterRollbackCheck(
+              ClusterObjects.read(client, namespace, name), Revision.parseParts(json));
+      return verdict("cluster", check.release(), check.objections());
+    }
+    Revision revision = Revision.parse(json);
+    return verdict(
+        "StatefulSet",
+        revision.release(),
         SetObjects.read(client, namespace, name)
-            .map(set -> new RollbackCheck(set, revision))
-            .flatMap(
-                check ->
-                    Optional.of(check.objections())
-                        .filter(it -> !it.isEmpty())
-                        .map(check::refusal));
-    System.out.println(refusal.orElse("The rollback may go on."));
-    return refusal.isPresent() ? FAILED : 0;
+            .map(set -> new RollbackCheck(set, revision).objections())
+            .orElse(List.of()));
+  }
+
+  private int verdict(String kind, String release, List<String> objections) {
+    if (objections.isEmpty()) {
+      System.out.println("The rollback may go on.");
+      return 0;
+    }
+    System.out.println(RollbackCheck.refusal(kind, namespace, name, release, objections));
+    return FAILED;
   }
 
   private int test(String domain) throws IOException, InterruptedException {
     long end = System.nanoTime() + PATIENCE.toNanos();
     List<String> printed = List.of();
     while (System.nanoTime() - end < 0) {
-      List<String> faults =
-          SetObjects.read(client, namespace, name)
-              .map(set -> new MemberCheck(set, domain, HelmHook::answers).faults())
-              .orElse(List.of("The StatefulSet does not exist."));
+      List<String> faults = faults(domain);
       if (faults.isEmpty()) {
-        System.out.println("All members are ready and can be reached, and one is the primary.");
+        System.out.println(
+            isCluster
+                ? "All pods are ready and can be reached, and all shards have joined."
+                : "All members are ready and can be reached, and one is the primary.");
         return 0;
       }
       if (!faults.equals(printed)) {
@@ -99,9 +115,19 @@ public final class HelmHook {
       Thread.sleep(PAUSE);
     }
     System.out.printf(
-        "The set does not work. For the cause: setkeeper status -n %s statefulset/%s%n",
-        namespace, name);
+        "The %s does not work. For the cause: setkeeper status -n %s %s%s%n",
+        isCluster ? "cluster" : "set", namespace, isCluster ? CLUSTER : "statefulset/", name);
     return FAILED;
+  }
+
+  private List<String> faults(String domain) throws IOException {
+    if (isCluster) {
+      return new PartCheck(ClusterObjects.read(client, namespace, name), domain, HelmHook::answers)
+          .faults();
+    }
+    return SetObjects.read(client, namespace, name)
+        .map(set -> new MemberCheck(set, domain, HelmHook::answers).faults())
+        .orElse(List.of("The StatefulSet does not exist."));
   }
 
   private static boolean answers(String host) {

@@ -18,12 +18,18 @@ import java.util.function.Predicate;
 record MemberCheck(SetObjects set, String domain, Predicate<String> answers) {
   /** A sentence for each fault; empty if the set works. */
   List<String> faults() {
+    List<String> faults = new ArrayList<>(podFaults());
+    if (set.pods().stream().noneMatch(pod -> "primary".equals(pod.label(SidecarContract.ROLE)))) {
+      faults.add("No pod is the primary.");
+    }
+    return faults;
+  }
+
+  /** The faults of single pods. */
+  List<String> podFaults() {
     List<String> faults = new ArrayList<>();
     for (int ordinal = 0; ordinal < set.statefulSet().replicas(); ordinal++) {
       fault(set.statefulSet().name() + "-" + ordinal).ifPresent(faults::add);
-    }
-    if (set.pods().stream().noneMatch(pod -> "primary".equals(pod.label(SidecarContract.ROLE)))) {
-      faults.add("No pod is the primary.");
     }
     return faults;
   }

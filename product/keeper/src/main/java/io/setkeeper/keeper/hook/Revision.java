@@ -2,6 +2,8 @@ package io.setkeeper.keeper.hook;
 
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.users.UserAnnotations;
@@ -10,6 +12,7 @@ import io.setkeeper.manifests.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
@@ -20,6 +23,8 @@ import tools.jackson.databind.JsonNode;
  * @param image mongod's image
  * @param storageClass empty for the cluster's default
  * @param issuer the name of cert-manager's issuer; empty without one
+ * @param role the role in a sharded cluster; empty for a plain replica set
+ * @param drains whether it orders the drain of a shard
  * @param declared see {@link #declaredIn}
  */
 record Revision(
@@ -31,6 +36,8 @@ record Revision(
     String size,
     String storageClass,
     String issuer,
+    String role,
+    boolean drains,
     Set<String> declared) {
   /** Reads the JSON that the chart's hooks.yaml writes. */
   static Revision parse(String json) {
@@ -44,7 +51,20 @@ record Revision(
         Json.text(fields, "size"),
         Json.text(fields, "storageClass"),
         Json.text(fields, "issuer", "name"),
+        Json.text(fields, "role"),
+        fields.has(ClusterAnnotations.DRAIN),
         declaredIn(fields));
+  }
+
+  /** Reads the same for a sharded cluster, by the names of its StatefulSets. */
+  static Map<String, Revision> parseParts(String json) {
+    Map<String, Revision> parts = new TreeMap<>();
+    Json.parse(json).forEachEntry((name, fields) -> parts.put(name, parse(fields.toString())));
+    return parts;
+  }
+
+  boolean is(ClusterRole wanted) {
+    return wanted.name().equalsIgnoreCase(role);
   }
 
   private static LoginMode login(JsonNode fields) {

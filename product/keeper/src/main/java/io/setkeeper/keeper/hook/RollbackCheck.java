@@ -1,6 +1,7 @@
 package io.setkeeper.keeper.hook;
 
 import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.kubernetes.SetObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
@@ -63,12 +64,23 @@ record RollbackCheck(SetObjects set, Revision revision) {
                     case REQUIRED -> "on";
                   }));
     }
+    if (isShard() && !revision.is(ClusterRole.SHARD)) {
+      objections.add("It would restart a shard without --shardsvr.");
+    }
     removed().forEach(it -> objections.add("It would remove %s.".formatted(it)));
     set.statefulSet().claimTemplates().stream()
         .limit(1)
         .flatMap(claim -> volumes(claim).stream())
         .forEach(objections::add);
     return objections;
+  }
+
+  private boolean isShard() {
+    return set.statefulSet().cluster().isPresent()
+        && set.statefulSet()
+            .template(ConfigMaps.NONE)
+            .role()
+            .equals(Optional.of(ClusterRole.SHARD));
   }
 
   /** What the revision lacks, and clients or members rely on. */
@@ -135,17 +147,14 @@ record RollbackCheck(SetObjects set, Revision revision) {
   }
 
   /** The message that refuses the rollback. It is one line, because Helm 4 escapes line breaks. */
-  String refusal(List<String> objections) {
+  static String refusal(
+      String kind, String namespace, String name, String release, List<String> objections) {
     return """
-    The rollback was refused, and the StatefulSet %1$s/%2$s is unchanged. %4$s \
+    The rollback was refused, and the %5$s %1$s/%2$s is unchanged. %4$s \
     Upgrade with the values that you want instead, or add --no-hooks to roll back all the same. \
     Helm takes no upgrade until you delete its record of this rollback: \
     kubectl delete secret -n %1$s -l owner=helm,name=%3$s,status=pending-rollback\
     """
-        .formatted(
-            Json.namespace(set.statefulSet().tree()),
-            set.statefulSet().name(),
-            revision.release(),
-            String.join(" ", objections));
+        .formatted(namespace, name, release, String.join(" ", objections), kind);
   }
 }

@@ -76,7 +76,7 @@ class RollbackCheckTest {
 
   @Test
   void theRefusalSaysHowHelmTakesUpgradesAgain() {
-    assertThat(check(REVISION).refusal(List.of("A reason.")))
+    assertThat(RollbackCheck.refusal("StatefulSet", "shop", "db", "orders", List.of("A reason.")))
         .contains(
             "shop/db is unchanged",
             "A reason.",

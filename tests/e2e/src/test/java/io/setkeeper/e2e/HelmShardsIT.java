@@ -1,0 +1,69 @@
+package io.setkeeper.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import java.time.Duration;
+import java.util.Base64;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The life of a release that is a sharded cluster, with a login and TLS. */
+@Tag("long")
+@Needs(Need.HELM_3)
+@ClusterNeeds(ClusterNeeds.Thing.MONGOD)
+class HelmShardsIT {
+  @Test
+  void aShardJoinsAndIsDeletedOnlyAfterItsDrain() {
+    Target target = Target.fromProperties();
+    try (TestSet set = TestSet.in(target, "helm-shards", "mongo-config")) {
+      HelmRelease release = new HelmRelease(set, Need.HELM_3);
+      release
+          .chart(
+              "install",
+              "--set=sharding.shards=1,sharding.routers.replicas=1,replicas=1",
+              "--set=auth.generate=true,tls.generate=true,users.app.database=app,users.app.roles={readWrite}",
+              "--set=storage.size=1Gi,sharding.configServers.storage.size=1Gi,storage.className="
+                  + target.storageClass(),
+              "--set=mongod.args={--setParameter=orphanCleanupDelaySecs=0}",
+              "--set=mongod.image=%s,keeper.image=%s"
+                  .formatted(target.mongodImage(), target.keeperImage()))
+          .succeeded();
+      release.upgrade("sharding.shards=2").succeeded();
+      assertThat(release.helm().ok("test", "mongo", "--logs")).contains("all shards have joined");
+      TestSet.patiently("the routers in the connection Secret")
+          .until(() -> uri(set).contains("@mongo-router-0.mongo-router."));
+
+      assertRefused(release.upgrade("sharding.shards=1"), "whose state is active");
+      assertRefused(
+          release.helm().run("rollback", "mongo", "1"), "mongo-shard-1: It would delete a shard");
+      release.kubectl("delete secret -l owner=helm,name=mongo,status=pending-rollback");
+
+      release.upgrade("sharding.drain={1}").succeeded();
+      TestSet.patiently("an upgrade without the drained shard")
+          .pollInterval(Duration.ofSeconds(3))
+          .untilAsserted(
+              () -> release.upgrade("sharding.shards=1,sharding.drain=null").succeeded());
+      release.helm().ok("rollback", "mongo", "1");
+
+      assertThat(set.client().apps().statefulSets().inNamespace(set.namespace()).list().getItems())
+          .map(it -> it.getMetadata().getName())
+          .containsExactlyInAnyOrder("mongo-config", "mongo-shard-0", "mongo-router");
+    }
+  }
+
+  private static void assertRefused(Run run, String reason) {
+    assertThat(run.exitCode()).as("%s", run).isNotZero();
+    assertThat(run.all()).contains(reason);
+  }
+
+  private static String uri(TestSet set) {
+    var secret =
+        set.client().secrets().inNamespace(set.namespace()).withName("mongo-app-connection");
+    return new String(
+        Base64.getDecoder().decode(secret.require().getData().getOrDefault("uri", "")), UTF_8);
+  }
+}
