@@ -35,7 +35,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith(MongoReplicaSetExtension.class)
+@ExtendWith(MongoExtension.class)
 @ResourceLock("io.setkeeper.junit")
 public @interface MongoReplicaSet {
   /** The number of members, 1 to 50. */

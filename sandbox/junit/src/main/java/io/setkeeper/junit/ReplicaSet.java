@@ -7,13 +7,10 @@ import java.util.List;
  * test does to them is repaired before the next test.
  */
 public final class ReplicaSet {
-  private final Sandbox sandbox;
-  private final String uri;
-  private boolean disturbed;
+  private final Deployment deployment;
 
-  ReplicaSet(Sandbox sandbox) {
-    this.sandbox = sandbox;
-    this.uri = sandbox.ask("uri");
+  ReplicaSet(Deployment deployment) {
+    this.deployment = deployment;
   }
 
   /**
@@ -27,33 +24,32 @@ public final class ReplicaSet {
    * @throws IllegalStateException if the class lacks the annotation, or if the set does not start
    */
   public static ReplicaSet of(Class<?> testClass) {
-    return SharedSet.of(MongoReplicaSetExtension.wanted(testClass)).keep();
+    return Deployment.of(Wanted.by(testClass, ReplicaSet.class)).keep().as(ReplicaSet.class);
   }
 
   /** Whether the members are stand-ins, which have no transactions and no change streams. */
   public boolean isStandIn() {
-    return Boolean.parseBoolean(sandbox.ask("standin"));
+    return deployment.warning().isPresent();
   }
 
   /** Deletes all documents, and restores the seed data. Collections and their indexes stay. */
   public void reset() {
-    repair();
-    sandbox.ask("reset");
+    deployment.reset();
   }
 
   /** The connection string, with the database and the login, for any client on this machine. */
   public String uri() {
-    return uri;
+    return deployment.uri();
   }
 
   /** The names of the members. */
   public List<String> members() {
-    return List.of(sandbox.ask("members").split(" ", -1));
+    return deployment.names("members");
   }
 
   /** The name of the primary. If there is none now, this waits for the next election. */
   public String primary() {
-    return sandbox.ask("primary");
+    return deployment.ask("primary");
   }
 
   /**
@@ -62,7 +58,7 @@ public final class ReplicaSet {
    * @throws IllegalStateException if there is no such member
    */
   public void kill(String member) {
-    disturb("kill " + member);
+    deployment.disturb("kill " + member);
   }
 
   /**
@@ -71,7 +67,7 @@ public final class ReplicaSet {
    * @throws IllegalStateException if there is no such member
    */
   public void restart(String member) {
-    disturb("restart " + member);
+    deployment.disturb("restart " + member);
   }
 
   /**
@@ -82,8 +78,7 @@ public final class ReplicaSet {
    * @throws IllegalStateException if there is no such member
    */
   public Partition partition(String member) {
-    disturb("freeze " + member);
-    return () -> sandbox.ask("thaw " + member);
+    return deployment.partition(member);
   }
 
   /** A network partition. */
@@ -96,25 +91,6 @@ public final class ReplicaSet {
 
   /** Waits until there is a primary, and all members follow it. Partitions end. */
   public void awaitHealthy() {
-    sandbox.ask("healthy");
-    disturbed = false;
-  }
-
-  private void disturb(String request) {
-    disturbed = true;
-    sandbox.ask(request);
-  }
-
-  /** Repairs what a test has done to the members. */
-  void repair() {
-    if (disturbed) {
-      awaitHealthy();
-    }
-  }
-
-  /** Makes the set as it was at its start. */
-  void clean() {
-    sandbox.ask("clean");
-    disturbed = false;
+    deployment.awaitHealthy();
   }
 }

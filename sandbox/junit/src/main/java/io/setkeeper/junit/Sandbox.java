@@ -35,7 +35,7 @@ final class Sandbox implements AutoCloseable {
     listener.start();
   }
 
-  /** Starts a replica set. The first request waits until it is healthy. */
+  /** Starts a replica set or a sharded cluster. The first request waits until it is healthy. */
   static Sandbox start(List<String> options) {
     String setkeeper = Program.unpacked().toString();
     List<String> command = new ArrayList<>(List.of(setkeeper, "up"));
@@ -85,7 +85,7 @@ final class Sandbox implements AutoCloseable {
       requests.println(request);
       String answer = answers.readLine();
       if (answer == null) {
-        throw new IllegalStateException("The replica set has ended.\n" + lastWords());
+        throw new IllegalStateException("The sandbox has ended.\n" + lastWords());
       }
       if (!answer.startsWith("ok ")) {
         throw new IllegalStateException(answer.replaceFirst("^error ", ""));
@@ -107,7 +107,7 @@ final class Sandbox implements AutoCloseable {
     }
   }
 
-  /** Ends the replica set, and waits until its files are deleted. */
+  /** Ends the sandbox, and waits until its files are deleted. */
   @Override
   public void close() {
     requests.close();

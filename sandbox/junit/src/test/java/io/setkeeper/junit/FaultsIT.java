@@ -7,7 +7,9 @@ import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import java.util.List;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @MongoReplicaSet
@@ -27,6 +29,20 @@ class FaultsIT {
 
       assertThat(orders.countDocuments()).isEqualTo(2);
       assertThat(set.members()).hasSize(3).contains(killed);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aKilledPrimaryHandsNothingOver(ReplicaSet set) {
+    set.kill(set.primary());
+    set.awaitHealthy();
+    try (MongoClient client = MongoClients.create(set.uri())) {
+      Document status = client.getDatabase("admin").runCommand(new Document("replSetGetStatus", 1));
+      // A primary that steps down tells its successor to skip the dry run.
+      assertThat(status.getEmbedded(List.of("electionCandidateMetrics", "lastElectionReason"), ""))
+          .isNotEmpty()
+          .isNotEqualTo("stepUpRequestSkipDryRun");
     }
   }
 

@@ -12,24 +12,23 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
-import org.junit.platform.commons.support.AnnotationSupport;
 
-/** The extension behind {@link MongoReplicaSet}. */
-final class MongoReplicaSetExtension
+/** The extension behind {@link MongoReplicaSet} and {@link MongoShardedCluster}. */
+final class MongoExtension
     implements ParameterResolver,
         InvocationInterceptor,
         BeforeAllCallback,
         AfterEachCallback,
         AfterAllCallback {
-  private static final Namespace NAMESPACE = Namespace.create(MongoReplicaSetExtension.class);
+  private static final Namespace NAMESPACE = Namespace.create(MongoExtension.class);
 
-  MongoReplicaSetExtension() {}
+  MongoExtension() {}
 
   /** A test run's use of a set. It ends when JUnit closes its stores. */
-  private record Use(MongoReplicaSet wanted) implements AutoCloseable {
+  private record Use(Wanted wanted) implements AutoCloseable {
     @Override
     public void close() {
-      SharedSet.release(wanted);
+      Deployment.release(wanted);
     }
   }
 
@@ -55,32 +54,34 @@ final class MongoReplicaSetExtension
     if (context.getStore(NAMESPACE).get(context.getRequiredTestClass()) != null) {
       return;
     }
-    MongoReplicaSet wanted = wanted(context.getRequiredTestClass());
+    Wanted wanted = Wanted.by(context.getRequiredTestClass());
     Properties before = new Properties();
     context.getStore(NAMESPACE).put(context.getRequiredTestClass(), before);
     before.putAll(System.getProperties());
     for (String name : wanted.uriProperties()) {
-      System.setProperty(name, SharedSet.of(wanted).keep().uri());
+      System.setProperty(name, Deployment.of(wanted).keep().uri());
     }
   }
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-    return parameter.getParameter().getType() == ReplicaSet.class;
+    Class<?> type = parameter.getParameter().getType();
+    return type == ReplicaSet.class || type == ShardedCluster.class;
   }
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    MongoReplicaSet wanted = wanted(context.getRequiredTestClass());
+    Class<?> type = parameter.getParameter().getType();
+    Wanted wanted = Wanted.by(context.getRequiredTestClass(), type);
     context.getRoot().getStore(NAMESPACE).put(wanted, new Use(wanted));
-    return SharedSet.of(wanted).set();
+    return Deployment.of(wanted).as(type);
   }
 
   /** Build tools hide the standard error, so a failure on the stand-in carries the warning too. */
   @Override
   public void afterEach(ExtensionContext context) {
     started(context)
-        .flatMap(SharedSet::warning)
+        .flatMap(Deployment::warning)
         .ifPresent(
             warning ->
                 context
@@ -88,13 +89,13 @@ final class MongoReplicaSetExtension
                     .ifPresent(
                         failure ->
                             failure.addSuppressed(new IllegalStateException("\n" + warning))));
-    started(context).ifPresent(shared -> shared.set().repair());
+    started(context).ifPresent(Deployment::repair);
   }
 
   /** Runs for nested classes too. They share the data of the class around them. */
   @Override
   public void afterAll(ExtensionContext context) {
-    MongoReplicaSet wanted = wanted(context.getRequiredTestClass());
+    Wanted wanted = Wanted.by(context.getRequiredTestClass());
     Properties before =
         context.getStore(NAMESPACE).remove(context.getRequiredTestClass(), Properties.class);
     if (before != null) {
@@ -104,44 +105,29 @@ final class MongoReplicaSetExtension
                 value -> System.setProperty(name, value), () -> System.clearProperty(name));
       }
     }
-    if (annotation(context.getRequiredTestClass()).isPresent()) {
+    if (Wanted.on(context.getRequiredTestClass()).isPresent()) {
       if (wanted.port() != 0 && !isUsedAround(context, wanted)) {
-        SharedSet.release(wanted); // the next class may want the port for another set
+        Deployment.release(wanted); // the next class may want the port for another set
       }
-      started(context).ifPresent(SharedSet::clean);
+      started(context).ifPresent(Deployment::clean);
     }
   }
 
-  private static boolean isUsedAround(ExtensionContext context, MongoReplicaSet wanted) {
+  private static boolean isUsedAround(ExtensionContext context, Wanted wanted) {
     return context
         .getParent()
         .filter(
             outer ->
                 outer
                         .getTestClass()
-                        .flatMap(type -> annotation(type))
+                        .flatMap(Wanted::on)
                         .filter(it -> it.port() == wanted.port())
                         .isPresent()
                     || isUsedAround(outer, wanted))
         .isPresent();
   }
 
-  private static Optional<SharedSet> started(ExtensionContext context) {
-    return SharedSet.running(wanted(context.getRequiredTestClass()));
-  }
-
-  /** The annotation of a class, or of a class around it. */
-  static MongoReplicaSet wanted(Class<?> testClass) {
-    for (Class<?> type = testClass; type != null; type = type.getEnclosingClass()) {
-      Optional<MongoReplicaSet> found = annotation(type);
-      if (found.isPresent()) {
-        return found.get();
-      }
-    }
-    throw new IllegalStateException(testClass + " has no annotation @MongoReplicaSet");
-  }
-
-  private static Optional<MongoReplicaSet> annotation(Class<?> type) {
-    return AnnotationSupport.findAnnotation(type, MongoReplicaSet.class);
+  private static Optional<Deployment> started(ExtensionContext context) {
+    return Deployment.running(Wanted.by(context.getRequiredTestClass()));
   }
 }
