@@ -49,7 +49,7 @@ final class CommandRun {
                   () ->
                       new Refusal(
                           "There is no connection string, because the files have no replica set"
-                              + " with members",
+                              + " with members, and no complete sharded cluster",
                           "Name files with a StatefulSet whose mongod has --replSet, and with 1"
                               + " replica or more"));
       Map<String, String> variables = new HashMap<>(workflow.suite().variables(uri));

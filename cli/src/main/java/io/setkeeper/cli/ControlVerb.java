@@ -2,15 +2,20 @@ package io.setkeeper.cli;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Access;
+import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.server.StateFolder;
 import io.setkeeper.server.control.Control;
+import io.setkeeper.server.control.Controlled;
 import io.setkeeper.server.seed.TestData;
 import io.setkeeper.status.StatusReader;
+import io.setkeeper.status.sharding.ClusterStatusReader;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -31,26 +36,38 @@ final class ControlVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return option.with(ClusterRights.TO_DELETE, this::control);
+    return option.withEither(ClusterRights.TO_DELETE, this::controlSet, this::controlCluster);
   }
 
-  private int control(SetOption.Opened opened) throws InterruptedException {
+  private int controlSet(SetOption.Opened opened) throws InterruptedException {
+    try (StatusReader reader = opened.statusReader()) {
+      return control(opened.kube(), new Controlled.OneSet(opened.set(), reader));
+    }
+  }
+
+  private int controlCluster(SetOption.OpenedCluster opened) throws InterruptedException {
+    try (ClusterStatusReader reader =
+        new ClusterStatusReader(
+            opened.kube(),
+            opened.place(),
+            opened.cluster(),
+            set -> Access.at(opened.place(), set, Environment.ofProcess()),
+            InstantSource.system())) {
+      return control(opened.kube(), new Controlled.Sharded(opened.cluster(), reader));
+    }
+  }
+
+  private int control(Kube kube, Controlled target) throws InterruptedException {
     String uri =
         Environment.ofProcess()
             .get(ChildProcess.VARIABLE)
             .orElseThrow(() -> new Refusal("No connection string", "Run it with: up --"));
-    try (StatusReader observer = opened.statusReader();
-        TestData data = new TestData(uri);
+    try (TestData data = new TestData(uri);
         BufferedReader requests =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       Control control =
           new Control(
-              opened.kube(),
-              opened.set(),
-              observer,
-              uri,
-              data,
-              StateFolder.of(Optional.empty(), Environment.ofProcess()));
+              kube, target, uri, data, StateFolder.of(Optional.empty(), Environment.ofProcess()));
       for (String line = requests.readLine(); line != null; line = requests.readLine()) {
         streams.println(answer(control, line));
       }

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.kubernetes.exit.MongodEnd;
 import io.setkeeper.manifests.json.Json;
@@ -15,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -22,6 +25,11 @@ import tools.jackson.databind.JsonNode;
 /** The options of {@code up} that become options of mongod. */
 final class MongodFlagOptions {
   private static final int LOG_LINES = 20;
+  private static final Set<String> IDENTITY = Set.of("--replSet", "--shardsvr", "--configsvr");
+
+  /** The parameters that act where clients connect. A mongos refuses most others of mongod. */
+  private static final Set<String> FOR_ROUTERS =
+      Set.of("enableTestCommands", "cursorTimeoutMillis", "authenticationMechanisms");
 
   @Option(
       names = "--mongod-option",
@@ -60,13 +68,40 @@ final class MongodFlagOptions {
     return List.copyOf(flags.values());
   }
 
+  /** Gives a set, or a part of a cluster, the options that are for it. */
+  void addTo(SetManifest set) {
+    List<MongodFlag> own = flagsFor(set);
+    for (MongodFlag flag : own) {
+      if (set.cluster().isPresent() && IDENTITY.contains(flag.flag())) {
+        throw new Refusal(
+            "--mongod-option can't set %s in a sharded cluster, whose sets differ in that"
+                .formatted(flag.flag()),
+            "Omit it");
+      }
+    }
+    if (!own.isEmpty()) {
+      set.add(own);
+    }
+  }
+
+  /** An option such as notablescan is meant for the application's data, which only shards have. */
+  private List<MongodFlag> flagsFor(SetManifest set) {
+    Predicate<MongodFlag> applies =
+        switch (set.cluster().flatMap(_ -> set.template().role()).orElse(ClusterRole.SHARD)) {
+          case SHARD -> _ -> true;
+          case CONFIG -> flag -> flag.parameterName().isPresent();
+          case ROUTER -> flag -> flag.parameterName().filter(FOR_ROUTERS::contains).isPresent();
+        };
+    return flags().stream().filter(applies).toList();
+  }
+
   /**
    * Refuses a set that the sandbox has with other options, because {@code up} keeps it as it is.
    */
   void checkExisting(SetManifest set, Kube kube) {
     Optional<Mongod> mongod =
         set.existing(kube).flatMap(it -> MongoSet.template(kube, it).member());
-    for (MongodFlag flag : flags()) {
+    for (MongodFlag flag : flagsFor(set)) {
       if (mongod.isPresent()
           && mongod.get().options().stream().map(MongodFlag::of).noneMatch(flag::equals)) {
         throw set.existsWithout("this " + flag.setting());

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.proxy.MemberAddress;
 import io.setkeeper.remote.Refusal;
@@ -32,7 +33,7 @@ final class PortOption {
       names = "--port",
       paramLabel = "PORT",
       description =
-          "The port of the first member on 127.0.0.1. The others get the next ones. By default,"
+          "The port of the first member or router on 127.0.0.1. The others get the next ones. By default,"
               + " free ports are found.")
   private Optional<Integer> first = Optional.empty();
 
@@ -54,8 +55,17 @@ final class PortOption {
     if (first.isEmpty()) {
       return;
     }
-    SetManifest files = SetManifest.only(manifests, "--port");
-    Optional<MongoSet> existing = files.existing(kube).flatMap(it -> MongoSet.of(kube, it));
+    SetManifest files =
+        SetManifest.targets(manifests, "--port").stream()
+            .filter(it -> it.cluster().isEmpty() || it.is(ClusterRole.ROUTER))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        "--port is for the routers of a sharded cluster, and the files have none",
+                        "Name their file too, or omit --port"));
+    Optional<MongoSet> existing =
+        files.existing(kube).flatMap(it -> FixedPorts.servers(it, MongoSet.template(kube, it)));
     MongoSet set = existing.orElseGet(files::set);
     for (int port = first.get(); port < first.get() + set.replicas(); port++) {
       Poll poll = Poll.of(PAUSE, GRACE);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The option of {@code up} for the first data of a replica set. */
+/** The option of {@code up} for the first data of a replica set or a sharded cluster. */
 final class SeedOption {
   /** The annotation of the StatefulSet that tells a later {@code up} how far the seed has come. */
   private static final String PROGRESS = "sandbox.setkeeper.io/seed";
@@ -45,10 +45,12 @@ final class SeedOption {
   }
 
   /** Loads the files once, and never into a set that has other data. */
-  void load(Kube kube, MongoSet set, String uri, PrintWriter out) throws InterruptedException {
+  void load(Kube kube, ClientEndpoint endpoint, String uri, PrintWriter out)
+      throws InterruptedException {
     if (data.isEmpty()) {
       return;
     }
+    MongoSet set = endpoint.users();
     String progress = Meta.annotation(kube.find(set.ref()).orElseThrow(set::gone), PROGRESS);
     try (TestData target = new TestData(uri)) {
       if (!progress.equals(DONE) && target.isEmpty()) {
@@ -58,12 +60,12 @@ final class SeedOption {
       } else if (progress.equals(BEGUN)) {
         throw new Refusal(
             "%s has only a part of its seed data, because an earlier up has not finished loading it"
-                .formatted(set.setName()),
+                .formatted(endpoint.name()),
             "Drop its databases, or delete the sandbox: setkeeper down --volumes");
       } else {
         out.printf(
             "seed: skipped, because %s is not new. To start again: setkeeper down --volumes%n",
-            set.setName());
+            endpoint.name());
       }
     }
   }

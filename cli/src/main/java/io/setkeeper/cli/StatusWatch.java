@@ -56,6 +56,25 @@ record StatusWatch(
         verbose);
   }
 
+  /** The same display for a set of a sharded cluster, to which no application should connect. */
+  StatusWatch withoutConnection() {
+    StatusOutput quiet =
+        new StatusOutput() {
+          @Override
+          public void show(StatusSnapshot now) {
+            display.show(
+                new StatusSnapshot(
+                    now.wanted(), now.pods(), now.claims(), now.status(), Optional.empty()));
+          }
+
+          @Override
+          public void end() {
+            display.end();
+          }
+        };
+    return new StatusWatch(set, observer, quiet, commands, record, verbose);
+  }
+
   /**
    * Shows the set until it is healthy. A set that is scaled to 0 has nothing to wait for.
    *

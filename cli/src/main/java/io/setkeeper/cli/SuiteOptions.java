@@ -24,8 +24,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options of {@code up} that fit a replica set to an application and its tests. The methods are
- * in the order of their calls.
+ * The options of {@code up} that fit a replica set or a sharded cluster to an application and its
+ * tests. The methods are in the order of their calls.
  */
 final class SuiteOptions {
   @Mixin private DatabaseOption database = new DatabaseOption();
@@ -71,24 +71,34 @@ final class SuiteOptions {
     seed.find(database.name());
   }
 
-  /** Changes the replica set of the files, and returns the objects to create. */
-  List<Manifest> addTo(List<Manifest> manifests) {
+  /** With {@code --auth}, gives the set of the files a login. Returns the objects to create. */
+  List<Manifest> withLogin(List<Manifest> manifests) {
     List<Manifest> all = new ArrayList<>(manifests);
-    if (seed.isGiven()) {
-      var _ = SetManifest.only(manifests, "--seed");
-    }
-    if (mongod.isGiven()) {
-      SetManifest.only(manifests, mongod.name()).add(mongod.flags());
-    }
-    if (auth) {
-      SetManifest set = SetManifest.only(manifests, "--auth");
-      if (!set.mongod().demandsLogin()) {
-        all.add(
-            all.indexOf(set.manifest()),
-            AddedLogin.to(set, Access.of(Environment.ofProcess()).credentials()));
+    for (SetManifest set :
+        auth ? SetManifest.targets(manifests, "--auth") : List.<SetManifest>of()) {
+      if (set.mongod().demandsLogin()) {
+        continue;
       }
+      if (set.cluster().isPresent()) {
+        throw new Refusal(
+            "--auth can't add a login to the files of the sharded cluster " + set.cluster().get(),
+            "Use --shards N in place of these files, or write files with a login: setkeeper create NAME --shards N");
+      }
+      all.add(
+          all.indexOf(set.manifest()),
+          AddedLogin.to(set, Access.of(Environment.ofProcess()).credentials()));
     }
     return all;
+  }
+
+  /** Applies the other options to the set or the cluster. */
+  void addTo(List<Manifest> manifests) {
+    if (seed.isGiven()) {
+      var _ = SetManifest.targets(manifests, "--seed");
+    }
+    if (mongod.isGiven()) {
+      SetManifest.targets(manifests, mongod.name()).forEach(mongod::addTo);
+    }
   }
 
   /** Checks that the sandbox can have the set, before any object is created. */
@@ -129,25 +139,34 @@ final class SuiteOptions {
     }
   }
 
-  /** Makes a healthy set ready for clients, and returns their connection string, with the login. */
+  /**
+   * Makes a healthy set or cluster ready for clients, and returns their connection string, with the
+   * login.
+   */
   String whenHealthy(
-      Kube kube, SandboxPlace place, MongoSet set, String uri, Duration timeout, PrintWriter out)
+      Kube kube,
+      SandboxPlace place,
+      ClientEndpoint endpoint,
+      String uri,
+      Duration timeout,
+      PrintWriter out)
       throws InterruptedException {
-    port.await(set, place);
+    port.await(endpoint.servers(), place);
+    MongoSet set = endpoint.users();
     Optional<Credentials> application = ClientLogin.ofApplication(kube, set, database());
     String plain = application.map(user -> ClientLogin.withDatabaseOf(user, uri)).orElse(uri);
     String usable = plain;
     if (set.demandsLogin()) {
       usable = UpLogin.await(kube, set, plain, timeout);
       out.printf(
-          "%s requires a login. For a connection string with it: setkeeper uri statefulset/%s"
+          "%s requires a login. For a connection string with it: setkeeper uri %s"
               + " --login%s%s%n",
-          set.setName(),
-          set.name(),
+          endpoint.name(),
+          endpoint.argument(),
           database().map(name -> " --database " + ShellWord.of(name)).orElse(""),
           place.options(set.namespace()));
     }
-    seed.load(kube, set, usable, out);
+    seed.load(kube, endpoint, usable, out);
     return application.isPresent()
         ? UpLogin.awaitDeclared(set, plain, application.get(), timeout)
         : usable;

@@ -9,6 +9,7 @@ import io.setkeeper.server.StateFolder;
 import io.setkeeper.server.mongod.MongodChoice;
 import io.setkeeper.server.mongod.MongodMemory;
 import io.setkeeper.server.mongod.MongodProgram;
+import io.setkeeper.server.mongod.Mongos;
 import io.setkeeper.system.FileTree;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -26,13 +27,32 @@ record UpServer(ServerProcess process, boolean ours) {
    * @param gluster whether the sandbox gets its own GlusterFS
    * @param backup whether its replica sets are backed up
    * @param words receives lines for the user
+   * @param routers whether it must be able to run mongos
    */
   record Wish(
       Dist dist,
       Optional<String> mongod,
       GlusterOption gluster,
       BackupOption backup,
-      PrintWriter words) {}
+      PrintWriter words,
+      boolean routers) {
+    Wish(
+        Dist dist,
+        Optional<String> mongod,
+        GlusterOption gluster,
+        BackupOption backup,
+        PrintWriter words) {
+      this(dist, mongod, gluster, backup, words, false);
+    }
+
+    /** Refuses a mongod that will not do, and prepares the backups. */
+    private void prepare(MongodProgram program) throws InterruptedException {
+      if (routers) {
+        Mongos.require(program);
+      }
+      backup.prepare(program);
+    }
+  }
 
   /** Starts a server with a folder of its own, which is deleted at the end. */
   static UpServer temporary(Wish wish) throws InterruptedException {
@@ -40,7 +60,7 @@ record UpServer(ServerProcess process, boolean ours) {
     MongodProgram program =
         new MongodChoice(MongodMemory.wordForNew(wish.mongod(), environment))
             .announce(environment, wish.words()::println);
-    wish.backup().prepare(program);
+    wish.prepare(program);
     StateFolder folder = StateFolder.temporary(environment);
     boolean gluster = wish.gluster().check(folder);
     return new UpServer(
@@ -71,8 +91,8 @@ record UpServer(ServerProcess process, boolean ours) {
               "A sandbox is running already in %s (process %d). Missing objects are created.%n",
               folder.path(), running.get().process().pid());
       wish.mongod().ifPresent(word -> MongodMemory.checkRunning(folder, word));
-      if (wish.backup().isGiven()) {
-        wish.backup().prepare(MongodMemory.running(folder));
+      if (wish.backup().isGiven() || wish.routers()) {
+        wish.prepare(MongodMemory.running(folder));
       }
       return new UpServer(running.get(), false);
     }
@@ -80,7 +100,7 @@ record UpServer(ServerProcess process, boolean ours) {
         new MongodChoice(MongodMemory.word(folder, wish.mongod(), Environment.ofProcess()))
             .announce(Environment.ofProcess(), wish.words()::println);
     MongodMemory.check(folder, program);
-    wish.backup().prepare(program);
+    wish.prepare(program);
     try {
       return new UpServer(
           ServerProcess.start(folder, wish.dist(), program, lifetime, gluster), true);

@@ -5,7 +5,6 @@ import io.setkeeper.cli.manifest.SandboxSecrets;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.Images;
 import io.setkeeper.server.ServerProcess.Lifetime;
@@ -30,6 +29,8 @@ import picocli.CommandLine.Option;
     description = {
       "Starts the sandbox, creates the objects from the files, and waits until their replica set is"
           + " healthy. Ctrl-C stops the sandbox; its data stays.",
+      "With --shards, or the files of a sharded cluster, it waits until all shards are added. The"
+          + " connection string then leads to the routers.",
       "A later up creates missing objects, and keeps changed ones.",
       "With -- COMMAND, it runs that command as soon as the replica set is healthy, with the"
           + " connection string in MONGODB_URI. Then it ends the sandbox, deletes its data, and"
@@ -76,11 +77,7 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
               + " from conda-forge if micromamba, mamba, conda or pixi is installed.")
   private Optional<String> mongod = Optional.empty();
 
-  @Option(
-      names = "--replicas",
-      paramLabel = "N",
-      description = "The number of members of a new replica set, instead of the file's.")
-  private Optional<Integer> replicas = Optional.empty();
+  @Mixin private UpSize size = new UpSize();
 
   @Mixin private SuiteOptions suite = new SuiteOptions();
   @Mixin private GlusterOption gluster = new GlusterOption();
@@ -114,30 +111,34 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       checkCommand();
     }
     suite.check(!command.isEmpty());
+    size.check();
     Dist dist = training.map(Dist.ofProcess()::trainingTo).orElseGet(Dist::ofProcess);
     List<SourceFile> sources = sources(dist);
     sources.forEach(file -> file.warning().ifPresent(streams.err()::println));
-    List<Manifest> manifests =
-        suite.addTo(
-            Manifests.of(sources, container -> Images.canRun(dist, container), words()::println));
-    replicas.ifPresent(number -> Replicas.set(manifests, number));
-    backup.addTo(manifests);
-    UpServer.Wish wish = new UpServer.Wish(dist, mongod, gluster, backup, words());
+    UpObjects objects =
+        new UpObjects(
+            Manifests.of(sources, container -> Images.canRun(dist, container), words()::println),
+            files.isEmpty() && kustomization.isEmpty(),
+            size,
+            suite,
+            backup);
+    UpServer.Wish wish =
+        new UpServer.Wish(dist, mongod, gluster, backup, words(), objects.haveRouters());
     if (command.isEmpty()) {
       UpServer server = UpServer.in(state.folder(), wish, Lifetime.UNTIL_STOPPED);
-      UpWorkflow workflow = workflow(server, manifests);
+      UpWorkflow workflow = workflow(server, objects);
       return detach || !server.ours() ? workflow.detached(streams.err()) : workflow.attached();
     }
     UpServer server =
         state.isGiven()
             ? UpServer.in(state.folder(), wish, Lifetime.WITH_ITS_STARTER)
             : UpServer.temporary(wish);
-    return new CommandRun(workflow(server, manifests), command, !state.isGiven()).run();
+    return new CommandRun(workflow(server, objects), command, !state.isGiven()).run();
   }
 
-  private UpWorkflow workflow(UpServer server, List<Manifest> manifests) {
+  private UpWorkflow workflow(UpServer server, UpObjects objects) {
     return new UpWorkflow(
-        server.process(), server.ours(), manifests, backup, suite, timeout, verbose, words());
+        server.process(), server.ours(), objects, backup, suite, timeout, verbose, words());
   }
 
   private void checkCommand() {

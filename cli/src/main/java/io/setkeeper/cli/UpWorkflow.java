@@ -13,6 +13,7 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.ServerProcess;
 import io.setkeeper.server.ShutdownSignal;
@@ -21,13 +22,14 @@ import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The steps of {@code up} from a running server to healthy replica sets.
+ * The steps of {@code up} from a running server to healthy replica sets and sharded clusters.
  *
  * @param ours whether this {@code up} started the server. If so, it stops the server when it fails
  *     early.
@@ -38,7 +40,7 @@ import tools.jackson.databind.JsonNode;
 record UpWorkflow(
     ServerProcess server,
     boolean ours,
-    List<Manifest> manifests,
+    UpObjects objects,
     BackupOption backup,
     SuiteOptions suite,
     Duration timeout,
@@ -61,15 +63,20 @@ record UpWorkflow(
   /**
    * Waits until the sets are healthy.
    *
-   * @return the connection string of the last one; empty if it has no members
+   * @return the connection string of the last cluster, or else of the last set; empty if it has no
+   *     members
    */
   Optional<String> untilHealthy() throws InterruptedException {
     try (Kube kube = Kube.open(server.state().kubeconfig())) {
       Optional<String> connection = Optional.empty();
-      for (MongoSet set : awaitOthers(kube, created(kube))) {
+      Awaited awaited = awaitOthers(kube, created(kube));
+      for (MongoSet set : awaited.sets()) {
         try (StatusWatch show = show(kube, set)) {
           connection = untilHealthy(kube, show);
         }
+      }
+      for (ShardedCluster cluster : awaited.clusters()) {
+        connection = untilHealthy(kube, cluster);
       }
       return connection;
     }
@@ -89,20 +96,30 @@ record UpWorkflow(
   }
 
   /**
-   * Does the same, and then shows the last set until Ctrl-C. However this ends, the sandbox stops
-   * too.
+   * Does the same, and then shows the last cluster or set until Ctrl-C. However this ends, the
+   * sandbox stops too.
    */
   int attached() throws InterruptedException {
     Runtime.getRuntime().addShutdownHook(new Thread(this::end, "end"));
     try (Kube kube = Kube.open(server.state().kubeconfig())) {
-      List<MongoSet> sets = awaitOthers(kube, created(kube));
-      for (MongoSet set : sets) {
+      Awaited awaited = awaitOthers(kube, created(kube));
+      for (MongoSet set : awaited.sets()) {
         try (StatusWatch show = show(kube, set)) {
           untilHealthy(kube, show);
-          if (set.equals(sets.getLast())) {
+          if (awaited.clusters().isEmpty() && set.equals(awaited.sets().getLast())) {
             mentionPage(out);
             out.println(HOW_TO_END);
             stay(kube, show);
+          }
+        }
+      }
+      for (ShardedCluster cluster : awaited.clusters()) {
+        if (untilHealthy(kube, cluster).isPresent()
+            && cluster.equals(awaited.clusters().getLast())) {
+          mentionPage(out);
+          out.println(HOW_TO_END);
+          try (UpCluster show = new UpCluster(kube, place(), cluster, out)) {
+            show.stay();
           }
         }
       }
@@ -160,6 +177,7 @@ record UpWorkflow(
    */
   private List<JsonNode> created(Kube kube) throws InterruptedException {
     try {
+      List<Manifest> manifests = objects.in(kube, out::println);
       suite.beforeCreation(manifests, kube, place());
       backup.updateExisting(manifests, kube, out::println);
       ProvidedClasses classes = ProvidedClasses.of(manifests, ref -> kube.find(ref).isPresent());
@@ -183,34 +201,83 @@ record UpWorkflow(
     }
   }
 
-  /** Waits until the pods of those that form no replica set are ready, and returns the others. */
-  private List<MongoSet> awaitOthers(Kube kube, List<JsonNode> statefulSets)
-      throws InterruptedException {
-    for (JsonNode object : statefulSets) {
+  /**
+   * What the files' StatefulSets form: sets on their own, and clusters with all their parts in the
+   * sandbox.
+   */
+  private record Awaited(List<MongoSet> sets, List<ShardedCluster> clusters) {}
+
+  /**
+   * Waits until the pods of those that form no replica set or cluster are ready, and returns the
+   * others.
+   */
+  private Awaited awaitOthers(Kube kube, List<JsonNode> statefulSets) throws InterruptedException {
+    List<ShardedCluster> named =
+        ShardedCluster.among(statefulSets, it -> MongoSet.template(kube, it));
+    List<JsonNode> single = new ArrayList<>(statefulSets);
+    named.forEach(cluster -> cluster.parts().forEach(part -> single.remove(part.statefulSet())));
+    for (JsonNode object : single) {
       if (MongoSet.of(kube, object).isEmpty()) {
         Ref ref = Ref.to(Kind.STATEFUL_SET, Json.namespace(object), Json.name(object));
         untilReady(new PlainSet(kube, place(), ref, out));
       }
     }
-    return statefulSets.stream().flatMap(object -> MongoSet.of(kube, object).stream()).toList();
+    return new Awaited(
+        single.stream().flatMap(object -> MongoSet.of(kube, object).stream()).toList(),
+        named.stream()
+            .flatMap(it -> ShardedCluster.find(kube, it.namespace(), it.name()).stream())
+            .toList());
   }
 
   /** Returns the connection string for the set's clients; empty if it has no members. */
   private Optional<String> untilHealthy(Kube kube, StatusWatch show) throws InterruptedException {
-    BackupRollOut rollOut = new BackupRollOut(kube, show.set().ref(), timeout, out);
     try {
-      StatusSnapshot last = show.untilHealthy(timeout, () -> suite.whileWaiting(kube, show.set()));
-      while (backup.isGiven() && rollOut.replaceNext()) {
-        last = show.untilHealthy(timeout);
-      }
+      StatusSnapshot last = rolledOut(kube, show);
       Optional<String> uri = last.connection();
       return uri.isEmpty() || last.wanted() == 0
           ? Optional.empty()
-          : Optional.of(suite.whenHealthy(kube, place(), show.set(), uri.get(), timeout, out));
+          : Optional.of(
+              suite.whenHealthy(
+                  kube, place(), ClientEndpoint.of(show.set()), uri.get(), timeout, out));
     } catch (Refusal e) {
       stopIfInVain(e);
       throw e;
     }
+  }
+
+  /**
+   * Returns the connection string for the cluster's clients; empty if it lacks the pods of a role.
+   */
+  private Optional<String> untilHealthy(Kube kube, ShardedCluster cluster)
+      throws InterruptedException {
+    try {
+      for (MongoSet set : cluster.sets()) {
+        try (StatusWatch show = show(kube, set).withoutConnection()) {
+          var _ = rolledOut(kube, show);
+        }
+      }
+      try (UpCluster show = new UpCluster(kube, place(), cluster, out)) {
+        Optional<String> uri = show.untilHealthy(timeout);
+        return uri.isEmpty()
+            ? uri
+            : Optional.of(
+                suite.whenHealthy(
+                    kube, place(), ClientEndpoint.of(cluster), uri.get(), timeout, out));
+      }
+    } catch (Refusal e) {
+      stopIfInVain(e);
+      throw e;
+    }
+  }
+
+  /** Waits until a set is healthy, and all its pods make the backups. */
+  private StatusSnapshot rolledOut(Kube kube, StatusWatch show) throws InterruptedException {
+    BackupRollOut rollOut = new BackupRollOut(kube, show.set().ref(), timeout, out);
+    StatusSnapshot last = show.untilHealthy(timeout, () -> suite.whileWaiting(kube, show.set()));
+    while (backup.isGiven() && rollOut.replaceNext()) {
+      last = show.untilHealthy(timeout);
+    }
+    return last;
   }
 
   private void untilReady(PlainSet set) throws InterruptedException {

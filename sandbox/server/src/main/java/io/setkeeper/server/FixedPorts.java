@@ -3,10 +3,13 @@ package io.setkeeper.server;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.proxy.MemberAddress;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
@@ -26,9 +29,15 @@ public final class FixedPorts {
     if (!first.matches("[1-9][0-9]{0,4}")) {
       return Map.of();
     }
-    return MongoSet.of(statefulSet, new StatefulSetObject(statefulSet).template(configMaps))
+    return servers(statefulSet, new StatefulSetObject(statefulSet).template(configMaps))
         .map(set -> of(set, Integer.parseInt(first)))
         .orElse(Map.of());
+  }
+
+  /** Reads a StatefulSet whose pods get proxies: members or routers. */
+  public static Optional<MongoSet> servers(JsonNode statefulSet, PodTemplate template) {
+    return MongoSet.of(statefulSet, template)
+        .or(() -> ShardedCluster.Part.of(statefulSet, template).map(ShardedCluster.Part::set));
   }
 
   /** The port of each member, from that of the first one. */

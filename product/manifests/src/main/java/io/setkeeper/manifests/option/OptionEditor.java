@@ -118,7 +118,7 @@ public record OptionEditor(PodTemplate template, Mongod mongod) {
     List<String> wanted =
         Stream.concat(kept, added.stream().map(OptionEditor::text)).sorted().toList();
     return edited
-        .flatMap(it -> new PodTemplate(it.at(Pods.POD), template.configMaps()).member())
+        .flatMap(it -> new PodTemplate(it.at(Pods.POD), template.configMaps()).server())
         .filter(it -> commandLine(it).map(OptionEditor::text).sorted().toList().equals(wanted))
         .map(it -> it.container().tree());
   }

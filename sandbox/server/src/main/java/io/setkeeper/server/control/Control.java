@@ -2,6 +2,7 @@ package io.setkeeper.server.control;
 
 import static java.util.stream.Collectors.joining;
 
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -9,43 +10,37 @@ import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.server.StateFolder;
 import io.setkeeper.server.mongod.MongodMemory;
 import io.setkeeper.server.seed.TestData;
-import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.system.Poll;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.function.Predicate;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * Carries out the requests of a test about its replica set in a sandbox. Each request is a word,
- * and for some the name of a pod. Used by one thread.
+ * Carries out the requests of a test about its replica set or sharded cluster in a sandbox. Each
+ * request is a word, and for some the name of a pod or a set. Used by one thread.
  */
 public final class Control {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  private final MongoSet set;
-  private final StatusReader observer;
+  private final Kube kube;
+  private final Controlled target;
   private final String uri;
   private final TestData data;
   private final StateFolder state;
-  private final Faults faults;
+  private final Map<MongoSet, Faults> faults = new HashMap<>();
 
   /**
-   * Opens the control of a set.
+   * Opens the control.
    *
-   * @param uri its connection string
+   * @param uri the target's connection string
    */
-  public Control(
-      Kube kube,
-      MongoSet set,
-      StatusReader observer,
-      String uri,
-      TestData data,
-      StateFolder state) {
-    this.faults = new Faults(() -> kube, set);
-    this.set = set;
-    this.observer = observer;
+  public Control(Kube kube, Controlled target, String uri, TestData data, StateFolder state) {
+    this.kube = kube;
+    this.target = target;
     this.uri = uri;
     this.data = data;
     this.state = state;
@@ -59,24 +54,32 @@ public final class Control {
    */
   public String answer(String request) throws IOException, InterruptedException {
     String[] words = request.split(" ", 2);
-    String pod = words.length > 1 ? words[1] : "";
+    String name = words.length > 1 ? words[1] : "";
     switch (words[0]) {
       case "uri" -> {
         return uri;
       }
       case "members" -> {
-        return observer.read().pods().stream().map(PodInfo::name).collect(joining(" "));
+        return target.read(name).pods().stream().map(PodInfo::name).collect(joining(" "));
       }
       case "primary" -> {
-        return await("no member is primary", now -> now.status().primary().isPresent())
-            .status()
-            .primary()
-            .orElseThrow();
+        return awaitPrimary(name);
       }
-      case "kill" -> faults.kill(pod);
-      case "restart" -> faults.restart(pod);
-      case "freeze" -> faults.freeze(pod);
-      case "thaw" -> faults.thaw(pod);
+      case "config" -> {
+        return setNames(ClusterRole.CONFIG);
+      }
+      case "shards" -> {
+        return setNames(ClusterRole.SHARD);
+      }
+      case "routers" -> {
+        return target.parts(ClusterRole.ROUTER).stream()
+            .flatMap(Controlled::pods)
+            .collect(joining(" "));
+      }
+      case "kill" -> faultsOf(name).kill(name);
+      case "restart" -> faultsOf(name).restart(name);
+      case "freeze" -> faultsOf(name).freeze(name);
+      case "thaw" -> faultsOf(name).thaw(name);
       case "healthy" -> awaitHealthy();
       case "clean" -> {
         awaitHealthy();
@@ -92,25 +95,38 @@ public final class Control {
     return "";
   }
 
-  private void awaitHealthy() throws InterruptedException {
-    faults.thawAll();
-    var _ = await("it is not healthy", now -> now.status().healthy());
+  private String setNames(ClusterRole role) {
+    return target.parts(role).stream().map(MongoSet::setName).collect(joining(" "));
   }
 
-  private StatusSnapshot await(String otherwise, Predicate<StatusSnapshot> wanted)
-      throws InterruptedException {
+  private Faults faultsOf(String pod) {
+    return faults.computeIfAbsent(target.ownerOf(pod), set -> new Faults(() -> kube, set));
+  }
+
+  private void awaitHealthy() throws InterruptedException {
+    faults.values().forEach(Faults::thawAll);
+    Poll poll = Poll.of(PAUSE, TIMEOUT);
+    for (Optional<String> why = target.obstacle(); why.isPresent(); why = target.obstacle()) {
+      pause(poll, "it is not healthy. " + why.get());
+    }
+  }
+
+  private String awaitPrimary(String set) throws InterruptedException {
     Poll poll = Poll.of(PAUSE, TIMEOUT);
     while (true) {
-      StatusSnapshot now = observer.read();
-      if (wanted.test(now)) {
-        return now;
+      StatusSnapshot now = target.read(set);
+      if (now.status().primary().isPresent()) {
+        return now.status().primary().get();
       }
-      if (!poll.pause()) {
-        throw new Refusal(
-            "%s: after %d s, %s. %s"
-                .formatted(set.setName(), TIMEOUT.toSeconds(), otherwise, now.status().obstacle()),
-            "See the logs of the pods in the sandbox's folder");
-      }
+      pause(poll, "no member is primary. " + now.status().obstacle());
+    }
+  }
+
+  private void pause(Poll poll, String why) throws InterruptedException {
+    if (!poll.pause()) {
+      throw new Refusal(
+          "%s: after %d s, %s".formatted(target.name(), TIMEOUT.toSeconds(), why),
+          "See the logs of the pods in the sandbox's folder");
     }
   }
 }

@@ -3,6 +3,7 @@ package io.setkeeper.server.manifest;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.remote.Refusal;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -70,7 +71,12 @@ public record MongodFlag(String flag, String value) {
 
   /** What it sets, without the value. A mongod takes each setting once. */
   public String setting() {
-    return flag.equals(PARAMETER) ? flag + " " + value.replaceFirst("=.*", "") : flag;
+    return parameterName().map(name -> flag + " " + name).orElse(flag);
+  }
+
+  /** The server parameter that it sets; empty for another option. */
+  public Optional<String> parameterName() {
+    return flag.equals(PARAMETER) ? Optional.of(value.replaceFirst("=.*", "")) : Optional.empty();
   }
 
   String word() {

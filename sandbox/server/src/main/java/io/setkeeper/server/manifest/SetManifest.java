@@ -2,6 +2,7 @@ package io.setkeeper.server.manifest;
 
 import static java.util.stream.Collectors.joining;
 
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -13,6 +14,7 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.server.FixedPorts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,18 +24,50 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The StatefulSet of a replica set, which options of {@code up} change before it is created.
+ * The StatefulSet of a replica set or of routers, which options of {@code up} change before it is
+ * created.
  *
  * @param all the objects of the files
  */
 public record SetManifest(Manifest manifest, List<Manifest> all) {
   /** The replica sets in the files. */
   public static List<SetManifest> in(List<Manifest> all) {
+    return withRouters(all).stream().filter(it -> !it.is(ClusterRole.ROUTER)).toList();
+  }
+
+  /** The replica sets and the routers in the files. */
+  public static List<SetManifest> withRouters(List<Manifest> all) {
     return all.stream()
         .filter(manifest -> manifest.ref().type().equals(Kind.STATEFUL_SET))
         .map(manifest -> new SetManifest(manifest, all))
-        .filter(set -> set.template().member().filter(Mongod::mayBeMember).isPresent())
+        .filter(
+            set ->
+                set.template().member().filter(Mongod::mayBeMember).isPresent()
+                    || set.is(ClusterRole.ROUTER))
         .toList();
+  }
+
+  /**
+   * The parts of the sharded cluster in the files; empty unless all sets and routers belong to one.
+   */
+  public static List<SetManifest> ofOnlyCluster(List<Manifest> all) {
+    List<SetManifest> parts = withRouters(all);
+    List<Optional<Ref>> clusters =
+        parts.stream()
+            .map(part -> part.cluster().map(name -> part.ref(Kind.STATEFUL_SET, name)))
+            .distinct()
+            .toList();
+    return clusters.size() == 1 && clusters.getFirst().isPresent() ? parts : List.of();
+  }
+
+  /**
+   * What an option is for: the parts of the only sharded cluster, or the only replica set.
+   *
+   * @throws Refusal if the files have neither
+   */
+  public static List<SetManifest> targets(List<Manifest> all, String option) {
+    List<SetManifest> parts = ofOnlyCluster(all);
+    return parts.isEmpty() ? List.of(only(all, option)) : parts;
   }
 
   /**
@@ -56,16 +90,28 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
     return new StatefulSetObject(manifest.object()).template(name -> find(Kind.CONFIG_MAP, name));
   }
 
-  /** The mongod of its pods. */
+  /** The mongod of its pods, or their mongos. */
   public Mongod mongod() {
-    return template().member().orElseThrow();
+    return template().server().orElseThrow();
   }
 
-  /** The set that it forms. */
+  /** Its names, port, login and TLS. */
   public MongoSet set() {
     ObjectNode object = manifest.object().deepCopy();
     Json.with(object, "metadata").put("namespace", manifest.ref().namespace());
-    return MongoSet.of(object, template()).orElseThrow();
+    return FixedPorts.servers(object, template()).orElseThrow();
+  }
+
+  /** The sharded cluster that it is a part of. */
+  public Optional<String> cluster() {
+    return new StatefulSetObject(manifest.object())
+        .cluster()
+        .filter(_ -> template().role().isPresent());
+  }
+
+  /** Whether its pods have this role in a sharded cluster. */
+  public boolean is(ClusterRole role) {
+    return template().role().equals(Optional.of(role));
   }
 
   /** The reference to an object in its namespace. */

@@ -21,11 +21,12 @@ import org.bson.RawBsonDocument;
 import org.bson.json.JsonMode;
 import org.bson.json.JsonWriterSettings;
 
-/** The users' databases in a replica set for tests. Used by one thread. */
+/** The users' databases in a replica set or a sharded cluster for tests. Used by one thread. */
 public final class TestData implements AutoCloseable {
   private final String uri;
   private final MongoClient client;
   private final List<DumpedCollection> saved = new ArrayList<>();
+  private ShardLayout layout = ShardLayout.NONE;
 
   /** Connects to a set. */
   public TestData(String uri) {
@@ -52,6 +53,7 @@ public final class TestData implements AutoCloseable {
    */
   public void save(Path folder) throws IOException {
     saved.clear();
+    layout = ShardLayout.read(client);
     Files.createDirectories(folder);
     for (MongoDatabase database : Databases.of(client)) {
       for (BsonDocument collection : collections(database)) {
@@ -87,6 +89,11 @@ public final class TestData implements AutoCloseable {
   /** Drops every database, and loads what was saved. */
   public void resetDatabases() throws IOException {
     Databases.of(client).forEach(MongoDatabase::drop);
+    // A cluster does not list a database without collections, which has a primary shard too.
+    ShardLayout.read(client)
+        .databases()
+        .forEach(it -> client.getDatabase(it.getString("_id")).drop());
+    layout.restoreDatabases(client);
     loadSaved();
   }
 
@@ -106,6 +113,7 @@ public final class TestData implements AutoCloseable {
     for (DumpedCollection collection : saved) {
       collection.load(this, _ -> {});
     }
+    layout.restoreCollections(client);
   }
 
   private static List<BsonDocument> collections(MongoDatabase database) {

@@ -1,0 +1,114 @@
+package io.setkeeper.server.manifest;
+
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.sharding.ClusterParts;
+import io.setkeeper.manifests.sharding.PartFile;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The sharded cluster that {@code up --shards} runs in place of a replica set of the files. It has
+ * the name of that StatefulSet.
+ *
+ * @param model the replica set
+ */
+public record DerivedCluster(SetManifest model) {
+  private static final String SOURCE = "--shards";
+
+  /**
+   * The objects of the files, with a new cluster in place of the set.
+   *
+   * @throws Refusal if the set uses TLS
+   */
+  public List<Manifest> created(int shards, int members) {
+    if (model.mongod().tlsMode() != TlsMode.DISABLED) {
+      throw new Refusal(
+          "--shards can't copy %s: its certificate lacks the names of a cluster's pods"
+              .formatted(model),
+          "Write the files of a cluster with setkeeper create NAME --shards %d, and name those"
+              .formatted(shards));
+    }
+    ClusterParts parts = partsLike(model.manifest().object());
+    ObjectNode config = parts.configServersWithUsers(members);
+    List<Manifest> all = withoutModel();
+    add(config, all);
+    IntStream.range(0, shards).forEach(number -> add(parts.shard(number, members), all));
+    add(parts.routers(config, ClusterParts.ROUTERS), all);
+    return all;
+  }
+
+  /**
+   * The cluster of this name, if the sandbox has one in place of the set, or with the set as a
+   * shard.
+   */
+  public Optional<ShardedCluster> existing(Kube kube) {
+    Ref ref = model.manifest().ref();
+    return ShardedCluster.find(kube, ref.namespace(), ref.name())
+        .filter(it -> it.config().isPresent() && !it.shards().isEmpty())
+        .filter(it -> it.has(model.set()) || model.existing(kube).isEmpty());
+  }
+
+  /**
+   * The objects of the files, with the {@link #existing} cluster in place of the set. New parts are
+   * copies of its last shard, so they have its release, login and backups.
+   *
+   * @param shards the least number of shards
+   */
+  public List<Manifest> resumed(ShardedCluster cluster, int shards) {
+    List<Manifest> all = withoutModel();
+    cluster
+        .parts()
+        .forEach(
+            part ->
+                all.add(
+                    new Manifest(
+                        "the sandbox",
+                        part.set().ref(),
+                        (ObjectNode) part.statefulSet().deepCopy())));
+    ShardedCluster.Part last = cluster.parts(ClusterRole.SHARD).getLast();
+    ClusterParts parts = partsLike(last.statefulSet());
+    int next = parts.names().nextShard(cluster.shards().stream().map(MongoSet::name).toList());
+    IntStream.range(0, shards - cluster.shards().size())
+        .forEach(index -> add(parts.shard(next + index, Math.max(1, last.set().replicas())), all));
+    if (cluster.routers().isEmpty()) {
+      add(
+          parts.routers(
+              cluster.parts(ClusterRole.CONFIG).getFirst().statefulSet(), ClusterParts.ROUTERS),
+          all);
+    }
+    return all;
+  }
+
+  private ClusterParts partsLike(JsonNode statefulSet) {
+    Ref ref = model.manifest().ref();
+    return new ClusterParts(
+        ref.namespace(), ref.name(), statefulSet, model.template().configMaps());
+  }
+
+  private List<Manifest> withoutModel() {
+    List<Ref> replaced =
+        List.of(model.manifest().ref(), model.ref(Kind.SERVICE, model.set().service()));
+    return new ArrayList<>(
+        model.all().stream().filter(it -> !replaced.contains(it.ref())).toList());
+  }
+
+  private void add(ObjectNode part, List<Manifest> all) {
+    for (ObjectNode object : PartFile.of(part).objects()) {
+      all.add(
+          new Manifest(
+              SOURCE, Ref.of(object, model.manifest().ref().namespace()).orElseThrow(), object));
+    }
+  }
+}
