@@ -2,7 +2,6 @@ package io.setkeeper.cli;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.server.StateFolder;
 import io.setkeeper.server.control.Control;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -46,13 +44,7 @@ final class ControlVerb implements Callable<Integer> {
   }
 
   private int controlCluster(SetOption.OpenedCluster opened) throws InterruptedException {
-    try (ClusterStatusReader reader =
-        new ClusterStatusReader(
-            opened.kube(),
-            opened.place(),
-            opened.cluster(),
-            set -> Access.at(opened.place(), set, Environment.ofProcess()),
-            InstantSource.system())) {
+    try (ClusterStatusReader reader = opened.statusReader()) {
       return control(opened.kube(), new Controlled.Sharded(opened.cluster(), reader));
     }
   }

@@ -3,8 +3,6 @@ package io.setkeeper.cli;
 import io.setkeeper.cli.view.Changes;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Plural;
-import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -17,7 +15,6 @@ import io.setkeeper.system.Poll;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,13 +38,7 @@ final class UpCluster implements AutoCloseable {
     this.place = place;
     this.cluster = cluster;
     this.out = out;
-    this.reader =
-        new ClusterStatusReader(
-            kube,
-            place,
-            cluster,
-            set -> Access.at(place, set, Environment.ofProcess()),
-            InstantSource.system());
+    this.reader = new SetOption.OpenedCluster(kube, place, cluster).statusReader();
   }
 
   /**
@@ -135,7 +126,7 @@ final class UpCluster implements AutoCloseable {
 
   private Stream<String> health(ClusterStatus now) {
     if (!now.healthy()) {
-      return Stream.of(cluster + ": " + now.obstacle());
+      return Stream.of(now.obstacle());
     }
     return Stream.concat(
         Stream.of(

@@ -35,8 +35,15 @@ final class QuiesceTime {
 
   private QuiesceTime() {}
 
-  /** Shortens the period of a process that runs mongod. Does nothing for other processes. */
+  /**
+   * Shortens the period of a process that runs mongod. A mongos is killed: it stores nothing, and
+   * would wait 15 s for config servers that have ended. Does nothing for other processes.
+   */
   static void shorten(ProcessHandle process) {
+    if (process.info().command().filter(program -> program.endsWith("/mongos")).isPresent()) {
+      process.destroyForcibly();
+      return;
+    }
     process
         .info()
         .arguments()
