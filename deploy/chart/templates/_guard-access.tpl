@@ -54,7 +54,7 @@ The values change who makes the certificate. The members refuse one of another C
 {{- $key := print "setkeeper.io/" $kind -}}
 {{- $wanted := include "setkeeper.declared" (list $ $kind) | fromJson -}}
 {{- $applied := get $.Live.applied $key | splitList "," | compact -}}
-{{- range regexFindAll "[^,\\s]+" (dig "metadata" "annotations" $key "" $.Live.set) -1 -}}
+{{- range include "setkeeper.liveDeclared" (list $ $kind) | fromJsonArray -}}
 {{- if and (or $wanted $applied) (not (hasKey $wanted .)) (not (and $wanted (has . $applied))) -}}
 The annotation {{ $key }} names the Secret {{ . }}, and the values don't.|{{ $kind }}.{{ replace "." "-" . }}.secret={{ . }}{{ if has . $applied }}, or better the former value of {{ $kind }}{{ end }}
 {{ end -}}

@@ -77,7 +77,8 @@ release counts as another release.
 {{- if and (ne $wanted $live) (not (include "setkeeper.checkImage" .)) (or (not (contains "." $to)) (ne $to (include "setkeeper.release" $live))) -}}
 The cluster runs {{ $live }}, and Helm would start {{ $wanted }} out of order. Run setkeeper upgrade -n {{ .Release.Namespace }} cluster/{{ include "setkeeper.sharedName" . }} --to {{ $to | default "RELEASE" }} first, and then write the value.|mongod.image={{ $live }}
 {{ end -}}
-{{- with dig "metadata" "annotations" "setkeeper.io/cluster-hold" "" .Live.set -}}
+{{- $isConverting := dig "metadata" "annotations" "shard.setkeeper.io/routers" "" .Live.set -}}
+{{- with dig "metadata" "annotations" "setkeeper.io/cluster-hold" (and $isConverting "shard") .Live.set -}}
 An operation is under way ({{ replace "|" " " . }}), and Helm could restart pods out of its order. Finish it first: setkeeper status shows how.
 {{ end -}}
 {{- end -}}

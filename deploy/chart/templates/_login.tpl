@@ -63,3 +63,13 @@ of its Secret except the password, or none if the Secret is not the chart's.
 {{- end -}}
 {{- toJson $annotations -}}
 {{- end }}
+
+{{/* The Secrets that the running set, or its config servers, declare, as JSON. Takes the root, and "users" or "roles". */}}
+{{- define "setkeeper.liveDeclared" -}}
+{{- $root := first . -}}
+{{- $set := $root.Live.set -}}
+{{- range $root.Live.sets -}}
+{{- if and ($root.Values.sharding).converted (eq .metadata.name (print (include "setkeeper.name" $root) "-config")) }}{{ $set = . }}{{ end -}}
+{{- end -}}
+{{- regexFindAll "[^,\\s]+" (dig "metadata" "annotations" (print "setkeeper.io/" (last .)) "" $set) -1 | default list | toJson -}}
+{{- end }}

@@ -137,7 +137,7 @@ applications use. Takes `root`, and the `name` of the user's Secret.
 */}}
 {{- define "setkeeper.lostLogin" -}}
 {{- $login := dict -}}
-{{- if has .name (regexFindAll "[^,\\s]+" (dig "metadata" "annotations" "setkeeper.io/users" "" .root.Live.set) -1) -}}
+{{- if has .name (include "setkeeper.liveDeclared" (list .root "users") | fromJsonArray) -}}
 {{- $connection := include "setkeeper.liveSecret" (list .root (print .name "-connection")) | fromJson -}}
 {{- range $key, $text := pick ($connection.data | default dict) "username" "password" }}{{ $_ := set $login $key (b64dec $text) }}{{ end -}}
 {{- /* The StatefulSet's generation stays, so only the revision makes this work once. */ -}}

@@ -47,9 +47,9 @@
 {{- end -}}
 {{- /* OpenSSL ignores a wildcard with fewer than two labels after it. */ -}}
 {{- $names = append (without $names (print "*." $service)) "localhost" -}}
-{{- if include "setkeeper.isCluster" . -}}
+{{- if or (include "setkeeper.isCluster" .) (include "setkeeper.role" .) -}}
 {{- /* With 16 spare names, a new shard starts with the certificate that exists. */ -}}
-{{- $sets := list "config" -}}
+{{- $sets := list "config" "router" -}}
 {{- range add .Values.sharding.shards 16 | int | until }}{{ $sets = append $sets (print "shard-" .) }}{{ end -}}
 {{- range $sets }}{{ $names = append $names (printf "*.%s-%s.%s.svc.%s" $name . $.Release.Namespace $.Values.clusterDomain) }}{{ end -}}
 {{- end -}}

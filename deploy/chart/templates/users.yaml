@@ -11,10 +11,8 @@
 {{- end }}
 {{- end }}
 {{- $connections := list }}
-{{- /* The config servers take over the users of a converted set when its direct clients have gone. */}}
-{{- include "setkeeper.observe" . }}
-{{- $writer := $name }}
-{{- if and (.Values.sharding).converted (not (dig "metadata" "annotations" "setkeeper.io/direct-clients" "" .Live.set)) }}{{ $writer = print $name "-config" }}{{ end }}
+{{- /* The config servers have taken over the users of a converted set. */}}
+{{- $writer := empty (.Values.sharding).converted | ternary $name (print $name "-config") }}
 {{- range keys $users | sortAlpha }}
 {{- $connections = append $connections (print . "-connection") }}
 ---

@@ -156,11 +156,16 @@ class ShardingTest {
   @Test
   void aConvertedSetStaysAShard() {
     String converted = "sharding.converted=true";
-    Release release = rendered(converted);
+    Release release = rendered(converted + " users.a.secret=ann");
 
     assertStops(release, "replicas=3", converted);
     assertStops(rendered("replicas=3"), converted, "is no shard");
-    assertThat(release.upgrade(converted).mongod().toString()).contains("--shardsvr");
+    Release upgraded = release.upgrade(converted, "users.a.secret=ann");
+    assertThat(upgraded.statefulSet().toString())
+        .contains("--shardsvr")
+        .doesNotContain("setkeeper.io/users");
+    assertThat(upgraded.notes()).contains("The Secret ann has no effect yet");
+    assertThat(release.object("Secret ann-connection").toString()).contains("mongo-config");
   }
 
   @Test
