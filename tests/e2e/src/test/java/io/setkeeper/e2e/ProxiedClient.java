@@ -31,7 +31,8 @@ record ProxiedClient(Process process, String said, MongoClient client) implement
       String said = Files.readString(log);
       Matcher uri = URI.matcher(said);
       assertThat(uri.find()).as(said).isTrue();
-      return new ProxiedClient(process, said, MongoClients.create(uri.group(1) + "&w=majority"));
+      String majority = (uri.group(1).contains("?") ? "&" : "?") + "w=majority";
+      return new ProxiedClient(process, said, MongoClients.create(uri.group(1) + majority));
     } catch (RuntimeException e) {
       process.destroy();
       throw e;

@@ -1,6 +1,7 @@
 package io.setkeeper.e2e;
 
 import io.setkeeper.testkit.CounterMain;
+import io.setkeeper.testkit.TransferMain;
 import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,13 +45,22 @@ record Route(String uri, List<String> launcher, List<String> options, Optional<P
                     "%s-%d.%s.%s.svc.cluster.local:27017"
                         .formatted(set.name(), i, set.name(), set.namespace()))
             .toList();
+    return inside(set, "mongodb://%s/?replicaSet=rs0".formatted(String.join(",", hosts)));
+  }
+
+  private static Route inside(TestSet set, String uri) {
     return new Route(
-        withLogin(set, "mongodb://%s/?replicaSet=rs0".formatted(String.join(",", hosts))),
+        withLogin(set, uri),
         set.target().node().map(node -> node.inside(List.of())).orElseGet(List::of),
         set.target().sandbox().stream()
             .map(state -> "-Djdk.net.hosts.file=" + state.resolve("hosts"))
             .toList(),
         Optional.empty());
+  }
+
+  /** Returns the way of a pod to the routers of the set's sharded cluster. */
+  static Route toRouters(TestSet set) {
+    return inside(set, Setkeeper.of(set).ok("uri"));
   }
 
   /** Starts {@code connect}, as on a user's laptop. */
@@ -91,6 +101,11 @@ record Route(String uri, List<String> launcher, List<String> options, Optional<P
   Writer startCounters(String collection) {
     return start(
         Writer.command(CounterMain.class, options, uri, collection, Duration.ofMillis(10)));
+  }
+
+  /** The same for a client that moves money in the bank. */
+  Writer startTransfers(String writer) {
+    return start(Writer.command(TransferMain.class, options, uri, writer, Duration.ofMillis(200)));
   }
 
   /** Returns the same with a login, {@code USER:PASSWORD}. */

@@ -80,6 +80,11 @@ final class TestSet implements AutoCloseable {
     return new TestSet(target, namespace, name, other);
   }
 
+  /** Returns another set of the same namespace. The caller closes only one of both. */
+  TestSet beside(String other) {
+    return new TestSet(target, namespace, other, login);
+  }
+
   /**
    * Creates or updates an object. It does not use server-side apply, for which Kubernetes 1.20
    * needs all defaults spelled out.
@@ -292,7 +297,13 @@ final class TestSet implements AutoCloseable {
 
   /** Kubernetes deletes the pods first, and they wait for each other while their set exists. */
   private void removeNamespace() {
-    statefulSet().delete();
+    client
+        .apps()
+        .statefulSets()
+        .inNamespace(namespace)
+        .list()
+        .getItems()
+        .forEach(it -> client.resource(it).delete());
     client.namespaces().withName(namespace).delete();
   }
 

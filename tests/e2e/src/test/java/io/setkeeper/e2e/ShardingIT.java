@@ -1,0 +1,86 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.testkit.Bank;
+import io.setkeeper.testkit.Cli;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** A sharded cluster from {@code create}, with a login, TLS, and sets of one member. */
+@Tag("cluster")
+@ClusterNeeds({
+  ClusterNeeds.Thing.MONGOD,
+  ClusterNeeds.Thing.KUBECTL,
+  ClusterNeeds.Thing.POD_SECURITY
+})
+class ShardingIT {
+  private final Target target = Target.fromProperties();
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void aNewClusterGrowsByAShardMovesMoneyAcrossBothAndDrainsOne() throws IOException {
+    try (TestSet config = TestSet.in(target, "sharding", "shop-config")) {
+      Cli setkeeper = Setkeeper.of(config);
+      create(config);
+      setkeeper.ok("status", "--wait", "--timeout=10m");
+
+      try (ProxiedClient application = ProxiedClient.of(setkeeper, "connect", "--login")) {
+        Bank bank = new Bank(application.client());
+        bank.open();
+        Cli.launcher().ok("add", "shard", "-f", folder.toString());
+        kubectl("apply", "-f", folder.toString());
+        setkeeper.ok("status", "--wait", "--timeout=10m");
+        bank.moveHalfTo("shop-shard-1");
+        LongStream.range(0, 10).forEach(number -> bank.transfer("shop", number));
+        assertThat(bank.accountsByShard())
+            .isEqualTo(Map.of("shop-shard-0", 50, "shop-shard-1", 50));
+
+        assertThat(setkeeper.ok("drain", "shard", "shop-shard-0")).contains("kubectl delete");
+
+        assertThat(bank.accountsByShard()).isEqualTo(Map.of("shop-shard-1", 100));
+        Bank.Audit audit = bank.audit();
+        assertThat(audit.sum()).isEqualTo(Bank.SUM);
+        assertThat(audit.wrongAccounts()).isEmpty();
+        assertThat(audit.transfersOf("shop")).hasSize(10);
+      }
+      JsonNode shards = Setkeeper.awaitHealthy(setkeeper).path("shards");
+      assertThat(
+              shards
+                  .valueStream()
+                  .map(it -> it.path("name").asString() + " " + it.path("state").asString()))
+          .containsExactlyInAnyOrder("shop-shard-0 removed", "shop-shard-1 active");
+    }
+  }
+
+  private void create(TestSet config) {
+    Setkeeper.of(config)
+        .ok(
+            "create",
+            "shop",
+            "--shards=1",
+            "--replicas=1",
+            "--routers=1",
+            "--database=" + Bank.DATABASE,
+            "--roles=readWrite,clusterManager@admin",
+            "--image=" + target.keeperImage(),
+            "--mongodb=" + target.mongodImage(),
+            "--cpu=50m",
+            "--memory=1Gi",
+            "--output=" + folder);
+    kubectl(
+        "label", "namespace", config.namespace(), "pod-security.kubernetes.io/enforce=restricted");
+    kubectl("create", "-f", folder.resolve("private/secrets.yaml").toString());
+    kubectl("apply", "-f", folder.toString());
+  }
+
+  private void kubectl(String... words) {
+    Kubectl.ok(target, Map.of(), words);
+  }
+}
