@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +42,7 @@ class ShardedBankIT {
 
   private final Target target = Target.fromProperties();
   @TempDir private Path folder = Path.of("");
+  private Releases releases;
   private TestSet set;
   private Cli setkeeper;
   private List<Long> directTransfers = List.of();
@@ -52,32 +55,40 @@ class ShardedBankIT {
    */
   private record Second(Instant time, List<Long> before, long lastBegun) {}
 
+  @BeforeEach
+  void applyTheRecipe() throws IOException {
+    releases = Releases.of(target);
+    Target former = target.withMongod(releases.images().get(releases.images().size() - 2));
+    set = BackedUp.applied(former, "bank", folder, ShardedBankIT::copyOnlyAtNight);
+    setkeeper = Setkeeper.of(set);
+  }
+
+  @AfterEach
+  void end() {
+    if (set != null) {
+      set.close();
+    }
+  }
+
   @Test
   void theSumStaysRightThroughConversionGrowthKillsUpgradeDrainAndRestore() throws Exception {
-    Releases releases = Releases.of(target);
-    Target former = target.withMongod(releases.images().get(releases.images().size() - 2));
-    try (TestSet recipe =
-        BackedUp.applied(former, "bank", folder, ShardedBankIT::copyOnlyAtNight)) {
-      set = recipe;
-      setkeeper = Setkeeper.of(set);
-      step("the set", this::openTheBank);
-      convert();
-      try (Writer writer = Route.toRouters(set).startTransfers(ROUTED)) {
-        step("a second shard", this::addAShard);
-        step("half of the accounts", this::spreadTheAccounts);
-        step("a copy of each set", () -> setkeeper.ok("backup", "now"));
-        step("a shard's primary is killed", () -> killThePrimaryOf(SECOND, writer));
-        step("the config primary is killed", () -> killThePrimaryOf("mongo-config", writer));
-        Second second = aSecondOf(writer);
-        step("a router is killed", () -> kill("mongo-router-0", "mongos", writer));
-        step("the proof", this::prove);
-        step("the upgrade", () -> upgradeTo(releases.names().getLast()));
-        step("the drain", this::drainTheFirstShard);
-        step("the restore", () -> restore(second, writer));
-        writer.awaitMore(20);
-        finish(writer, ROUTED);
-        step("the audit", () -> auditTheOriginal(writer));
-      }
+    step("the set", this::openTheBank);
+    convert();
+    try (Writer writer = Route.toRouters(set).startTransfers(ROUTED)) {
+      step("a second shard", this::addAShard);
+      step("half of the accounts", this::spreadTheAccounts);
+      step("a copy of each set", () -> setkeeper.ok("backup", "now"));
+      step("a shard's primary is killed", () -> killThePrimaryOf(SECOND, writer));
+      step("the config primary is killed", () -> killThePrimaryOf("mongo-config", writer));
+      Second second = aSecondOf(writer);
+      step("a router is killed", () -> kill("mongo-router-0", "mongos", writer));
+      step("the proof", this::prove);
+      step("the upgrade", () -> upgradeTo(releases.names().getLast()));
+      step("the drain", this::drainTheFirstShard);
+      step("the restore", () -> restore(second, writer));
+      writer.awaitMore(20);
+      finish(writer, ROUTED);
+      step("the audit", () -> auditTheOriginal(writer));
     }
   }
 
@@ -172,6 +183,11 @@ class ShardedBankIT {
             .pollInterval(Duration.ofSeconds(10))
             .until(() -> setkeeper.run("backups").out(), it -> !it.contains("No proof yet of"));
     assertThat(said).contains("The last proof of every set found identical data");
+    TestSet.patiently("the copy and the proof in the history")
+        .pollInterval(Duration.ofSeconds(5))
+        .until(
+            () -> setkeeper.ok("history", "-o", "json"),
+            it -> it.contains("\"copy\"") && it.contains("\"proof\""));
   }
 
   private void upgradeTo(String release) {
