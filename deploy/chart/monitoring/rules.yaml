@@ -309,3 +309,103 @@ groups:
         The oplog is not archived any more. This command says why:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/monitoring.md, SetkeeperBackupArchiveStopped)
+
+  # Only the coordinator of a sharded cluster has the following metrics. `max` drops its pod, which changes in a failover.
+  - alert: SetkeeperNoRouter
+    expr: |-
+      max by (cluster, namespace, sharded_cluster) (setkeeper_cluster_reachable) == 0
+    for: 3m
+    labels:
+      severity: critical
+    annotations:
+      summary: No router of the sharded cluster {{ $labels.namespace }}/{{ $labels.sharded_cluster }} answers
+      description: >-
+        The coordinator reaches none, so clients may not either. This command says why:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
+        (docs/monitoring.md, SetkeeperNoRouter)
+
+  # A resize deletes the StatefulSet for a moment.
+  - alert: SetkeeperShardMissing
+    expr: |-
+      max by (cluster, namespace, sharded_cluster, shard) (setkeeper_shard_state{state="missing"})
+    for: 5m
+    labels:
+      severity: critical
+    annotations:
+      summary: The shard {{ $labels.shard }} of {{ $labels.namespace }}/{{ $labels.sharded_cluster }} has no StatefulSet
+      description: >-
+        Requests for its data fail without its pods. Keep its volumes, and apply its StatefulSet again. See:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
+        (docs/monitoring.md, SetkeeperShardMissing)
+
+  - alert: SetkeeperClusterNeedsHelp
+    expr: |-
+      max by (cluster, namespace, sharded_cluster, shard, rule) (setkeeper_cluster_needs_help)
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: The coordinator of {{ $labels.namespace }}/{{ $labels.sharded_cluster }} waits for a person ({{ $labels.rule }})
+      description: >-
+        It can't add or drain a shard. Its log or this command says what to do:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
+        (docs/monitoring.md, SetkeeperClusterNeedsHelp)
+
+  - alert: SetkeeperShardNotAdded
+    expr: |-
+      max by (cluster, namespace, sharded_cluster, shard) (setkeeper_shard_state{state="joining"})
+      unless on (cluster, namespace, sharded_cluster, shard) setkeeper_cluster_needs_help
+    for: 30m
+    labels:
+      severity: warning
+    annotations:
+      summary: The shard {{ $labels.shard }} of {{ $labels.namespace }}/{{ $labels.sharded_cluster }} is not added
+      description: >-
+        It takes no data yet. This command says what it waits for:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
+        (docs/monitoring.md, SetkeeperShardNotAdded)
+
+  # The balancer may work only at night. It moves a large chunk in pieces, so the count alone shows no progress.
+  - alert: SetkeeperDrainStalled
+    expr: |-
+      max by (cluster, namespace, sharded_cluster, shard) (setkeeper_shard_drain_remaining)
+      == max by (cluster, namespace, sharded_cluster, shard) (setkeeper_shard_drain_remaining offset 1d)
+      and
+      max by (cluster, namespace, sharded_cluster, shard) (setkeeper_shard_data_bytes)
+      >= max by (cluster, namespace, sharded_cluster, shard) (setkeeper_shard_data_bytes offset 1d)
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: The drain of {{ $labels.shard }} of {{ $labels.namespace }}/{{ $labels.sharded_cluster }} shows no progress
+      description: >-
+        It has as much left as a day ago. This command says what it waits for:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
+        (docs/monitoring.md, SetkeeperDrainStalled)
+
+  - alert: SetkeeperBalancerOff
+    expr: |-
+      max by (cluster, namespace, sharded_cluster) (setkeeper_cluster_balancer_on) == 0
+      unless on (cluster, namespace, sharded_cluster) setkeeper_cluster_held == 1
+    for: 1d
+    labels:
+      severity: warning
+    annotations:
+      summary: The balancer of {{ $labels.namespace }}/{{ $labels.sharded_cluster }} is off
+      description: >-
+        The shards fill unevenly. Run sh.startBalancer() on a router. This command shows their data:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
+        (docs/monitoring.md, SetkeeperBalancerOff)
+
+  - alert: SetkeeperClusterHeld
+    expr: |-
+      max by (cluster, namespace, sharded_cluster) (setkeeper_cluster_held) == 1
+    for: 1d
+    labels:
+      severity: warning
+    annotations:
+      summary: An operation on {{ $labels.namespace }}/{{ $labels.sharded_cluster }} has not ended for a day
+      description: >-
+        Meanwhile no shard is added or drained, and the balancer may be off. This command names the operation:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
+        (docs/monitoring.md, SetkeeperClusterHeld)

@@ -268,15 +268,6 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperLoginRefused", alertstate="firing", severity="warning", namespace="shop", pod="mongo-0", statefulset="mongo"}', value: 1}
 
-- name: backups that are archived and proved every night raise no alert
-  interval: 10m
-  input_series:
-  - {series: 'setkeeper_backup_restorable_to_timestamp_seconds{namespace="shop", pod="mongo-2"}', values: '0+600x432'}
-  - {series: 'setkeeper_backup_proof_timestamp_seconds{namespace="shop", pod="mongo-2"}', values: '3000x143 86400x143 172800x146'}
-  - {series: 'setkeeper_backup_proof_failed{namespace="shop", pod="mongo-2"}', values: '0x432'}
-  promql_expr_test:
-  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 71h, exp_samples: []}
-
 - name: a failed proof is reported until a later one succeeds
   interval: 1m
   input_series:
@@ -289,18 +280,6 @@ tests:
   - {expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: []}
 
 # The process moves from one pod to another, and none reports in between.
-- name: without a proof for two days the backups are uncertain
-  interval: 10m
-  input_series:
-  - {series: 'setkeeper_backup_proof_timestamp_seconds{namespace="shop", pod="mongo-2"}', values: '600x200'}
-  - {series: 'setkeeper_backup_proof_timestamp_seconds{namespace="shop", pod="mongo-1"}', values: '_x202 600x200'}
-  promql_expr_test:
-  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 49h, exp_samples: []}
-  - expr: ALERTS{alertstate="firing"}
-    eval_time: 51h
-    exp_samples:
-    - {labels: 'ALERTS{alertname="SetkeeperBackupProofMissing", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo"}', value: 1}
-
 - name: an archive that stands still has stopped
   interval: 1m
   input_series:
@@ -311,3 +290,43 @@ tests:
     eval_time: 28m
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperBackupArchiveStopped", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo"}', value: 1}
+
+- name: silent routers raise one alert across a change of the coordinator, and a restart raises none
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_cluster_reachable{namespace="shop", sharded_cluster="a", pod="a-config-0"}', values: '0 0 stale'}
+  - {series: 'setkeeper_cluster_reachable{namespace="shop", sharded_cluster="a", pod="a-config-1"}', values: '_ _ 0 0'}
+  - {series: 'setkeeper_cluster_reachable{namespace="shop", sharded_cluster="b", pod="b-config-0"}', values: '1 0 0 1'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 3m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperNoRouter", alertstate="firing", severity="critical", namespace="shop", sharded_cluster="a"}', value: 1}
+
+- name: a deleted shard raises an alert, and one that is resized does not
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_shard_state{namespace="shop", sharded_cluster="a", shard="deleted", state="missing"}', values: '1x5'}
+  - {series: 'setkeeper_shard_state{namespace="shop", sharded_cluster="a", shard="resized", state="missing"}', values: '1 stale'}
+  - {series: 'setkeeper_shard_state{namespace="shop", sharded_cluster="a", shard="resized", state="active"}', values: '_ 1x4'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 5m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperShardMissing", alertstate="firing", severity="critical", namespace="shop", sharded_cluster="a", shard="deleted"}', value: 1}
+
+- name: a shard that waits and a shard that is refused raise one alert each
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_shard_state{namespace="shop", sharded_cluster="a", shard="waits", state="joining"}', values: '1x30'}
+  - {series: 'setkeeper_shard_state{namespace="shop", sharded_cluster="a", shard="refused", state="joining"}', values: '1x30'}
+  - {series: 'setkeeper_cluster_needs_help{namespace="shop", sharded_cluster="a", shard="refused", rule="direct-clients"}', values: '1x30'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 9m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 30m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperShardNotAdded", alertstate="firing", severity="warning", namespace="shop", sharded_cluster="a", shard="waits"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperClusterNeedsHelp", alertstate="firing", severity="warning", namespace="shop", sharded_cluster="a", shard="refused", rule="direct-clients"}', value: 1}

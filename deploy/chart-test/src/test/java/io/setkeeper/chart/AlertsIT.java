@@ -23,6 +23,7 @@ class AlertsIT {
   private static final Path RULES = Chart.FOLDER.resolve("monitoring/rules.yaml");
   private static final Path BOARD = Chart.FOLDER.resolve("monitoring/board.json");
   private static final Path TESTS = Path.of("src/test/promtool/alerts.yaml");
+  private static final Path DAYS = TESTS.resolveSibling("days.yaml");
   private static final Path PAGE = Path.of("../../docs/monitoring.md");
 
   private static List<String> alerts() {
@@ -37,12 +38,12 @@ class AlertsIT {
 
   @Test
   void eachOneFiresWhenItShouldAndOnlyThen() throws IOException, InterruptedException {
-    promtool("promtool", "test", "rules", TESTS.toString());
+    promtool("promtool", "test", "rules", TESTS.toString(), DAYS.toString());
   }
 
   @Test
   void eachOneIsTestedAndDescribed() throws IOException {
-    String tests = Files.readString(TESTS);
+    String tests = Files.readString(TESTS) + Files.readString(DAYS);
     String page = Files.readString(PAGE);
     assertThat(alerts())
         .isNotEmpty()

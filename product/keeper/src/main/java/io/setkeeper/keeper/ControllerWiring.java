@@ -142,6 +142,7 @@ record ControllerWiring(
               .listener(
                   cluster::statefulSet,
                   routers,
+                  meters.ofCluster(),
                   setEvents,
                   mark -> {
                     observer.add(mark);

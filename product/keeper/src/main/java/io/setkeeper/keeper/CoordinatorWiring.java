@@ -37,10 +37,12 @@ record CoordinatorWiring(
   ControlLoop.Listener listener(
       Supplier<Optional<ObjectNode>> statefulSet,
       RouterUsers users,
+      ClusterPass.Listener metrics,
       EventRecorder events,
       Consumer<Mark> history,
       Shutdown shutdown) {
     List<ClusterPass.Listener> listeners = new ArrayList<>();
+    listeners.add(metrics);
     listeners.add(users);
     listeners.add(
         new ClusterReporter(

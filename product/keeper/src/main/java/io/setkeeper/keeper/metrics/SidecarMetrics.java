@@ -12,6 +12,7 @@ import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.core.users.UsersView;
 import io.setkeeper.keeper.loop.ControlLoop;
+import io.setkeeper.keeper.sharding.ClusterPass;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,6 +154,11 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     latest = latest.next(step.snapshot());
     users = step.snapshot().users();
     placement.showPoints(SinglePoint.of(step.snapshot()));
+  }
+
+  /** The listener that shows a sharded cluster while this sidecar coordinates it. */
+  public ClusterPass.Listener ofCluster() {
+    return new ClusterMetrics(registry);
   }
 
   /** Shows the members whose nodes have failed. */

@@ -45,6 +45,7 @@ final class Scrape {
     meters.mongodEnded(ExitReason.Kind.DISK_FULL);
     meters.certificateExpires(NOW);
     new BackupMetrics(registry).show(Optional.of(REPORT));
+    new ClusterMetrics(registry).show(Optional.of(ClusterMetricsTest.troubled(1)));
     return registry.scrape();
   }
 }
