@@ -14,12 +14,17 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The requests of the page. Only for a sandbox is there one that changes something. */
 public final class PageApi implements AutoCloseable {
-  private record Shown(Site site, SetList list, Feeds<Ref, ObjectNode> details) {
+  private record Shown(
+      Site site,
+      SetList list,
+      Feeds<Ref, ObjectNode> details,
+      Feeds<ClusterSource.Name, ObjectNode> clusters) {
     Shown(Site site, Pace pace) {
       this(
           site,
           new SetList(site, pace),
-          new Feeds<>(pace.detail(), Pace.IDLE, ref -> new DetailSource(site, ref)));
+          new Feeds<>(pace.detail(), Pace.IDLE, ref -> new DetailSource(site, ref)),
+          new Feeds<>(pace.list(), Pace.IDLE, name -> new ClusterSource(site, name)));
     }
   }
 
@@ -45,6 +50,7 @@ public final class PageApi implements AutoCloseable {
     Map<String, Function<Query, JsonNode>> routes = new HashMap<>();
     routes.put("GET api/sets", this::sets);
     routes.put("GET api/set", this::set);
+    routes.put("GET api/cluster", this::cluster);
     playground.ifPresent(
         it -> {
           routes.put("GET api/playground", query -> it.state(query.statefulSet(), json()));
@@ -60,6 +66,11 @@ public final class PageApi implements AutoCloseable {
 
   private JsonNode set(Query query) {
     Feeds.Latest<ObjectNode> latest = place(query).details().look(query.statefulSet());
+    return json().set(latest.value(), latest.failure());
+  }
+
+  private JsonNode cluster(Query query) {
+    Feeds.Latest<ObjectNode> latest = place(query).clusters().look(query.cluster());
     return json().set(latest.value(), latest.failure());
   }
 
@@ -88,6 +99,7 @@ public final class PageApi implements AutoCloseable {
     playground.ifPresent(Playground::close);
     for (Shown place : places) {
       place.details().close();
+      place.clusters().close();
       place.list().close();
       place.site().close();
     }

@@ -5,6 +5,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.control.LatencyWriter;
+import io.setkeeper.status.detail.ClusterDetail;
 import io.setkeeper.status.detail.DetailJson;
 import io.setkeeper.status.detail.RemedyStep;
 import io.setkeeper.status.detail.SetDetail;
@@ -12,15 +13,25 @@ import io.setkeeper.status.overview.SetRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The answers that the page draws. Pure. */
 public record PageJson(Instant now, boolean isSandbox) {
+  private static final Comparator<Entry> NEEDIEST_FIRST =
+      Comparator.comparing(Entry::condition)
+          .thenComparing(Entry::namespace)
+          .thenComparing(Entry::name);
+
+  /** A set in the list, or a sharded cluster with its sets. */
+  private record Entry(
+      SetRow.Condition condition, String namespace, String name, ObjectNode json) {}
+
   /**
    * The list of sets.
    *
@@ -34,11 +45,35 @@ public record PageJson(Instant now, boolean isSandbox) {
     json.putArray("sets")
         .addAll(
             places.stream()
-                .flatMap(known -> known.rows().stream().map(row -> Map.entry(known.place(), row)))
-                .sorted(Map.Entry.comparingByValue(SetRow.neediestFirst(now)))
-                .map(it -> it.getValue().json(now).put("place", it.getKey()))
+                .flatMap(this::entries)
+                .sorted(NEEDIEST_FIRST)
+                .map(Entry::json)
                 .toList());
     return json;
+  }
+
+  private Stream<Entry> entries(SetList.Known known) {
+    return Stream.concat(
+        known.rows().stream()
+            .filter(
+                row ->
+                    known.clusters().stream()
+                        .noneMatch(it -> it.summary().cluster().has(row.summary().set())))
+            .map(
+                it ->
+                    new Entry(
+                        it.condition(now),
+                        it.summary().set().namespace(),
+                        it.summary().set().name(),
+                        it.json(now).put("place", known.place()))),
+        known.clusters().stream()
+            .map(
+                it ->
+                    new Entry(
+                        it.condition(now),
+                        it.summary().cluster().namespace(),
+                        it.summary().cluster().name(),
+                        it.json(now).put("place", known.place()))));
   }
 
   private static ObjectNode place(SetList.Known known) {
@@ -49,8 +84,17 @@ public record PageJson(Instant now, boolean isSandbox) {
 
   /** A reading of a set, with its operations. */
   public static ObjectNode detail(SetDetail detail, List<OperationProgress> operations) {
-    Wording words = new Wording(detail.place(), detail.set());
-    ObjectNode json = DetailJson.of(detail);
+    return with(DetailJson.of(detail), operations, new Wording(detail.place(), detail.set()));
+  }
+
+  /** The same for a sharded cluster. */
+  public static ObjectNode detail(ClusterDetail detail, List<OperationProgress> operations) {
+    return with(
+        detail.json(), operations, Wording.ofCluster(detail.place(), detail.status().cluster()));
+  }
+
+  private static ObjectNode with(
+      ObjectNode json, List<OperationProgress> operations, Wording words) {
     json.putArray("operations")
         .addAll(operations.stream().map(it -> operation(it, words)).toList());
     return json;
@@ -75,7 +119,7 @@ public record PageJson(Instant now, boolean isSandbox) {
     return json.set("notes", RemedyStep.json(notes));
   }
 
-  /** One set: its last reading, and why there is no newer one. */
+  /** One set or sharded cluster: its last reading, and why there is no newer one. */
   public ObjectNode set(Optional<ObjectNode> detail, Optional<Refusal> failure) {
     ObjectNode json = answer();
     detail.ifPresent(it -> json.set("detail", it));

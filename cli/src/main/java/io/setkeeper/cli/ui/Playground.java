@@ -4,6 +4,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.server.ClientUri;
 import io.setkeeper.server.control.Faults;
 import io.setkeeper.server.control.LatencyWriter;
@@ -89,6 +90,12 @@ final class Playground implements AutoCloseable {
   }
 
   private static String uri(Overview at, MongoSet set) {
+    if (ShardedCluster.of(at.kube(), set).isPresent()) {
+      throw new Refusal(
+          "%s is a part of a sharded cluster, and the writer would bypass its routers"
+              .formatted(set.name()),
+          "Write through them: setkeeper uri");
+    }
     String uri =
         at.place()
             .connection(set, set.pods(at.kube()).stream().map(Json::name).toList())

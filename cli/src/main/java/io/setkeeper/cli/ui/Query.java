@@ -22,6 +22,10 @@ public record Query(Map<String, String> parameters) {
     return Ref.to(Kind.STATEFUL_SET, objectName("namespace"), objectName("name"));
   }
 
+  ClusterSource.Name cluster() {
+    return new ClusterSource.Name(objectName("namespace"), get("name"));
+  }
+
   private String objectName(String parameter) {
     String name = get(parameter);
     if (!name.matches("[a-z0-9][a-z0-9.-]{0,252}")) {

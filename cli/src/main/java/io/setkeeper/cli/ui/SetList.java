@@ -7,9 +7,12 @@ import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.overview.ClusterRow;
 import io.setkeeper.status.overview.Overview;
 import io.setkeeper.status.overview.RowReader;
 import io.setkeeper.status.overview.SetRow;
+import io.setkeeper.status.sharding.Routing;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
@@ -32,31 +35,60 @@ public final class SetList implements AutoCloseable {
    * @param note why the list may lack sets; empty if it has all
    */
   public record Known(
-      String place, boolean isReading, Optional<Refusal> failure, String note, List<SetRow> rows) {}
+      String place,
+      boolean isReading,
+      Optional<Refusal> failure,
+      String note,
+      List<SetRow> rows,
+      List<ClusterRow> clusters) {}
 
-  private record Listing(List<JsonNode> statefulSets, String note) {}
+  private record Listing(List<JsonNode> statefulSets, List<ShardedCluster> clusters, String note) {
+    static Listing of(Overview at, List<JsonNode> statefulSets, String note) {
+      return new Listing(statefulSets, at.clusters(statefulSets), note);
+    }
+  }
 
   private final Site site;
   private final Semaphore slots = new Semaphore(AT_ONCE, true);
   private final Feeds<Site, Listing> listings;
   private final Feeds<Ref, Optional<SetRow>> rows;
+  private final Feeds<ClusterSource.Name, Optional<Routing>> routings;
 
   SetList(Site site, Pace pace) {
     this.site = site;
     this.listings = new Feeds<>(pace.list(), Pace.IDLE, _ -> () -> site.with(this::list));
     this.rows = new Feeds<>(pace.row(), Pace.IDLE, ref -> () -> read(ref));
+    this.routings = new Feeds<>(pace.row(), Pace.IDLE, name -> () -> routing(name));
   }
 
   Known look() {
     Feeds.Latest<Listing> latest = listings.look(site);
     Listing listing =
-        latest.value().filter(_ -> latest.failure().isEmpty()).orElse(new Listing(List.of(), ""));
+        latest
+            .value()
+            .filter(_ -> latest.failure().isEmpty())
+            .orElse(new Listing(List.of(), List.of(), ""));
+    List<SetRow> sets = listing.statefulSets().stream().flatMap(it -> row(it).stream()).toList();
     return new Known(
         site.name(),
         latest.isUnread() || listing.statefulSets().stream().anyMatch(this::mayGetRow),
         latest.failure(),
         listing.note(),
-        listing.statefulSets().stream().flatMap(it -> row(it).stream()).toList());
+        sets,
+        listing.clusters().stream().map(it -> clusterRow(it, sets)).toList());
+  }
+
+  private ClusterRow clusterRow(ShardedCluster cluster, List<SetRow> sets) {
+    Feeds.Latest<Optional<Routing>> latest = routings.look(ClusterSource.Name.of(cluster));
+    return ClusterRow.of(cluster, latest.value().flatMap(it -> it), latest.failure(), sets);
+  }
+
+  private Optional<Routing> routing(ClusterSource.Name name) {
+    return listings.look(site).value().stream()
+        .flatMap(it -> it.clusters().stream())
+        .filter(it -> ClusterSource.Name.of(it).equals(name))
+        .findFirst()
+        .map(cluster -> site.with(at -> at.routing(cluster)));
   }
 
   private Optional<SetRow> row(JsonNode statefulSet) {
@@ -78,7 +110,8 @@ public final class SetList implements AutoCloseable {
 
   private Listing list(Overview at) {
     try {
-      return new Listing(
+      return Listing.of(
+          at,
           at.kube().list(Kind.STATEFUL_SET, site.namespace().orElse("")),
           site.namespace().map("This list has only the namespace %s."::formatted).orElse(""));
     } catch (ApiRefusal e) {
@@ -94,7 +127,8 @@ public final class SetList implements AutoCloseable {
   private static Listing listOwn(Overview at, KubeContext context) {
     String other = "setkeeper ui -n NAMESPACE" + context.options();
     try {
-      return new Listing(
+      return Listing.of(
+          at,
           at.kube().list(Kind.STATEFUL_SET, context.namespace()),
           "You may not list all namespaces, so this list has only %s. For another one: %s"
               .formatted(context.namespace(), other));
@@ -128,6 +162,7 @@ public final class SetList implements AutoCloseable {
 
   @Override
   public void close() {
+    routings.close();
     rows.close();
     listings.close();
   }

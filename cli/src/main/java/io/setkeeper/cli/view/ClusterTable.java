@@ -111,7 +111,7 @@ public final class ClusterTable {
         set.name(),
         set.roleLabel(),
         set.ready() + "/" + set.state().wanted(),
-        set.status().healthy() ? "healthy" : "unhealthy",
+        set.health(),
         set.status().primary().orElse(NONE),
         versions.isEmpty() ? NONE : String.join(",", versions));
   }

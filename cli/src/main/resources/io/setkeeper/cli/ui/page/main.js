@@ -1,7 +1,8 @@
 // Follows the address, asks the server for what it names, and draws the answers.
 import { poll } from './lib/api.js';
 import { mount, redraw } from './lib/dom.js';
-import { currentRoute, linkToSet } from './lib/route.js';
+import { currentRoute, linkToEntry } from './lib/route.js';
+import { clusterView } from './views/cluster.js';
 import { frame } from './views/frame.js';
 import { setView } from './views/set.js';
 import { setsView } from './views/sets.js';
@@ -15,13 +16,13 @@ function follow() {
   polls = new AbortController();
   state = { route: currentRoute(), connection: 'live', choices: {} };
   const { view, query } = state.route;
-  poll(view, query, 700, polls.signal, view === 'set' ? receiveSet : receiveSets, lose);
+  poll(view, query, 700, polls.signal, { sets: receiveSets, set: receiveSet, cluster: receive }[view], lose);
   redraw();
 }
 
 function receiveSets(answer) {
   if (!location.hash && answer.isSandbox && answer.sets.length === 1) {
-    location.replace(linkToSet(answer.sets[0]));
+    location.replace(linkToEntry(answer.sets[0]));
   } else {
     receive(answer);
   }
@@ -46,7 +47,7 @@ function update(changes) {
   redraw();
 }
 
-mount(document.getElementById('page'), () => frame(state, state.route.view === 'set' ? setView : setsView));
+mount(document.getElementById('page'), () => frame(state, { sets: setsView, set: setView, cluster: clusterView }[state.route.view]));
 addEventListener('resize', redraw);
 addEventListener('hashchange', event => {
   follow();

@@ -136,7 +136,7 @@ record Concerns(SetDetail detail) {
         .map(it -> json("A declared user or role can't be applied", RemedyStep.of(it.text())));
   }
 
-  private static ObjectNode json(String cause, List<RemedyStep> remedy) {
+  static ObjectNode json(String cause, List<RemedyStep> remedy) {
     ObjectNode json = Json.object().put("cause", cause);
     json.putArray("log");
     return json.set("remedy", RemedyStep.json(remedy));

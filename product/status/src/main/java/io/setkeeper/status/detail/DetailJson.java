@@ -27,6 +27,7 @@ public final class DetailJson {
   /** The object for a reading. */
   public static ObjectNode of(SetDetail detail) {
     ObjectNode json = detail.row().json(detail.at()).put("at", detail.at().getEpochSecond());
+    detail.cluster().ifPresent(it -> json.put("cluster", it));
     json.putArray("members");
     detail.members().ifPresent(members -> put(json, members));
     json.putArray("problems").addAll(new Concerns(detail).problems());
@@ -76,6 +77,14 @@ public final class DetailJson {
 
   private static List<RemedyStep> connection(SetDetail detail) {
     MongoSet set = detail.set();
+    if (detail.cluster().isPresent()) {
+      return List.of(
+          new RemedyStep(
+              "Clients connect to the routers of its cluster:",
+              "setkeeper uri cluster/"
+                  + detail.cluster().get()
+                  + detail.place().options(set.namespace())));
+    }
     List<RemedyStep> ways = new ArrayList<>();
     if (detail.place().isLocal()) {
       detail

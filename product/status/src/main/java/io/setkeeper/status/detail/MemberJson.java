@@ -25,7 +25,7 @@ record MemberJson(SetDetail.Members read) {
    * @param kind as in the history, or {@code outside} for a pod that is no member
    * @param state the same for a person, and more exact
    */
-  private record Role(String kind, String state) {
+  record Role(String kind, String state) {
     static final Role DOWN = new Role("away", "down");
     static final Role SILENT = new Role("unknown", "no answer");
     static final Role OUTSIDE = new Role("outside", "not a member");

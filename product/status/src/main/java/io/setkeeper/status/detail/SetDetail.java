@@ -1,5 +1,6 @@
 package io.setkeeper.status.detail;
 
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.status.StatusSnapshot;
@@ -38,6 +39,11 @@ public record SetDetail(
 
   public MongoSet set() {
     return row.summary().set();
+  }
+
+  /** The sharded cluster whose label the set has. */
+  Optional<String> cluster() {
+    return new StatefulSetObject(statefulSet).cluster();
   }
 
   /** A call of a verb for this set. */

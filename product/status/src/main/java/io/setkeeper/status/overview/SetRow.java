@@ -66,13 +66,6 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
             set -> new SetRow(SetSummary.of(set, statefulSet), Optional.empty(), Optional.empty()));
   }
 
-  /** The order by condition, namespace and name. */
-  public static Comparator<SetRow> neediestFirst(Instant now) {
-    return Comparator.<SetRow, Condition>comparing(row -> row.condition(now))
-        .thenComparing(row -> row.summary.set().namespace())
-        .thenComparing(row -> row.summary.set().name());
-  }
-
   public Condition condition(Instant now) {
     return switch (summary.health()) {
       case UNHEALTHY -> Condition.UNHEALTHY;
@@ -137,7 +130,15 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
 
   /** The worst fault of the backups. */
   public Optional<String> backupFault(Instant now) {
-    BackupReport report = summary.backups().orElse(BackupReport.NONE);
+    return faultOf(summary.backups().orElse(BackupReport.NONE), now)
+        .or(
+            () ->
+                Optional.of("there is no backup, and no process reports on one")
+                    .filter(_ -> hasSilentBackups(now)));
+  }
+
+  /** The worst fault that a report shows. */
+  public static Optional<String> faultOf(BackupReport report, Instant now) {
     return report
         .proof()
         .map(ProofResult::fault)
@@ -153,11 +154,7 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
                 report
                     .window()
                     .filter(it -> ReportText.hasStopped(it, now))
-                    .map(_ -> "the archive of the oplog has stopped"))
-        .or(
-            () ->
-                Optional.of("there is no backup, and no process reports on one")
-                    .filter(_ -> hasSilentBackups(now)));
+                    .map(_ -> "the archive of the oplog has stopped"));
   }
 
   /** The fields of {@link OverviewJson}, with the condition, the primary and the longest lag. */

@@ -5,6 +5,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.problem.LoginProblem;
 import java.util.Locale;
 
 /** A replica set of a sharded cluster, with its state. */
@@ -16,6 +17,19 @@ public record ClusterSet(MongoSet set, ClusterRole role, StatusSnapshot state) {
 
   public SetStatus status() {
     return state.status();
+  }
+
+  /** Whether its state is not known, because the caller has no login. */
+  public boolean lacksLogin() {
+    return status().problems().contains(LoginProblem.of(set));
+  }
+
+  /** Its health in a word. */
+  public String health() {
+    if (lacksLogin()) {
+      return "unknown";
+    }
+    return status().healthy() ? "healthy" : "unhealthy";
   }
 
   /** The role in text and JSON. */

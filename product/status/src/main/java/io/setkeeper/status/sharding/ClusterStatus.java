@@ -6,7 +6,6 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.MongodVersion;
-import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.Problem;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -85,18 +84,18 @@ public record ClusterStatus(
 
   /** The problems of the cluster and of its sets, causes before their effects. */
   public List<Problem> problems() {
+    // Without a login, the routers refuse the caller too.
+    List<Problem> ofRouting =
+        config().filter(ClusterSet::lacksLogin).isPresent()
+            ? routing.podProblems()
+            : routing.problems();
     Stream<Problem> ofConfig =
         config()
-            .filter(
-                it ->
-                    coordinator().isEmpty()
-                        && !it.status().problems().contains(LoginProblem.of(it.set())))
+            .filter(it -> coordinator().isEmpty() && !it.lacksLogin())
             .map(it -> new ClusterProblems(routing).withoutPrimary(it.set()))
             .stream();
     return Stream.of(
-            needed().flatMap(it -> it.status().problems().stream()),
-            ofConfig,
-            routing.problems().stream())
+            needed().flatMap(it -> it.status().problems().stream()), ofConfig, ofRouting.stream())
         .flatMap(it -> it)
         .toList();
   }

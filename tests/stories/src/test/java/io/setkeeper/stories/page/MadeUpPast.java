@@ -61,6 +61,16 @@ final class MadeUpPast {
     return new History(lanes, marks(name), ago(0), History.EMPTY.recorder());
   }
 
+  static History quiet(String name, int size) {
+    Map<String, Lane> lanes = new HashMap<>();
+    for (int id = 0; id < size; id++) {
+      lanes.put(
+          name + "-" + id,
+          Lane.EMPTY.with(ago(150), id == 1 ? LaneState.PRIMARY : LaneState.SECONDARY));
+    }
+    return new History(lanes, List.of(), ago(0), History.EMPTY.recorder());
+  }
+
   private static List<Mark> marks(String name) {
     List<Mark> marks = new ArrayList<>();
     for (int hours = 6; hours <= 150; hours += 24) {

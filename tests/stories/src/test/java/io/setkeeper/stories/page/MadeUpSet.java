@@ -102,6 +102,16 @@ final class MadeUpSet {
     return this;
   }
 
+  /** The history of a set in which nothing has happened. */
+  SetHistory quietHistory() {
+    return SetHistory.of(
+        namespace, name, MadeUpPast.quiet(name, states.size()), true, NOW, List.of());
+  }
+
+  SetHistory history() {
+    return SetHistory.of(namespace, name, MadeUpPast.history(name, states), true, NOW, List.of());
+  }
+
   SetRow row() {
     List<PodInfo> pods = ids().map(this::info).toList();
     SetStatus status =
@@ -154,8 +164,7 @@ final class MadeUpSet {
         ids()
             .collect(
                 Collectors.toMap(id -> name + "-" + id, id -> "eu-west-1" + "abc".charAt(id % 3)));
-    SetHistory history =
-        SetHistory.of(namespace, name, MadeUpPast.history(name, states), true, NOW, List.of());
+
     return PageJson.detail(
         new SetDetail(
             prod(),
@@ -163,12 +172,12 @@ final class MadeUpSet {
             statefulSet,
             row,
             row.state().map(it -> new SetDetail.Members(it, explanation, zones, sources)),
-            history),
+            history()),
         List.of(operations));
   }
 
   /** The place only gives its name to commands. Nothing connects to it. */
-  private static Place prod() {
+  static Place prod() {
     try (TempFolder folder = TempFolder.create("page-")) {
       KubeContext read =
           KubeContext.read(Optional.of(FakeApi.kubeconfig(folder.path(), 0)), Optional.empty());
@@ -179,7 +188,7 @@ final class MadeUpSet {
     }
   }
 
-  private MongoSet set() {
+  MongoSet set() {
     return new MongoSet(
         namespace,
         name,

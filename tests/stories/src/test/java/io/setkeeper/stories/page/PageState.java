@@ -4,11 +4,13 @@ import io.setkeeper.cli.ui.PageJson;
 import io.setkeeper.cli.ui.SetList;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.progress.ProgressReason;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.control.LatencyWriter;
+import io.setkeeper.status.overview.ClusterRow;
 import io.setkeeper.status.overview.SetRow;
 import io.setkeeper.status.problem.Problem;
 import java.time.Duration;
@@ -63,6 +65,26 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
             ".member",
             "orders-49",
             set(orders(50).with(17, MemberState.DOWN).with(31, MemberState.STARTUP2))),
+        new PageState(
+            "sharded-draining",
+            "#shards",
+            "41 chunks and 1 database left",
+            sharded(new MadeUpCluster().draining(0))),
+        new PageState(
+            "sharded-problems",
+            "#problems code",
+            "setkeeper drain shard orders-shard-1 -n shop",
+            sharded(
+                new MadeUpCluster()
+                    .serving(1)
+                    .down("orders-shard-0", 2)
+                    .without("orders-shard-1")
+                    .unlisted("orders-shard-2", new Candidate.Unknown("it has no primary")))),
+        new PageState(
+            "sharded-list",
+            ".heading",
+            "3 sets and 1 sharded cluster in prod · 1 needs attention",
+            sets(with(new MadeUpCluster().draining(0).down("orders-shard-0", 2).row()))),
         new PageState("empty-cluster", ".blank", "No replica set yet", sets(prod(0))),
         new PageState(
             "unreachable-context",
@@ -70,7 +92,8 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
             "staging can’t be read",
             sets(
                 prod(6),
-                new SetList.Known("staging", false, Optional.of(unreachable), "", List.of()))),
+                new SetList.Known(
+                    "staging", false, Optional.of(unreachable), "", List.of(), List.of()))),
         new PageState("50-sets", ".heading", "50 sets in prod · 3 need attention", sets(prod(50))));
   }
 
@@ -110,6 +133,20 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
     return CLUSTER.set(Optional.of(set.detail()), Optional.empty());
   }
 
+  private static ObjectNode sharded(MadeUpCluster cluster) {
+    return CLUSTER.set(Optional.of(cluster.detail()), Optional.empty());
+  }
+
+  private static SetList.Known with(ClusterRow cluster) {
+    return new SetList.Known(
+        "prod",
+        false,
+        Optional.empty(),
+        "",
+        Stream.concat(prod(3).rows().stream(), cluster.sets().stream()).toList(),
+        List.of(cluster));
+  }
+
   static ObjectNode sets(SetList.Known... places) {
     return CLUSTER.sets(List.of("prod", "staging"), List.of(places));
   }
@@ -145,7 +182,7 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
                 })
             .map(MadeUpSet::row)
             .toList();
-    return new SetList.Known("prod", false, Optional.empty(), "", rows);
+    return new SetList.Known("prod", false, Optional.empty(), "", rows, List.of());
   }
 
   /** A playground whose writer waits for a primary. */

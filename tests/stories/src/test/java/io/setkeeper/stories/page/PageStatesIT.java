@@ -34,6 +34,8 @@ class PageStatesIT {
               _ -> answer,
               "GET api/set",
               _ -> answer,
+              "GET api/cluster",
+              _ -> answer,
               "GET api/playground",
               _ -> PageState.playground()));
 
@@ -55,9 +57,10 @@ class PageStatesIT {
 
   private void show(ObjectNode first) {
     answer = first;
+    String view = first.path("detail").has("shards") ? "#/cluster" : "#/set";
     browser.open(
         server.address()
-            + (first.has("sets") ? "" : "#/set?place=prod&namespace=shop&name=orders"));
+            + (first.has("sets") ? "" : view + "?place=prod&namespace=shop&name=orders"));
     browser.awaitText("h1", "");
   }
 

@@ -7,8 +7,8 @@ import { axis, bars, legend, marks, position } from './timeline.js';
 
 const LABELS = { restorable: 'Any second', gap: 'Gap' };
 
-export function backupsPanel(backups) {
-  if (!backups) return panel('backups', 'Backups', h('span.muted', 'Setkeeper makes no backups of this set'));
+export function backupsPanel(backups, noun) {
+  if (!backups) return panel('backups', 'Backups', h('span.muted', `Setkeeper makes no backups of this ${noun}`));
   return panel('backups', 'Backups', null,
     backups.lines.map(line => h('p', line)),
     backups.stretches.length > 0 && chart(backups));

@@ -2,25 +2,27 @@
 import { h } from '../lib/dom.js';
 import { duration, second } from '../lib/format.js';
 import { icon } from '../lib/icons.js';
-import { linkToSets } from '../lib/route.js';
+import { linkToCluster, linkToSets } from '../lib/route.js';
 import { isDark, switchTheme } from '../lib/theme.js';
 import { blank, failureNotice, notice } from './parts.js';
 
 /** A reading of this age, in seconds, is no longer called live. The list is read less often than an open set. */
-const OLD = { set: 8, list: 40 };
+const OLD = { set: 8, cluster: 20, sets: 40 };
 
 export function frame(state, view) {
   const { answer, connection, failure, route } = state;
   const isLive = connection === 'live' && !failure;
+  const cluster = answer?.detail?.cluster;
   const otherTheme = `Use the ${isDark() ? 'light' : 'dark'} theme`;
   document.title = `${route.query.name ?? 'Replica sets'} · Setkeeper`;
   return [
     h('header.bar', h('div',
       h('a.brand', { href: linkToSets({}) }, h('img', { src: 'styles/logo.svg', alt: '' }), 'Setkeeper'),
-      route.view === 'set' && h('nav', { 'aria-label': 'Breadcrumb' },
+      route.view !== 'sets' && h('nav', { 'aria-label': 'Breadcrumb' },
         h('a', { href: linkToSets({ place: route.query.place }) }, 'All sets'),
+        cluster && h('a', { href: linkToCluster({ ...route.query, cluster }) }, cluster),
         h('span', { 'aria-current': 'page' }, route.query.name)),
-      freshness(isLive, answer),
+      freshness(isLive, answer, OLD[route.view]),
       h('button.quiet', { onclick: switchTheme, 'aria-label': otherTheme, title: otherTheme }, icon('theme')))),
     h('main', { tabindex: -1 },
       connection !== 'live' && disconnected(connection, answer),
@@ -29,11 +31,10 @@ export function frame(state, view) {
   ];
 }
 
-function freshness(isLive, answer) {
+function freshness(isLive, answer, old) {
   if (!isLive || answer?.failure) return h('span.freshness.bad', 'Not live');
-  const readings = answer?.sets ?? [answer?.detail];
+  const readings = answer?.sets?.flatMap(it => it.sets ?? it) ?? [answer?.detail];
   const age = Math.max(0, ...readings.filter(it => it?.at).map(it => answer.now - it.at));
-  const old = answer?.sets ? OLD.list : OLD.set;
   return age > old ? h('span.freshness.warning', `Read ${duration(age)} ago`) : h('span.freshness.good', 'Live');
 }
 

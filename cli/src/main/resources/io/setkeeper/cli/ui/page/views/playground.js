@@ -24,6 +24,7 @@ export function playgroundPanel({ answer: { detail }, playground, choices, route
   const act = (query, { isUsable = true, ...attributes }, ...content) =>
     button(attributes, isReady && isUsable, () => send({ ...route.query, ...query }, choices), content);
   const scale = (replicas, label, sign) => act({ action: 'scale', replicas }, { isUsable: replicas > 0, 'aria-label': label }, sign);
+  const hint = detail.cluster ? 'This set has no writer: it would bypass the routers.' : 'Start the writer, then kill the primary.';
   return panel('playground', 'Playground',
     h('div.stepper', scale(detail.replicas - 1, 'Remove a pod', '−'), count(detail.replicas, 'pod'), scale(detail.replicas + 1, 'Add a pod', '+')),
     h('div.controls',
@@ -31,14 +32,14 @@ export function playgroundPanel({ answer: { detail }, playground, choices, route
         h('option', { value: '' }, 'Primary'), pods.map(name => h('option', { key: name, value: name }, name))),
       FAULTS.map(({ action, shape, label, title }) => act({ action, pod }, { title, isUsable: Boolean(pod) }, icon(shape), label)),
       cutOff.map(name => act({ action: 'reconnect', pod: name }, { key: name, class: 'chief' }, `Reconnect ${name}`))),
-    h('p.outcome', { role: 'status' }, choices.outcome ?? (writer ? 'The writer runs.' : 'Start the writer, then kill the primary.')),
+    h('p.outcome', { role: 'status' }, choices.outcome ?? (writer ? 'The writer runs.' : hint)),
     cutOff.length > 0 && !detail.annotations['setkeeper.io/election-timeout'] && h('p.caption', SLOW_FAILOVER),
     writer
       ? h('div.writer', figures(writer), h('div.plot', {
         role: 'img', 'aria-label': 'The latency of each write in the last minute', draw: element => drawLatency(element, writer),
       }))
-      : h('div.writer.idle', act({ action: 'start-writer' }, { class: 'chief' }, icon('play'), 'Start the writer')),
-    collection && h('p.caption',
+      : !detail.cluster && h('div.writer.idle', act({ action: 'start-writer' }, { class: 'chief' }, icon('play'), 'Start the writer')),
+    collection && !detail.cluster && h('p.caption',
       'The writer updates one document in ', h('code', collection), ' up to ten times a second, with ', h('code.word', 'w: majority'), '. ',
       writer && act({ action: 'stop-writer' }, { class: 'link' }, 'Stop it')),
     writer?.error && h('p.caption', writer.error));

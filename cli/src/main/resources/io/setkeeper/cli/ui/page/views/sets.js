@@ -1,8 +1,8 @@
-// The list of all sets, in the server's order: what needs a person comes first.
+// The list of all sets, in the server's order: what needs a person comes first. A sharded cluster has its sets below it.
 import { choose, h } from '../lib/dom.js';
 import { ago, count, duration, sentence } from '../lib/format.js';
 import { icon } from '../lib/icons.js';
-import { linkToSet, linkToSets } from '../lib/route.js';
+import { linkToEntry, linkToSets } from '../lib/route.js';
 import { badge, blank, copyable, failureNotice, notice, remedy } from './parts.js';
 
 const COLUMNS = ['Set', 'Health', 'Ready', 'Primary', 'Lag', 'Version', 'Last proof'];
@@ -10,7 +10,8 @@ const COLUMNS = ['Set', 'Health', 'Ready', 'Primary', 'Lag', 'Version', 'Last pr
 export function setsView({ answer, choices }) {
   const { places, sets } = answer;
   const filter = (choices.filter ?? '').trim().toLowerCase();
-  const shown = sets.filter(set => `${set.place} ${set.namespace}/${set.statefulSet}`.toLowerCase().includes(filter));
+  const matches = it => `${it.place} ${it.namespace}/${it.statefulSet ?? it.cluster}`.toLowerCase().includes(filter);
+  const shown = sets.filter(entry => withSets(entry).some(matches));
   return [
     h('div.heading',
       h('div', h('h1', 'Replica sets'), h('p.muted', { role: 'status' }, summary(answer))),
@@ -29,13 +30,17 @@ export function setsView({ answer, choices }) {
   ];
 }
 
+const withSets = entry => [entry, ...(entry.sets ?? []).map(set => ({ ...set, place: entry.place }))];
+
 function summary({ places, sets }) {
   const where = places.length === 1 ? places[0].name : count(places.length, 'context');
   if (sets.length === 0) return where;
   const needy = sets.filter(set => set.needsAttention).length;
   const areHealthy = sets.every(set => set.condition === 'healthy') && places.every(isRead);
   const verdict = needy > 0 ? `${needy} ${needy === 1 ? 'needs' : 'need'} attention` : areHealthy && 'all healthy';
-  return [`${count(sets.length, 'set')} in ${where}`, verdict].filter(Boolean).join(' · ');
+  const clusters = sets.filter(entry => entry.sets).length;
+  const kinds = [sets.length > clusters && count(sets.length - clusters, 'set'), clusters > 0 && count(clusters, 'sharded cluster')];
+  return [`${kinds.filter(Boolean).join(' and ')} in ${where}`, verdict].filter(Boolean).join(' · ');
 }
 
 const isRead = place => !place.failure && !place.isReading;
@@ -57,7 +62,7 @@ function nothing({ places, sets, isSandbox }) {
 const table = (sets, answer) =>
   h('div.panel.flush', h('table.sets',
     h('thead', h('tr', COLUMNS.map(name => h('th', { scope: 'col' }, name)))),
-    h('tbody', sets.map(set => row(set, answer)))));
+    h('tbody', sets.flatMap(withSets).map(set => row(set, answer)))));
 
 function row(set, { places, now }) {
   const facts = [
@@ -65,14 +70,14 @@ function row(set, { places, now }) {
     set.primary,
     set.lagSeconds != null && duration(set.lagSeconds),
     set.versions.join(', '),
-    proof(set, now),
+    !set.sets && proof(set, now),
   ];
-  return h('tr', { key: linkToSet(set) },
+  return h('tr', { key: linkToEntry(set), class: set.part && 'part' },
     h('th', { scope: 'row' },
-      h('a', { href: linkToSet(set) }, set.statefulSet),
-      h('small', places.length > 1 && `${set.place} · `, set.namespace)),
+      h('a', { href: linkToEntry(set) }, set.statefulSet ?? set.cluster),
+      h('small', set.part ?? [places.length > 1 && `${set.place} · `, set.namespace, set.sets && ' · sharded cluster'])),
     h('td.health', badge(set.condition), set.reason && h('small', sentence(set.reason))),
-    facts.map((fact, index) => h('td', { 'data-label': COLUMNS[index + 2] }, fact || h('span.muted', '–'))));
+    facts.map((fact, index) => h('td', { 'data-label': COLUMNS[index + 2] }, fact || (!set.sets && h('span.muted', '–')))));
 }
 
 function proof({ hasBackups, hasReport, proof: last }, now) {

@@ -1,0 +1,102 @@
+package io.setkeeper.stories.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The verbs that read, and the page, on a sharded cluster with login and TLS that loses its parts.
+ */
+@Tag("long")
+@Needs({Need.MONGOD, Need.CHROMIUM, Need.CHROMEDRIVER})
+class ClusterStatusIT {
+  @TempDir private Path folder = Path.of("");
+
+  private Cli setkeeper() {
+    return Cli.sandbox(folder, folder.resolve("state"));
+  }
+
+  @AfterEach
+  void down() {
+    setkeeper().run("down", "--volumes");
+  }
+
+  @Test
+  void aHealthyClusterIsShownAndThenEachPartThatItLoses() throws IOException {
+    String files = folder.resolve("shop").toString();
+    setkeeper().bare().ok("create", "shop", "--shards=2", "-o", files);
+    setkeeper().up("-f", files, "--replicas=1", "--routers=1");
+    Cli outside = setkeeper().at("--kubeconfig", setkeeper().ok("kubeconfig"));
+
+    assertThat(outside.ok("status", "--wait"))
+        .contains("cluster/shop is healthy: 2 shards, 1 router", "balancer on", "Open: no backup");
+    assertThat(outside.ok("status", "-A")).containsPattern("cluster/shop +4/4 +healthy");
+    assertThat(setkeeper().ok("status", "shop-shard-0")).contains("a part of cluster/shop");
+    assertThat(setkeeper().ok("explain")).contains("Next, by the sidecar of shop-config-0");
+    assertThat(setkeeper().ok("history")).contains("shard shop-shard-1", "shop-shard-0-0");
+    setkeeper().killAt("\"state\":\"active\"", "status", "--watch", "-o", "json");
+    thePageFollowsTheLossOfAShard();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(coordinatorsMetrics()).contains("state=\"missing\"} 1"));
+
+    setkeeper().ok("delete", "statefulset/shop-router");
+    Run late = setkeeper().run("status", "--wait", "--timeout=1s");
+    assertThat(late.out()).contains("it has no router");
+    assertThat(late.exitCode()).isEqualTo(1);
+  }
+
+  private String coordinatorsMetrics() throws IOException {
+    try (Kube kube = Kube.open(Path.of(setkeeper().ok("kubeconfig")))) {
+      String address =
+          Json.text(
+              kube.find(Ref.to(Kind.POD, "default", "shop-config-0")).orElseThrow(),
+              "status",
+              "podIP");
+      try (InputStream in =
+          URI.create("http://" + address + ":8427/metrics").toURL().openStream()) {
+        return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      }
+    }
+  }
+
+  private void thePageFollowsTheLossOfAShard() throws IOException {
+    try (Background ui = Background.start(setkeeper().builder("ui"));
+        Browser browser = new Browser(1)) {
+      browser.until(() -> assertThat(ui.out()).contains("Ctrl-C"));
+      browser.open(
+          ui.out().lines().filter(line -> line.startsWith("http")).findFirst().orElseThrow());
+      browser.awaitText(".title", "shopHealthy");
+      browser.find("#shards a").click();
+      browser.awaitText("#connection", "setkeeper uri cluster/shop");
+      browser.shoot("sandbox-shard", "#connection");
+      browser.find("nav a").click();
+      browser.awaitText("tbody tr", "sharded clusterHealthy4 of 4");
+      browser.find("tbody a").click();
+
+      setkeeper().ok("delete", "statefulset/shop-shard-1");
+      browser.awaitText("#problems", "shard/shop-shard-1: the cluster lists it");
+      browser.shoot("sandbox-sharded", "#connection");
+      assertThat(browser.errors()).isEmpty();
+    }
+  }
+}
