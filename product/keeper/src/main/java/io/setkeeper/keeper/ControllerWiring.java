@@ -260,7 +260,7 @@ record ControllerWiring(
     return new UserWorker(
         snapshot ->
             UserTask.of(snapshot, scope, settings.access().tls().isPresent())
-                .map(task -> task.through(routers.hosts())),
+                .map(task -> routers.route(task, settings.configServer())),
         onChange ->
             new SidecarUserAccess(
                 new SecretCache(client, scope.namespace(), onChange),

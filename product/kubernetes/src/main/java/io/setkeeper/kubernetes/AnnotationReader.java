@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -49,16 +50,24 @@ final class AnnotationReader {
   private static final Pattern AFTER = Pattern.compile("after +(\\d{1,4})([mhd])");
 
   private final Map<String, String> annotations;
+  private final BooleanSupplier configServers;
   private final List<AnnotationSpec.Fault> faults = new ArrayList<>();
 
-  private AnnotationReader(Map<String, String> annotations) {
+  private AnnotationReader(Map<String, String> annotations, BooleanSupplier configServers) {
+    this.configServers = configServers;
+
     // Sorted by name, so that the faults have the same order in every pass.
     this.annotations = new TreeMap<>(annotations);
   }
 
   /** Reads the annotations. Invalid ones are listed as faults. */
   static AnnotationSpec read(Map<String, String> annotations) {
-    return new AnnotationReader(annotations).read();
+    return read(annotations, () -> false);
+  }
+
+  /** As above, for a set that may be config servers. MongoDB allows them fewer settings. */
+  static AnnotationSpec read(Map<String, String> annotations, BooleanSupplier configServers) {
+    return new AnnotationReader(annotations, configServers).read();
   }
 
   private AnnotationSpec read() {
@@ -123,7 +132,12 @@ final class AnnotationReader {
       if (ordinal.isPresent()) {
         MemberSpecReader member = MemberSpecReader.read(annotations.get(key));
         member.faults().forEach(why -> fault(key, why));
-        member.settings().ifPresent(settings -> members.put(ordinal.getAsInt(), settings));
+        if (member.settings().filter(it -> it.arbiter() || it.delaySecs().orElse(0) > 0).isPresent()
+            && configServers.getAsBoolean()) {
+          fault(key, "a config server can't be an arbiter or delayed; remove that setting");
+        } else {
+          member.settings().ifPresent(settings -> members.put(ordinal.getAsInt(), settings));
+        }
       }
     }
     return members;

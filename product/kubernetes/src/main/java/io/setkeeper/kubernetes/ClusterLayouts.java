@@ -94,6 +94,7 @@ public final class ClusterLayouts {
             role.get(),
             set,
             Json.uid(object.tree()),
+            Json.text(object.tree(), "metadata", "resourceVersion"),
             ClusterOrders.of(Fields.strings(object.tree(), "metadata", "annotations")),
             IntStream.range(0, set.size())
                 .mapToObj(i -> scope.host(set.name() + "-" + (set.firstOrdinal() + i)))

@@ -2,6 +2,7 @@ package io.setkeeper.kubernetes;
 
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.reconcile.PreStopCheck;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
@@ -11,6 +12,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.ConfigMaps;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -47,7 +49,13 @@ final class StateMapper {
         statefulSet.firstOrdinal(),
         Json.terminating(object) && !Meta.finalizers(object).contains(ORPHAN),
         fresh,
-        AnnotationReader.read(annotations),
+        AnnotationReader.read(
+            annotations,
+            () ->
+                statefulSet
+                    .template(ConfigMaps.NONE)
+                    .role()
+                    .equals(Optional.of(ClusterRole.CONFIG))),
         UnfinishedPlans.of(annotations.keySet(), keyFile),
         UserAnnotations.of(annotations));
   }

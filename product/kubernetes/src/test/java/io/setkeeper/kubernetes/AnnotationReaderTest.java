@@ -27,6 +27,22 @@ class AnnotationReaderTest {
   private static final String COMPATIBILITY = "setkeeper.io/feature-compatibility-version";
 
   @Test
+  void aConfigServerIsNeitherAnArbiterNorDelayed() {
+    Map<String, String> members =
+        Map.of(
+            "setkeeper.io/member-0",
+            "{\"priority\": 2}",
+            "setkeeper.io/member-1",
+            "{\"arbiter\": true}",
+            "setkeeper.io/member-2",
+            "{\"delay\": 60}");
+
+    assertThat(AnnotationReader.read(members, () -> true).faults())
+        .extracting(AnnotationSpec.Fault::annotation)
+        .containsExactly("setkeeper.io/member-1", "setkeeper.io/member-2");
+  }
+
+  @Test
   void withoutAnnotationsNothingIsSet() {
     assertThat(AnnotationReader.read(Map.of())).isEqualTo(AnnotationSpec.NONE);
   }

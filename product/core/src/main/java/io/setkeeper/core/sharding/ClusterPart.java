@@ -9,18 +9,31 @@ import java.util.List;
  * A StatefulSet with the label of a cluster.
  *
  * @param uid another one for each StatefulSet that has had this name
+ * @param version its resourceVersion
  * @param hosts the hosts of the wanted pods, whether they exist or not
  */
 public record ClusterPart(
     ClusterRole role,
     StatefulSetView.Known statefulSet,
     String uid,
+    String version,
     ClusterOrders orders,
     List<HostPort> hosts,
     List<Pod> pods) {
   public ClusterPart {
     hosts = List.copyOf(hosts);
     pods = List.copyOf(pods);
+  }
+
+  /** A part whose resourceVersion is not known. */
+  public ClusterPart(
+      ClusterRole role,
+      StatefulSetView.Known statefulSet,
+      String uid,
+      ClusterOrders orders,
+      List<HostPort> hosts,
+      List<Pod> pods) {
+    this(role, statefulSet, uid, "", orders, hosts, pods);
   }
 
   /** The name of the StatefulSet. */

@@ -52,14 +52,24 @@ public record Coordination(Optional<ClusterDecision.Act> running, Map<String, Re
             instanceof ClusterDecision.Act act)) {
       return Optional.empty();
     }
+    ClusterLayout latest = orders.get();
     boolean stands =
-        act.equals(ClusterReconciler.decide(snapshot.with(orders.get().with(resting))));
+        version(latest, act).equals(version(snapshot.layout(), act))
+            && act.equals(ClusterReconciler.decide(snapshot.with(latest.with(resting))));
     Instant then = steady.get();
     return stands
             && then.isBefore(now.plus(ORDERS_LAST))
             && then.isBefore(begun.plus(SNAPSHOT_LASTS))
         ? Optional.of(act)
         : Optional.empty();
+  }
+
+  /**
+   * An order that has come and gone meanwhile shows only here. Another coordinator may have
+   * followed it.
+   */
+  private static Optional<String> version(ClusterLayout layout, ClusterDecision.Act act) {
+    return layout.part(act.statefulSet()).map(ClusterPart::version);
   }
 
   /** The memory after a command was sent. */

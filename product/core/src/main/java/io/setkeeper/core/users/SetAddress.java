@@ -61,6 +61,11 @@ public record SetAddress(
         tls);
   }
 
+  /** This set as one whose clients belong at routers. */
+  public SetAddress withoutSeeds() {
+    return new SetAddress(setName, List.of(), primary, port, List.of(), tls);
+  }
+
   /**
    * Whether a connection Secret needs no change. While the routers are unknown, an address in this
    * namespace stays: applications use it during a failover of the config servers, and while their

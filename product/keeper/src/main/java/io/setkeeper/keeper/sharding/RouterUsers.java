@@ -5,6 +5,7 @@ import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.keeper.users.UserTask;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,9 +23,10 @@ public final class RouterUsers implements ClusterPass.Listener {
     this.onNews = onNews;
   }
 
-  /** The hosts of the routers; none if they are unknown, or if this is not the coordinator. */
-  public List<HostPort> hosts() {
-    return hosts;
+  /** The task with the routers' address. Config servers never publish their own. */
+  public UserTask route(UserTask task, boolean configServer) {
+    List<HostPort> known = hosts;
+    return configServer || !known.isEmpty() ? task.through(known) : task;
   }
 
   /** Notes that a user has changed. By itself, a router would keep the old password for 30 s. */

@@ -56,11 +56,13 @@ public record UserTask(UserAnnotations annotations, long term, SetAddress addres
   }
 
   /**
-   * The task of config servers, whose clients connect to these routers; this one if there are none.
+   * The task of config servers, whose clients connect to these routers; none are known just after
+   * an election.
    */
   public UserTask through(List<HostPort> routers) {
-    return routers.isEmpty()
-        ? this
-        : new UserTask(annotations, term, SetAddress.ofRouters(routers, address.tls()));
+    return new UserTask(
+        annotations,
+        term,
+        routers.isEmpty() ? address.withoutSeeds() : SetAddress.ofRouters(routers, address.tls()));
   }
 }

@@ -3,10 +3,12 @@ package io.setkeeper.keeper.users;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
+import io.setkeeper.core.users.SetAddress;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.keeper.Sets;
 import io.setkeeper.kubernetes.SetScope;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +57,26 @@ class UserTaskTest {
         .containsEntry(
             "uri",
             "mongodb://a%40b:%2B%20%25%2F%C3%A4@db-0.db.copy.svc.local:1,db-1.db.copy.svc.local:1,db-2.db.copy.svc.local:1/shop?replicaSet=rs0&authSource=shop&tls=true&tlsCAFile=/my%20ca");
+  }
+
+  @Test
+  void whileTheRoutersAreUnknownOnlyAnAddressInThisNamespaceStays() {
+    var user =
+        new Declaration.User("a", Principal.user("a", "shop"), List.of(), "p", Optional.empty());
+    UserTask task = task(3, MemberState.PRIMARY).orElseThrow();
+    Function<String, Map<String, String>> published =
+        router ->
+            task.through(List.of(HostPort.parse(router)))
+                .address()
+                .connection(user, Optional.empty());
+    SetAddress unknown = task.through(List.of()).address();
+
+    assertThat(published.apply("r-0"))
+        .containsEntry("uri", "mongodb://a:p@r-0:27017/shop?authSource=shop&tls=true");
+    assertThat(unknown.isIn(published.apply("r-0.r.copy.svc.local"), user, Optional.empty()))
+        .isTrue();
+    assertThat(unknown.isIn(published.apply("r-0.r.original.svc.local"), user, Optional.empty()))
+        .isFalse();
   }
 
   @Test
