@@ -7,6 +7,7 @@ import io.setkeeper.simulator.report.Page;
 import io.setkeeper.simulator.run.Campaign;
 import io.setkeeper.simulator.run.Result;
 import io.setkeeper.simulator.run.Simulation;
+import io.setkeeper.simulator.sharding.ShardingRun;
 import io.setkeeper.simulator.trace.Trace;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -47,8 +48,10 @@ record Seed(Result result, List<Trace.Event> events) {
 
   /** Draws the trace as an HTML page. */
   void draw(Path file) {
+    List<Trace.Event> ofSet =
+        events.stream().filter(event -> !event.lane().equals(ShardingRun.LANE)).toList();
     try {
-      Files.writeString(file, Page.draw(heading(), events));
+      Files.writeString(file, Page.draw(heading(), ofSet));
     } catch (IOException e) {
       throw new Refusal(
           "--report %s can't be written: %s".formatted(file, e.getMessage()),

@@ -3,6 +3,7 @@ package io.setkeeper.simulator.keeper;
 import io.setkeeper.core.reconcile.Decision;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.plan.PlanMutation;
+import io.setkeeper.simulator.sharding.CoordinatorFlaw;
 
 /**
  * A deliberate fault in a sidecar's logic. It changes the snapshot before the decision, or the
@@ -24,6 +25,11 @@ public interface KeeperMutation {
   /** Returns the fault of the commands that follow a plan. */
   default PlanMutation plans() {
     return PlanMutation.NONE;
+  }
+
+  /** Returns the fault of a sharded cluster's coordinator. */
+  default CoordinatorFlaw coordinator() {
+    return CoordinatorFlaw.NONE;
   }
 
   default Decision decides(Snapshot snapshot, Decision decision) {

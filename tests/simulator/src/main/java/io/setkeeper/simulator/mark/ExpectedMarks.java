@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.mark;
 
+import io.setkeeper.simulator.sharding.ShardingMarks;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -117,6 +118,7 @@ public final class ExpectedMarks {
     marks.addAll(List.of(LOGIN_REQUIRED, LOGIN_TAKEN_BACK));
     marks.addAll(List.of(ADDED_WITH_HORIZONS, HORIZONS_REFUSED, HORIZONS_REMOVED));
     marks.addAll(List.of(USER_UPDATED, USER_DROPPED));
+    marks.addAll(ShardingMarks.all());
     LegacyFailure.ofDecisions().forEach(failure -> marks.add(failure.mark()));
     return marks;
   }

@@ -27,6 +27,7 @@ import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.plan.PlanMutation;
+import io.setkeeper.simulator.sharding.CoordinatorFlaw;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -364,13 +365,65 @@ public enum Mutant implements KeeperMutation {
   REPLACES_A_VOTER(
       "replaces a member without taking its vote",
       "voters-keep-their-volumes",
-      PlanMutation.skipping(ReplaceStep.TAKE_VOTE::equals));
+      PlanMutation.skipping(ReplaceStep.TAKE_VOTE::equals)),
+
+  DRAINS_WHAT_IS_MISSING(
+      "drains a shard whose StatefulSet is missing",
+      "drained-on-order",
+      CoordinatorFlaw.MISSING_STATEFUL_SET),
+
+  ADDS_HALF_A_SHARD(
+      "adds a shard before its members vote", "shards-join-whole", CoordinatorFlaw.VOTES),
+
+  ADDS_AN_OPEN_SHARD("adds a shard that has no user", "shards-join-whole", CoordinatorFlaw.USER),
+
+  FORGETS_REMOVED_SHARDS(
+      "knows a removed shard only by its annotation",
+      "removed-shards-stay-out",
+      CoordinatorFlaw.CHANGE_LOG),
+
+  IGNORES_DIRECT_CLIENTS(
+      "adds a second shard beside one with direct clients",
+      "direct-clients-have-one-shard",
+      CoordinatorFlaw.DIRECT_CLIENTS),
+
+  IGNORES_THE_HOLD(
+      "changes the shards during an operation", "held-clusters-stay", CoordinatorFlaw.HOLD),
+
+  TRUSTS_OLD_ORDERS(
+      "sends a command to a router without reading the orders again",
+      "drained-on-order",
+      CoordinatorFlaw.OLD_ORDERS),
+
+  TRUSTS_AN_OLD_CATALOG(
+      "reads the list of shards only before the change log",
+      "deleted-shards-are-empty",
+      CoordinatorFlaw.OLD_CATALOG),
+
+  DOUBLES_MOVES(
+      "knows only the moves whose answer it waits for",
+      "one-move-at-a-time",
+      CoordinatorFlaw.MOVES),
+
+  MOVES_THE_PRIMARY_FIRST(
+      "leaves unsharded collections to movePrimary",
+      "collections-move-first",
+      CoordinatorFlaw.COLLECTIONS),
+
+  OVERLOOKS_STRAYS(
+      "removes a shard with a database that the cluster does not know",
+      "deleted-shards-are-empty",
+      CoordinatorFlaw.STRAYS),
+
+  LEAVES_THE_BALANCER_OFF(
+      "drains a shard without the balancer", "shards-in-the-end", CoordinatorFlaw.BALANCER);
 
   private final String does;
   private final String caughtBy;
   private final UnaryOperator<Snapshot> sees;
   private final Deciding decides;
   private final PlanMutation plans;
+  private final CoordinatorFlaw coordinator;
 
   /** The change that a mutant makes to a decision. */
   private interface Deciding {
@@ -386,11 +439,27 @@ public enum Mutant implements KeeperMutation {
   }
 
   Mutant(String does, String caughtBy, UnaryOperator<Snapshot> sees, Deciding decides) {
-    this(does, caughtBy, sees, decides, PlanMutation.NONE);
+    this(does, caughtBy, sees, decides, PlanMutation.NONE, CoordinatorFlaw.NONE);
   }
 
   Mutant(String does, String caughtBy, PlanMutation plans) {
-    this(does, caughtBy, snapshot -> snapshot, (snapshot, decision) -> decision, plans);
+    this(
+        does,
+        caughtBy,
+        snapshot -> snapshot,
+        (snapshot, decision) -> decision,
+        plans,
+        CoordinatorFlaw.NONE);
+  }
+
+  Mutant(String does, String caughtBy, CoordinatorFlaw coordinator) {
+    this(
+        does,
+        caughtBy,
+        snapshot -> snapshot,
+        (snapshot, decision) -> decision,
+        PlanMutation.NONE,
+        coordinator);
   }
 
   Mutant(
@@ -398,12 +467,14 @@ public enum Mutant implements KeeperMutation {
       String caughtBy,
       UnaryOperator<Snapshot> sees,
       Deciding decides,
-      PlanMutation plans) {
+      PlanMutation plans,
+      CoordinatorFlaw coordinator) {
     this.does = does;
     this.caughtBy = caughtBy;
     this.sees = sees;
     this.decides = decides;
     this.plans = plans;
+    this.coordinator = coordinator;
   }
 
   /** What the mutant does, as the end of the sentence "a sidecar or a command that …". */
@@ -429,6 +500,11 @@ public enum Mutant implements KeeperMutation {
   @Override
   public PlanMutation plans() {
     return plans;
+  }
+
+  @Override
+  public CoordinatorFlaw coordinator() {
+    return coordinator;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.setkeeper.simulator.mutant;
 
 import io.setkeeper.simulator.run.Result;
 import io.setkeeper.simulator.run.Simulation;
+import io.setkeeper.simulator.sharding.CoordinatorFlaw;
 import io.setkeeper.simulator.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,10 @@ public final class Mutation {
                   () -> {
                     long seed;
                     while (caught.get().isEmpty() && (seed = next.getAndIncrement()) <= SEEDS) {
-                      Result result = Simulation.run(seed, mutant, Trace.silent());
+                      Result result =
+                          mutant.coordinator() == CoordinatorFlaw.NONE
+                              ? Simulation.run(seed, mutant, Trace.silent())
+                              : Simulation.runSharding(seed, mutant);
                       run.incrementAndGet();
                       if (isCaught(mutant, result)) {
                         caught.compareAndSet(Optional.empty(), Optional.of(result));

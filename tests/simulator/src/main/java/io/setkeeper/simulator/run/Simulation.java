@@ -8,8 +8,10 @@ import io.setkeeper.simulator.fault.ExternalChanges;
 import io.setkeeper.simulator.fault.Faults;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.KeeperMutation;
+import io.setkeeper.simulator.mark.Marks;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.plan.Command;
+import io.setkeeper.simulator.sharding.ShardingRun;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.trace.Trace;
 import io.setkeeper.simulator.users.UserEdits;
@@ -59,7 +61,18 @@ public final class Simulation {
   /** A whole set has its users within this time. */
   private static final long USERS_SETTLE = 20_000;
 
+  /** One seed in so many runs a sharded cluster after its replica set. */
+  private static final long SHARDING_EVERY = 5;
+
   private Simulation() {}
+
+  /** Runs only the sharded cluster of a seed. */
+  public static Result runSharding(long seed, KeeperMutation mutation) {
+    Marks marks = new Marks();
+    Optional<Violation> violation =
+        ShardingRun.run(seed, mutation.coordinator(), marks, Trace.silent());
+    return new Result(seed, violation, marks.counts(), new Result.Statistics(0, -1, 0, 0));
+  }
 
   /** Runs a seed. */
   public static Result run(long seed, KeeperMutation mutation, Trace trace) {
@@ -108,9 +121,13 @@ public final class Simulation {
       wholeAfter = untilWhole(cluster);
       external.ifPresent(ExternalChanges::checkEnd);
     }
+    Optional<Violation> violation = cluster.violation();
+    if (violation.isEmpty() && seed % SHARDING_EVERY == 0) {
+      violation = ShardingRun.run(seed, mutation.coordinator(), cluster.marks(), trace);
+    }
     return new Result(
         seed,
-        cluster.violation(),
+        violation,
         cluster.marks().counts(),
         new Result.Statistics(
             cluster.timeline().now(),

@@ -1,0 +1,187 @@
+package io.setkeeper.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.MongoDatabase;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.setkeeper.testkit.Authority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bson.Document;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The coordinator of a cluster with a login and TLS, driven only by manifests and annotations. */
+@Tag("long")
+@Tag("sandbox")
+@ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.KUBECTL})
+class CoordinatorIT {
+  private static final String NAMESPACE = "coordinator";
+  private static final String LEAVING = "shop-shard-1";
+  private static final List<String> PARTS =
+      List.of("shop-router", "shop-shard-0", LEAVING, "shop-config");
+
+  private final Target target = Target.fromProperties();
+  private final Authority authority = Authority.rsa();
+  private final TestSet config = TestSet.in(target, NAMESPACE, "shop-config", "keeper:first");
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void aClusterFormsRenewsItsRoutersAndFinishesADrainAfterAFailover() throws IOException {
+    try (config) {
+      createWithTheConfigServersLast();
+      awaitState("shop-shard-0", "active");
+      awaitState(LEAVING, "active");
+      aNewPasswordIsPublishedWithTheRouters();
+      String published = connection().getMetadata().getResourceVersion();
+      issueCertificate();
+      try (ProxiedClient application =
+          ProxiedClient.of(Setkeeper.of(config), "connect", "--login")) {
+        router("{enableSharding: 'shop', primaryShard: 'shop-shard-1'}");
+        MongoDatabase shop = application.client().getDatabase("shop");
+        shop.getCollection("plain").insertOne(new Document());
+        shop.getCollection("sharded").insertOne(new Document());
+        router("{shardCollection: 'shop.sharded', key: {_id: 1}}");
+        router("{balancerStop: 1}");
+
+        drainThroughAFailover();
+
+        assertThat(List.of("plain", "sharded"))
+            .allMatch(it -> shop.getCollection(it).countDocuments() == 1);
+      }
+      assertThat(connection().getMetadata().getResourceVersion()).isEqualTo(published);
+      TestSet.patiently("the router's certificate")
+          .until(() -> sidecarLogs().contains("Router shop-router-0 has read its renewed"));
+      assertThat(sidecarLogs()).contains("wait for the move of shop.plain");
+      assertThat(config.client().v1().events().inNamespace(NAMESPACE).list().getItems())
+          .extracting(Event::getReason)
+          .contains("AddShard", "DrainShard", "StartBalancer", "MovePrimary", "RemoveShard");
+      kubectl("annotate", "statefulset/" + LEAVING, "setkeeper.io/drain-");
+      assertThat(Setkeeper.awaitHealthy(Setkeeper.of(config)).path("shards").toString())
+          .contains("removed");
+      TestSet.patiently("the history")
+          .until(() -> Setkeeper.of(config).ok("history").contains("Remove shard " + LEAVING));
+    }
+  }
+
+  private void createWithTheConfigServersLast() throws IOException {
+    Setkeeper.of(config)
+        .ok(
+            "create",
+            "shop",
+            "--shards=2",
+            "--replicas=1",
+            "--routers=1",
+            "--image=" + target.keeperImage(),
+            "--output=" + folder);
+    kubectl("create", "-f", folder.resolve("private/secrets.yaml").toString());
+    change("shop-auth", Map.of("username", "keeper", "password", "first"));
+    issueCertificate();
+    for (String part : PARTS) {
+      Path file = folder.resolve(part + ".yaml");
+      // The test's own connections have no TLS.
+      Files.writeString(file, Files.readString(file).replace("requireTLS", "preferTLS"));
+      kubectl("apply", "-f", file.toString());
+    }
+    config.scale(2);
+  }
+
+  private void aNewPasswordIsPublishedWithTheRouters() {
+    change("shop-app", Map.of("password", "second"));
+    String uri =
+        TestSet.patiently("the new password")
+            .until(
+                () ->
+                    new String(
+                        Base64.getDecoder().decode(connection().getData().getOrDefault("uri", "")),
+                        UTF_8),
+                it -> it.contains(":second@"));
+    assertThat(uri)
+        .contains("@shop-router-0.shop-router.coordinator.")
+        .doesNotContain("replicaSet");
+  }
+
+  private void drainThroughAFailover() {
+    String primary = config.awaitWhole(2, 2).self();
+    kubectl("annotate", "statefulset/" + LEAVING, "setkeeper.io/drain=true");
+    TestSet.patiently("the move")
+        .until(() -> router("{currentOp: 1}").toJson().contains("RecipientService"));
+    config.mongods().run(config.pod(primary), new Document("replSetStepDown", 60));
+    awaitState(LEAVING, "removed");
+  }
+
+  /** Writes the Secret as cert-manager does. */
+  private void issueCertificate() {
+    String[] names =
+        PARTS.stream()
+            .map(it -> "*.%s.%s.svc.cluster.local".formatted(it, NAMESPACE))
+            .toArray(String[]::new);
+    change(
+        "shop-tls",
+        Map.of("ca.crt", authority.pem(), "tls-combined.pem", authority.memberPem(names)));
+  }
+
+  private void awaitState(String shard, String state) {
+    TestSet.patiently(shard + " " + state)
+        .until(
+            () ->
+                Optional.ofNullable(
+                        config
+                            .client()
+                            .leases()
+                            .inNamespace(NAMESPACE)
+                            .withName("shop-config-setkeeper")
+                            .get())
+                    .map(lease -> lease.getMetadata().getAnnotations().get("setkeeper.io/shards"))
+                    .map(
+                        report ->
+                            JsonMapper.shared()
+                                .readTree(report)
+                                .path(shard)
+                                .path("state")
+                                .asString("")),
+            Optional.of(state)::equals);
+  }
+
+  private void change(String name, Map<String, String> values) {
+    Secret secret = secret(name);
+    values.forEach(
+        (key, value) ->
+            secret.getData().put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
+    config.client().resource(secret).update();
+  }
+
+  private Secret connection() {
+    return secret("shop-app-connection");
+  }
+
+  private Secret secret(String name) {
+    return config.client().secrets().inNamespace(NAMESPACE).withName(name).require();
+  }
+
+  private String sidecarLogs() {
+    return kubectl("logs", "shop-config-0", "-c", "setkeeper")
+        + kubectl("logs", "shop-config-1", "-c", "setkeeper");
+  }
+
+  private Document router(String command) {
+    return config.mongods().run(config.pod("shop-router-0"), Document.parse(command));
+  }
+
+  private String kubectl(String... words) {
+    return Kubectl.ok(
+        target,
+        Map.of(),
+        Stream.concat(Stream.of("-n", NAMESPACE), Stream.of(words)).toArray(String[]::new));
+  }
+}
