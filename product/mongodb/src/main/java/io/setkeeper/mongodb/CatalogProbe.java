@@ -65,7 +65,8 @@ final class CatalogProbe {
                       it -> ofShards(() -> remaining(name, it.keySet(), placement, features)))));
     }
     return new Catalog.Known(
-        only(queries.config("version", "[]"), "ID")
+        // Without a shard, a router answers an aggregation with no documents.
+        only(queries.find("config", "version", new BsonDocument()), "ID")
             .getObjectId("clusterId")
             .getValue()
             .toHexString(),
