@@ -156,6 +156,7 @@ class ModuleRulesTest {
                       "io.setkeeper.manifests.",
                       "io.setkeeper.mongodb.",
                       "io.setkeeper.kubernetes.",
+                      "io.setkeeper.keeper.access.",
                       "io.setkeeper.backup.",
                       "io.setkeeper.remote.",
                       "tools.jackson.")),
