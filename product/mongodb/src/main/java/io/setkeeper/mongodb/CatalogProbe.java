@@ -9,6 +9,7 @@ import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,10 @@ final class CatalogProbe {
 
   /** Moves are read before the placement: one that ends in between must not look due again. */
   Catalog.Known read() {
-    List<BsonDocument> listed = queries.config("shards", "[{$sort: {_id: 1}}]");
+    List<BsonDocument> listed =
+        queries.find("config", "shards", new BsonDocument()).stream()
+            .sorted(Comparator.comparing(it -> text(it, "_id")))
+            .toList();
     MongoVersion features = features();
     Optional<BsonDocument> stored = ofShards(() -> router.ask("listDatabases"));
     Optional<List<String>> moves =
@@ -86,7 +90,7 @@ final class CatalogProbe {
     return new Balancer(
         text(status, "mode").equals("full"),
         Replies.flag(status, "inBalancerRound"),
-        queries.config("settings", "[{$match: {_id: 'balancer'}}]").stream()
+        queries.find("config", "settings", BsonDocument.parse("{_id: 'balancer'}")).stream()
             .findFirst()
             .flatMap(it -> Replies.document(it, "activeWindow"))
             .map(it -> text(it, "start") + " to " + text(it, "stop")));

@@ -20,7 +20,10 @@ record Queries(Commands server) {
             .append("batchSize", new BsonInt32(Integer.MAX_VALUE)));
   }
 
-  /** The result of a pipeline on a collection of the database config. */
+  /**
+   * The result of a pipeline on a collection of the database config. A router that knows of no
+   * shard answers every pipeline with nothing, so the shards themselves need {@link #find}.
+   */
   List<BsonDocument> config(String collection, String pipeline) {
     return committed(
         "config",

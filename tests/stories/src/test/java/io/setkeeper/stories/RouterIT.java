@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterAction;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterDecision;
@@ -151,6 +152,7 @@ class RouterIT {
         ClusterRole.ROUTER,
         mongod.resolveSibling("mongos").toString(),
         "--configdb=cfg/" + address("cfg"));
+    await().atMost(TIMEOUT).until(() -> router().catalog(), Catalog.Known.class::isInstance);
     for (String shard : sets.subList(1, 3)) {
       await()
           .atMost(TIMEOUT)
