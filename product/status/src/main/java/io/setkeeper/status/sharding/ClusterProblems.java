@@ -102,8 +102,8 @@ record ClusterProblems(Routing routing) {
     return problem(
         "shard/" + shard.name(),
         "the cluster lists it, but its StatefulSet is missing; requests for its data fail without its pods",
-        "%s, and with its former volumes. To remove the shard after that: setkeeper drain shard %s%s"
-            .formatted(apply("its StatefulSet"), shard.name(), routing.options()));
+        apply("its StatefulSet")
+            + ". Keep its claims, which have the data (docs/troubleshooting.md#a-shard-has-no-statefulset)");
   }
 
   private Optional<Problem> ofShard(String name, Catalog.Known catalog) {

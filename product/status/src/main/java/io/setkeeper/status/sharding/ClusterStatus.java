@@ -4,6 +4,7 @@ import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.backup.sharding.ClusterBackups;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.problem.Problem;
@@ -117,6 +118,11 @@ public record ClusterStatus(
     if (needed().allMatch(it -> it.status().backup().isEmpty())) {
       return Optional.empty();
     }
+    if (hasSetWithoutPods()) {
+      return Optional.of(
+          "A set has no pod that reports on its backups. See what can be restored: "
+              + routing.command("backups"));
+    }
     String lack =
         config().flatMap(it -> it.status().backup()).isPresent()
             ? " yet: its config servers have not reported on their backups."
@@ -125,6 +131,15 @@ public record ClusterStatus(
         backups
             .map(it -> it.sentence(new ReportText(at, zone)))
             .orElse("The cluster %s can't be restored%s".formatted(cluster().name(), lack)));
+  }
+
+  private boolean hasSetWithoutPods() {
+    return config().filter(it -> !it.state().pods().isEmpty()).isEmpty()
+        || backups.stream()
+            .flatMap(it -> it.topology().shardsAt(Topology.OPEN).stream())
+            .anyMatch(
+                shard ->
+                    set(shard.statefulSet()).filter(it -> !it.state().pods().isEmpty()).isEmpty());
   }
 
   /** The sets that count for its health. */

@@ -59,10 +59,25 @@ class ClusterStatusIT {
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(() -> assertThat(coordinatorsMetrics()).contains("state=\"missing\"} 1"));
 
-    setkeeper().ok("delete", "statefulset/shop-router");
+    assertThat(outside.run("status").out()).containsPattern("shop-shard-1 +missing +- ");
+
+    remove("shop-router");
     Run late = setkeeper().run("status", "--wait", "--timeout=1s");
     assertThat(late.out()).contains("it has no router");
     assertThat(late.exitCode()).isEqualTo(1);
+  }
+
+  /** Deletes a StatefulSet, and ends its pod at once. */
+  private void remove(String statefulSet) {
+    try (Kube kube = Kube.open(Path.of(setkeeper().ok("kubeconfig")))) {
+      kube.client().apps().statefulSets().inNamespace("default").withName(statefulSet).delete();
+      kube.client()
+          .pods()
+          .inNamespace("default")
+          .withName(statefulSet + "-0")
+          .withGracePeriod(0)
+          .delete();
+    }
   }
 
   private String coordinatorsMetrics() throws IOException {
@@ -93,7 +108,7 @@ class ClusterStatusIT {
       browser.awaitText("tbody tr", "sharded clusterHealthy4 of 4");
       browser.find("tbody a").click();
 
-      setkeeper().ok("delete", "statefulset/shop-shard-1");
+      remove("shop-shard-1");
       browser.awaitText("#problems", "shard/shop-shard-1: the cluster lists it");
       browser.shoot("sandbox-sharded", "#connection");
       assertThat(browser.errors()).isEmpty();

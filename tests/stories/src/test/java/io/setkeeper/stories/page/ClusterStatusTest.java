@@ -61,7 +61,9 @@ class ClusterStatusTest {
   void aMissingStatefulSetIsNamedWithItsRemedy(String statefulSet, String cause) {
     cluster.without(statefulSet);
     assertHealth("unhealthy");
-    assertThat(text()).contains(cause, "with the label setkeeper.io/cluster=orders");
+    assertThat(text())
+        .contains(cause, "with the label setkeeper.io/cluster=orders")
+        .doesNotContain("can't be restored");
   }
 
   @Test

@@ -72,8 +72,8 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
             sharded(new MadeUpCluster().draining(0))),
         new PageState(
             "sharded-problems",
-            "#problems code",
-            "setkeeper drain shard orders-shard-1 -n shop",
+            "#problems",
+            "its StatefulSet is missing",
             sharded(
                 new MadeUpCluster()
                     .serving(1)

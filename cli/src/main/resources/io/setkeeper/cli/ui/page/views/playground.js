@@ -33,7 +33,7 @@ export function playgroundPanel({ answer: { detail }, playground, choices, route
       FAULTS.map(({ action, shape, label, title }) => act({ action, pod }, { title, isUsable: Boolean(pod) }, icon(shape), label)),
       cutOff.map(name => act({ action: 'reconnect', pod: name }, { key: name, class: 'chief' }, `Reconnect ${name}`))),
     h('p.outcome', { role: 'status' }, choices.outcome ?? (writer ? 'The writer runs.' : hint)),
-    cutOff.length > 0 && !detail.annotations['setkeeper.io/election-timeout'] && h('p.caption', SLOW_FAILOVER),
+    cutOff.length > 0 && detail.replicas > 2 && !detail.annotations['setkeeper.io/election-timeout'] && h('p.caption', SLOW_FAILOVER),
     writer
       ? h('div.writer', figures(writer), h('div.plot', {
         role: 'img', 'aria-label': 'The latency of each write in the last minute', draw: element => drawLatency(element, writer),

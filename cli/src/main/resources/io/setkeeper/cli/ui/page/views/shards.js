@@ -32,7 +32,7 @@ function row(shard, largest, link) {
 }
 
 const pod = ({ name, role }) =>
-  h('span.pod', { key: name, class: role, role: 'img', title: `${name}: ${role}` }, icon(role), name.split('-').at(-1));
+  h('span.pod', { key: name, class: role, role: 'img', title: `${name}: ${role}` }, icon(role), `#${name.split('-').at(-1)}`);
 
 const data = ({ bytes, size, chunks, databases }, largest) =>
   chunks != null && h('div.data',

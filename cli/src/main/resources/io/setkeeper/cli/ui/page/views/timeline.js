@@ -16,7 +16,7 @@ export const overlaps = (one, other) => one.to >= other.from && one.from <= othe
 /** A row with a name. Its content is a function of its width. */
 export const lane = (kind, name, contentOf) =>
   h(`div.lane.${kind}`, { key: name, role: 'group', 'aria-label': name || null },
-    h('span.name', { title: name }, name),
+    h('span.name', { title: name }, h('bdi', name)),
     h('div.track', { draw: track => render(track, contentOf(track.clientWidth)) }));
 
 /** A row of stretches {state, from, to}. One that is wide enough shows its label. */
