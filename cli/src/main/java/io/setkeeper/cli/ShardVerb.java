@@ -6,6 +6,9 @@ import io.setkeeper.operations.shard.FinishProcedure;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.mongod.MongodMemory;
+import io.setkeeper.server.mongod.Mongos;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,6 +98,9 @@ final class ShardVerb implements Callable<Integer> {
   }
 
   private int run(SetOption.Opened opened) throws InterruptedException {
+    if (opened.place() instanceof SandboxPlace sandbox) {
+      Mongos.require(MongodMemory.running(sandbox.folder()));
+    }
     ConversionRequest request =
         new ConversionRequest(
             routers, folder.orElse(Path.of(opened.set().name() + "-cluster")), isSuspended);

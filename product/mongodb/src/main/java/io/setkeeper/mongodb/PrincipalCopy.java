@@ -11,6 +11,7 @@ import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
+import org.bson.BsonValue;
 
 /**
  * The commands that give a set the users and roles of another one, and no others. They can be
@@ -76,7 +77,8 @@ record PrincipalCopy(Commands target, SetGlobals wanted, Optional<Principal> spa
       BsonDocument reply = target.execute(database, command);
       code =
           Stream.concat(
-                  Replies.documents(reply, "writeErrors"),
+                  reply.getArray("writeErrors", new BsonArray()).stream()
+                      .map(BsonValue::asDocument),
                   Replies.document(reply, "writeConcernError").stream())
               .mapToLong(it -> Replies.integer(it, "code", 0))
               .findFirst();

@@ -4,7 +4,7 @@ import io.setkeeper.core.plan.Drain;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.system.SizeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ record DrainChecks(DrainRequest request, BiFunction<String, Pod, Optional<Long>>
       }
       if (free.get() < needed) {
         return Optional.of(
-            DrainReason.NO_ROOM.with(pod.name(), Quantity.of(free.get()), Quantity.of(needed)));
+            DrainReason.NO_ROOM.with(pod.name(), SizeText.of(free.get()), SizeText.of(needed)));
       }
     }
     return Optional.empty();

@@ -4,6 +4,7 @@ import io.setkeeper.core.state.Protection;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.certificate.CertificateAuthority;
+import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.operations.certificate.SetNames;
 import io.setkeeper.remote.cluster.Kube;
 import java.time.Instant;
@@ -43,6 +44,14 @@ public final class CertificateExtension {
   /** The Certificate from which cert-manager issues it; empty if there is none. */
   public Optional<String> managedAs() {
     return present.certificateSecret().annotation("cert-manager.io/certificate-name");
+  }
+
+  /** The Secret that should have its CA, and does not exist. */
+  public Optional<String> missingCa() {
+    return present
+        .certificateSecret()
+        .annotation(CertificateSecrets.CA_SECRET)
+        .filter(_ -> CaSecret.of(present.certificateSecret(), names).secret().isEmpty());
   }
 
   /** Whether Setkeeper has its CA, and nobody would write the former certificate back. */

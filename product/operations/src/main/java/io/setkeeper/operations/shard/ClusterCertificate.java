@@ -65,6 +65,11 @@ record ClusterCertificate(
                             extension.secret(), wildcards, it))
                 .orElseGet(
                     () ->
-                        ConversionReason.FOREIGN_CERTIFICATE.with(extension.secret(), wildcards)));
+                        extension
+                            .missingCa()
+                            .map(ConversionReason.NO_CA::with)
+                            .orElse(
+                                ConversionReason.FOREIGN_CERTIFICATE.with(
+                                    extension.secret(), wildcards))));
   }
 }

@@ -50,6 +50,7 @@ public enum ConversionReason implements StepReason.Code {
   OTHER_OPERATION("operation"),
   MANAGED_CERTIFICATE("secret names certificate"),
   FOREIGN_CERTIFICATE("secret names"),
+  NO_CA("secret"),
   NAMES_TAKEN("objects"),
   WIDE_SERVICES("services"),
   FILE_EXISTS("file"),

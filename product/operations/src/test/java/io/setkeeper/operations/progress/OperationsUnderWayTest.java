@@ -2,8 +2,10 @@ package io.setkeeper.operations.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.plan.Conversion;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
@@ -103,6 +105,18 @@ class OperationsUnderWayTest {
     set.withObject("/spec").put("replicas", 5);
 
     assertThat(underWay()).isEmpty();
+  }
+
+  @Test
+  void aConversionLastsUntilTheClientsHaveMoved() {
+    ObjectNode annotations = set.withObject("/metadata/annotations").put(Conversion.MARK, "2");
+    assertThat(underWay()).isEqualTo("UNDER_WAY [LEFT, LEFT, LEFT, LEFT] shard");
+    annotations.put(ClusterAnnotations.DIRECT_CLIENTS, "true");
+    rollOutOptions("--shardsvr");
+    assertThat(underWay()).isEqualTo("UNDER_WAY [DONE, CURRENT, LEFT, LEFT] shard");
+    endRollout();
+    annotations.remove(Conversion.MARK);
+    assertThat(underWay()).isEqualTo("UNDER_WAY [DONE, DONE, DONE, LEFT] shard --finish");
   }
 
   @Test

@@ -1,0 +1,160 @@
+package io.setkeeper.operations.drain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.Drain;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.ShardPlanReason;
+import io.setkeeper.core.sharding.Balancer;
+import io.setkeeper.core.sharding.Candidate;
+import io.setkeeper.core.sharding.Catalog;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.sharding.ClusterLayout;
+import io.setkeeper.core.sharding.ClusterOrders;
+import io.setkeeper.core.sharding.ClusterPart;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.core.sharding.Shard;
+import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.StatefulSetView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The drain of the shard {@code a}, which has 300 bytes. */
+class DrainTest {
+  private static final DrainRequest CHECKED = new DrainRequest(false, false);
+
+  private final Map<String, Map<String, String>> annotations = new HashMap<>();
+  private final Map<String, Long> sizes =
+      new HashMap<>(Map.of("a", 300L, "b", 0L, "c", 100L, "d", 900L));
+  private final Map<String, Candidate> candidates = new HashMap<>();
+  private MongoVersion features = new MongoVersion(8, 0);
+  private long jumboChunks;
+
+  private static List<HostPort> hosts(String name) {
+    return List.of(new HostPort(name + "-0." + name, 27017));
+  }
+
+  private ClusterPart part(ClusterRole role, String name) {
+    return new ClusterPart(
+        role,
+        new StatefulSetView.Known("shop", name, 1, 0, false, true, AnnotationSpec.NONE),
+        name,
+        ClusterOrders.of(annotations.getOrDefault(name, Map.of())),
+        hosts(name),
+        List.of(
+            new Pod(
+                name + "-0",
+                0,
+                name,
+                hosts(name).getFirst(),
+                Optional.empty(),
+                true,
+                Optional.empty(),
+                Optional.empty())));
+  }
+
+  private Shard shard(String name, long bytes) {
+    return new Shard(
+        name,
+        name,
+        hosts(name),
+        annotations.containsKey(name),
+        Set.of(),
+        2,
+        OptionalLong.of(bytes),
+        List.of("orders"),
+        Optional.of(new Shard.Remaining(List.of(), jumboChunks, List.of(), List.of())));
+  }
+
+  private Drain drain() {
+    List<ClusterPart> parts =
+        new ArrayList<>(
+            List.of(part(ClusterRole.CONFIG, "config"), part(ClusterRole.ROUTER, "router")));
+    Stream.of("a", "b", "c", "d").forEach(it -> parts.add(part(ClusterRole.SHARD, it)));
+    Catalog catalog =
+        new Catalog.Known(
+            "id",
+            hosts("config"),
+            features,
+            sizes.entrySet().stream().map(it -> shard(it.getKey(), it.getValue())).toList(),
+            new Balancer(true, false, Optional.empty()),
+            Set.of(),
+            List.of(),
+            Map.of());
+    return new Drain(
+        new ClusterSnapshot(ClusterLayout.of("shop", parts), catalog, candidates), "a");
+  }
+
+  private void order(String shard) {
+    annotations.put(shard, Map.of(ClusterAnnotations.DRAIN, "true"));
+  }
+
+  private List<String> obstacles(DrainRequest request, Optional<Long> free) {
+    return new DrainChecks(request, (_, _) -> free)
+        .obstacles(drain()).stream().map(it -> it.code().name()).distinct().toList();
+  }
+
+  @Test
+  void theSmallestShardsNeedTheRoomAlsoForOtherDrains() {
+    assertThat(drain().neededRoom()).contains(Map.of("b", 240L, "c", 120L, "d", 0L));
+    order("c");
+    assertThat(drain().neededRoom()).contains(Map.of("b", 480L, "d", 0L));
+  }
+
+  @Test
+  void aVolumeThatIsFullOrSilentStopsTheOrder() {
+    assertThat(obstacles(CHECKED, Optional.of(240L))).isEmpty();
+    assertThat(obstacles(CHECKED, Optional.of(239L))).containsExactly("NO_ROOM");
+    assertThat(obstacles(CHECKED, Optional.empty())).containsExactly("ROOM_UNKNOWN");
+    assertThat(obstacles(new DrainRequest(true, false), Optional.empty())).isEmpty();
+  }
+
+  @Test
+  void beforeMongoDb8TheUserMustAcceptFailedWrites() {
+    features = new MongoVersion(7, 0);
+
+    assertThat(obstacles(CHECKED, Optional.of(999L))).containsExactly("BLOCKS_WRITES");
+    assertThat(obstacles(new DrainRequest(false, true), Optional.of(999L))).isEmpty();
+  }
+
+  @Test
+  void noOrderIsGivenDuringAnotherOperation() {
+    assertThat(drain().next()).isInstanceOf(Next.Do.class);
+    annotations.put("config", Map.of(ClusterAnnotations.HOLD, "upgrade"));
+    assertThat(drain().next()).isEqualTo(new Next.Refuse<>(ShardPlanReason.HELD.with("upgrade")));
+  }
+
+  @Test
+  void theProgressEndsWithTheCauseWhenOnlyJumboChunksAreLeft() {
+    order("a");
+    assertThat(drain().next())
+        .isInstanceOf(Next.Wait.class)
+        .asString()
+        .contains("2 of 8 chunks, 0 collections, 1 database");
+    jumboChunks = 2;
+    assertThat(drain().next()).isInstanceOf(Next.Halt.class).asString().contains("2 jumbo chunks");
+  }
+
+  @Test
+  void onlyAConfirmedRemovalAllowsTheDeletion() {
+    order("a");
+    sizes.remove("a");
+    candidates.put("a", new Candidate.Unknown("no primary"));
+    assertThat(drain().next()).isInstanceOf(Next.Wait.class);
+    candidates.put("a", new Candidate.Foreign("other"));
+    assertThat(drain().next()).isInstanceOf(Next.Refuse.class);
+    candidates.put("a", new Candidate.Removed("a"));
+    assertThat(drain().next()).isInstanceOf(Next.Finished.class);
+  }
+}

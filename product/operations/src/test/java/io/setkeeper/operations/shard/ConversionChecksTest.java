@@ -1,0 +1,81 @@
+package io.setkeeper.operations.shard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.SidecarContract;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.upgrade.ObedientSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class ConversionChecksTest {
+  private final ObservedSet seen;
+  private final ObjectNode pod = ObedientSet.pod(0, "a", true);
+
+  ConversionChecksTest() {
+    try (Trial trial = new Trial()) {
+      seen = new ObedientSet(trial.api()).read();
+    }
+    Json.with(pod, "metadata", "annotations")
+        .put(SidecarContract.CAPABILITIES, "drain-writes,shards");
+  }
+
+  private List<String> obstacles(int release, int features, boolean isSuspended) {
+    Compatibility versions =
+        new Compatibility(new MongoVersion(release, 0), new MongoVersion(features, 0), false);
+    ObservedSet set =
+        new ObservedSet(
+            seen.statefulSet(),
+            "mongo",
+            seen.snapshot()
+                .withMongods(Map.of("db-0", seen.primary().orElseThrow().with(versions))),
+            seen.status(),
+            List.of(pod));
+    return new ConversionChecks(set, set.view().template(ConfigMaps.NONE))
+        .obstacles(isSuspended).stream().map(it -> it.code().name()).toList();
+  }
+
+  private ObjectNode annotations() {
+    return Json.with(seen.statefulSet(), "metadata", "annotations");
+  }
+
+  @Test
+  void theSetNeedsMongoDb7AndAFinishedUpgrade() {
+    assertThat(obstacles(7, 7, false)).isEmpty();
+    assertThat(obstacles(6, 6, false)).containsExactly("OLD_RELEASE");
+    assertThat(obstacles(8, 7, false)).containsExactly("OLD_FEATURES");
+  }
+
+  @Test
+  void aToolThatWouldTakeTheRoleAwayMustBeSuspended() {
+    annotations().put("meta.helm.sh/release-name", "db");
+    assertThat(obstacles(8, 8, false)).containsExactly("KEPT_BY");
+    annotations().put("chart.setkeeper.io/applied-values", "{}");
+    assertThat(obstacles(8, 8, false)).isEmpty();
+    annotations().put("argocd.argoproj.io/tracking-id", "db:apps");
+    assertThat(obstacles(8, 8, false)).containsExactly("KEPT_BY");
+    assertThat(obstacles(8, 8, true)).isEmpty();
+  }
+
+  @Test
+  void allObstaclesAreNamedAtOnce() {
+    annotations()
+        .put(Annotations.PAUSED, "true")
+        .put(Annotations.EXTERNAL, "db-{ordinal}.example.org:443");
+    seen.statefulSet()
+        .withArray("/spec/template/spec/containers/0/command")
+        .add("--clusterAuthMode=x509");
+    Json.with(pod, "metadata", "annotations").put(SidecarContract.CAPABILITIES, "drain-writes");
+
+    assertThat(obstacles(8, 8, false))
+        .containsExactly("PAUSED", "HORIZONS", "X509", "OLD_SIDECARS");
+  }
+}
