@@ -4,7 +4,7 @@ import io.setkeeper.core.plan.Drain;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.system.SizeText;
+import io.setkeeper.status.SizeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

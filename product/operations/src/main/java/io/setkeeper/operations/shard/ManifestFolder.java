@@ -3,12 +3,12 @@ package io.setkeeper.operations.shard;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,7 +47,8 @@ record ManifestFolder(Path path, List<PartFile> files) {
     try {
       Files.createDirectories(path);
       for (PartFile file : files) {
-        AtomicFile.write(path.resolve(file.name()), file.text());
+        Path whole = Files.writeString(path.resolve("." + file.name() + ".part"), file.text());
+        Files.move(whole, path.resolve(file.name()), StandardCopyOption.ATOMIC_MOVE);
       }
     } catch (IOException e) {
       throw new BlockedException(
