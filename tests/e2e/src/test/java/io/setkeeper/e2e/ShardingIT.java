@@ -31,7 +31,7 @@ class ShardingIT {
       create(config);
       setkeeper.ok("status", "--wait", "--timeout=10m");
 
-      try (ProxiedClient application = ProxiedClient.of(setkeeper, "connect", "--login")) {
+      try (ProxiedClient application = ProxiedClient.loggedIn(setkeeper)) {
         Bank bank = new Bank(application.client());
         bank.open();
         Cli.launcher().ok("add", "shard", "-f", folder.toString());
