@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,10 +62,10 @@ final class CatalogProbe {
                   .mapToLong(it -> it.values().stream().mapToLong(Long::longValue).sum())
                   .findFirst(),
               placement.databases(name),
-              sizes
-                  .filter(_ -> draining && moves.isPresent())
-                  .flatMap(
-                      it -> ofShards(() -> remaining(name, it.keySet(), placement, features)))));
+              placement.unknown(sizes.orElse(Map.of()).keySet()),
+              moves
+                  .filter(_ -> draining)
+                  .flatMap(_ -> ofShards(() -> remaining(name, placement, features)))));
     }
     return new Catalog.Known(
         // Without a shard, a router answers an aggregation with no documents.
@@ -122,8 +121,7 @@ final class CatalogProbe {
         .toList();
   }
 
-  private Shard.Remaining remaining(
-      String shard, Set<String> stored, Placement placement, MongoVersion features) {
+  private Shard.Remaining remaining(String shard, Placement placement, MongoVersion features) {
     return new Shard.Remaining(
         features.isSince(8, 0) ? placement.unsharded(shard, queries) : List.of(),
         placement.sharded(shard).mapToLong(Placement.Chunks::jumbo).sum(),
@@ -132,8 +130,7 @@ final class CatalogProbe {
             .filter(it -> !it.balanced())
             .map(Placement.Chunks::namespace)
             .sorted()
-            .toList(),
-        stored.stream().filter(it -> !placement.primaries().containsKey(it)).sorted().toList());
+            .toList());
   }
 
   /** The bytes of each of the users' databases on a shard. */

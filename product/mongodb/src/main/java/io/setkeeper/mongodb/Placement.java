@@ -62,6 +62,11 @@ record Placement(Map<String, String> primaries, List<Chunks> chunks) {
     return primaries.keySet().stream().filter(it -> shard.equals(primaries.get(it))).toList();
   }
 
+  /** Those of these databases that have no primary shard. */
+  List<String> unknown(Set<String> databases) {
+    return databases.stream().filter(it -> !primaries.containsKey(it)).sorted().toList();
+  }
+
   Stream<Chunks> sharded(String shard) {
     return chunks.stream().filter(it -> it.sharded() && it.shard().equals(shard));
   }

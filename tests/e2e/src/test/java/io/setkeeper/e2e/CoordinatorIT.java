@@ -7,6 +7,8 @@ import com.mongodb.client.MongoDatabase;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.setkeeper.testkit.Authority;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** The coordinator of a cluster with a login and TLS, driven only by manifests and annotations. */
 @Tag("long")
 @Tag("sandbox")
-@ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.KUBECTL})
+@ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.SANDBOX})
+@Needs(Need.KUBECTL)
 class CoordinatorIT {
   private static final String NAMESPACE = "coordinator";
   private static final String LEAVING = "shop-shard-1";

@@ -92,6 +92,8 @@ class RouterIT {
     set("chunks", "jumbo", true);
     run("leaving", "stray", "{insert: 'direct', documents: [{}]}");
 
+    passUntil("does not know: stray");
+    run("leaving", "stray", "{dropDatabase: 1}");
     passUntil("sh.addShardToZone(\"staying\", \"eu\")");
     run("router", "admin", "{addShardToZone: 'staying', zone: 'eu'}");
     passUntil("sh.enableBalancing(\"shop.orders\")");
@@ -101,8 +103,7 @@ class RouterIT {
         "router",
         "admin",
         "{moveChunk: 'shop.orders', find: {_id: 0}, to: 'staying', forceJumbo: true}");
-    passUntil("does not know: stray");
-    run("leaving", "stray", "{dropDatabase: 1}");
+
     passUntil("may be deleted");
 
     assertThat(run("router", "shop", "{count: 'view'}").get("n", Number.class).intValue()).isOne();

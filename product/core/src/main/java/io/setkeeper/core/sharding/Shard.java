@@ -12,6 +12,7 @@ import java.util.Set;
  * @param chunks the chunks of sharded collections on it
  * @param bytes the size of its databases on disk; empty while any shard does not answer
  * @param databases those whose primary shard it is
+ * @param strays its databases that the cluster does not know; known together with the bytes
  * @param remaining what else keeps it from being removed; known only while it drains and answers
  */
 public record Shard(
@@ -23,6 +24,7 @@ public record Shard(
     long chunks,
     OptionalLong bytes,
     List<String> databases,
+    List<String> strays,
     Optional<Remaining> remaining) {
   /**
    * What is left on a draining shard, beside its chunks and databases.
@@ -31,14 +33,11 @@ public record Shard(
    *     DATABASE.COLLECTION}; none before 8.0
    * @param jumboChunks those of its chunks that the balancer has found too large
    * @param unbalanced the collections with chunks here for which balancing is disabled
-   * @param strays its databases that the cluster does not know. A direct client has written them.
    */
-  public record Remaining(
-      List<String> collections, long jumboChunks, List<String> unbalanced, List<String> strays) {
+  public record Remaining(List<String> collections, long jumboChunks, List<String> unbalanced) {
     public Remaining {
       collections = List.copyOf(collections);
       unbalanced = List.copyOf(unbalanced);
-      strays = List.copyOf(strays);
     }
   }
 
@@ -46,6 +45,7 @@ public record Shard(
     hosts = List.copyOf(hosts);
     zones = Set.copyOf(zones);
     databases = List.copyOf(databases);
+    strays = List.copyOf(strays);
   }
 
   /** Whether one of its members is a pod of this part. */

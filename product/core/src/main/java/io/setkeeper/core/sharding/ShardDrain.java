@@ -19,7 +19,8 @@ import java.util.Optional;
  *   <li>A move outlives its connection and the coordinator that began it. While the catalog shows
  *       one, no other begins.
  *   <li>MongoDB counts only what the catalog knows. A database that a direct client has written
- *       would be deleted with the shard, so it stops the last step.
+ *       would be deleted with the shard, so it stops the drain, even its first step: a first {@code
+ *       removeShard} that arrives twice is also the last.
  * </ul>
  */
 public record ShardDrain(
@@ -61,6 +62,11 @@ public record ShardDrain(
       return Optional.of(
           "statefulset/%s runs no pods to read the data from; scale it up".formatted(part.name()));
     }
+    if (!shard.strays().isEmpty()) {
+      return Optional.of(
+          "it has databases that the cluster does not know: %s; copy what you need through a router, and drop them on the shard itself"
+              .formatted(String.join(", ", shard.strays())));
+    }
     return recipients()
         .missingZone(shard)
         .map(
@@ -83,6 +89,9 @@ public record ShardDrain(
     if (obstacle.isPresent()) {
       return refuse(RULE, obstacle.get());
     }
+    if (shard.bytes().isEmpty()) {
+      return unread();
+    }
     if (!shard.draining()) {
       return act(
           new ClusterAction.StartDrain(shard.name()),
@@ -103,15 +112,14 @@ public record ShardDrain(
           "wait for the move of " + catalog.moves().getFirst(),
           "the drain of %s makes one move at a time".formatted(shard.name()));
     }
-    return shard
-        .remaining()
-        .map(this::empty)
-        .orElseGet(
-            () ->
-                new ClusterDecision.Wait(
-                    RULE,
-                    "wait to drain shard " + shard.name(),
-                    "what is left on it can't be read while a shard does not answer"));
+    return shard.remaining().map(this::empty).orElseGet(this::unread);
+  }
+
+  private ClusterDecision unread() {
+    return new ClusterDecision.Wait(
+        RULE,
+        "wait to drain shard " + shard.name(),
+        "what is left on it can't be read while a shard does not answer");
   }
 
   private ClusterDecision empty(Shard.Remaining left) {
@@ -143,12 +151,7 @@ public record ShardDrain(
                       ? ""
                       : "; before 8.0, writes to its unsharded collections fail meanwhile"));
     }
-    if (!left.strays().isEmpty()) {
-      return refuse(
-          "stray-databases",
-          "it has databases that the cluster does not know: %s; copy what you need through a router, and drop them on the shard itself"
-              .formatted(String.join(", ", left.strays())));
-    }
+
     return act(
         new ClusterAction.RemoveShard(shard.name()),
         "remove-shard",

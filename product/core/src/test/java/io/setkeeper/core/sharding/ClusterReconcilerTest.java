@@ -198,7 +198,8 @@ class ClusterReconcilerTest {
             0,
             OptionalLong.of(bytes),
             List.of(),
-            Optional.of(new Shard.Remaining(List.of("shop.orders"), 0, List.of(), List.of()))));
+            List.of(),
+            Optional.of(new Shard.Remaining(List.of("shop.orders"), 0, List.of()))));
   }
 
   private static Candidate whole(String setName, List<String> withoutRole) {

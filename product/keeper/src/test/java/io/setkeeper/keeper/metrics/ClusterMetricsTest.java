@@ -30,7 +30,7 @@ class ClusterMetricsTest {
 
   /** Shard a drains without an order, and shard b has no StatefulSet. */
   static ClusterSnapshot troubled(long chunks) {
-    Shard.Remaining left = new Shard.Remaining(List.of("db.notes"), 0, List.of(), List.of());
+    Shard.Remaining left = new Shard.Remaining(List.of("db.notes"), 0, List.of());
     return new ClusterSnapshot(
         ClusterLayout.of(
             "shop",
@@ -52,6 +52,7 @@ class ClusterMetricsTest {
                     chunks,
                     OptionalLong.of(4096),
                     List.of("db"),
+                    List.of(),
                     Optional.of(left)),
                 new Shard(
                     "b",
@@ -61,6 +62,7 @@ class ClusterMetricsTest {
                     Set.of(),
                     1,
                     OptionalLong.empty(),
+                    List.of(),
                     List.of(),
                     Optional.empty())),
             new Balancer(true, false, Optional.empty()),

@@ -74,7 +74,8 @@ class DrainTest {
         2,
         OptionalLong.of(bytes),
         List.of("orders"),
-        Optional.of(new Shard.Remaining(List.of(), jumboChunks, List.of(), List.of())));
+        List.of(),
+        Optional.of(new Shard.Remaining(List.of(), jumboChunks, List.of())));
   }
 
   private Drain drain() {

@@ -85,10 +85,8 @@ final class ClusterOwner {
   }
 
   private void followAdvice() {
-    for (ShardSet set : run.mongo.in(Phase.DRAINING)) {
-      order(set, true);
-      set.hasStray = false;
-    }
+    run.mongo.in(Phase.DRAINING).forEach(set -> order(set, true));
+    run.mongo.listed().forEach(set -> set.hasStray = false);
     if (run.mongo.sets.stream().allMatch(it -> it.drain.isOn() || it.phase == Phase.REMOVED)) {
       apply();
     }

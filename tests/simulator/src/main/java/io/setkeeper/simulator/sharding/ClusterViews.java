@@ -29,6 +29,7 @@ import java.util.Set;
 /** What the API server, a router and a set answer now. A mutant's flaw changes the answers. */
 record ClusterViews(ShardingRun run, CoordinatorFlaw flaw) {
   private static final String CONFIG = "config";
+  private static final String DOMAIN = ".default.svc.cluster.local";
 
   ClusterLayout layout() {
     if (run.now() < run.faults.apiDownUntil) {
@@ -132,16 +133,13 @@ record ClusterViews(ShardingRun run, CoordinatorFlaw flaw) {
         set.chunks,
         allAnswer ? OptionalLong.of(set.chunks) : OptionalLong.empty(),
         on(set, run.mongo.primaries),
+        allAnswer && set.hasStray && flaw != CoordinatorFlaw.STRAYS ? List.of("stray") : List.of(),
         draining && allAnswer ? Optional.of(remaining(set)) : Optional.empty());
   }
 
   private Shard.Remaining remaining(ShardSet set) {
     boolean movable = run.mongo.features.isSince(8, 0) && flaw != CoordinatorFlaw.COLLECTIONS;
-    return new Shard.Remaining(
-        movable ? on(set, run.mongo.collections) : List.of(),
-        0,
-        List.of(),
-        set.hasStray && flaw != CoordinatorFlaw.STRAYS ? List.of("stray") : List.of());
+    return new Shard.Remaining(movable ? on(set, run.mongo.collections) : List.of(), 0, List.of());
   }
 
   private static List<String> on(ShardSet set, Map<String, ShardSet> places) {
@@ -163,20 +161,14 @@ record ClusterViews(ShardingRun run, CoordinatorFlaw flaw) {
   }
 
   private static Pod pod(int ordinal, HostPort host) {
+    String name = host.host().substring(0, host.host().indexOf('.'));
     return new Pod(
-        host.host(),
-        ordinal,
-        host.host(),
-        host,
-        Optional.empty(),
-        true,
-        Optional.empty(),
-        Optional.empty());
+        name, ordinal, name, host, Optional.empty(), true, Optional.empty(), Optional.empty());
   }
 
   private static List<HostPort> hosts(String set) {
     return List.of(
-        new HostPort(set + "-0", HostPort.DEFAULT_PORT),
-        new HostPort(set + "-1", HostPort.DEFAULT_PORT));
+        new HostPort(set + "-0." + set + DOMAIN, HostPort.DEFAULT_PORT),
+        new HostPort(set + "-1." + set + DOMAIN, HostPort.DEFAULT_PORT));
   }
 }

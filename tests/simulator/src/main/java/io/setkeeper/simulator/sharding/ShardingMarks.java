@@ -29,8 +29,7 @@ public final class ShardingMarks {
           "remove-shard",
           "shard-missing",
           "shard-retry",
-          "start-balancer",
-          "stray-databases");
+          "start-balancer");
 
   private ShardingMarks() {}
 

@@ -83,15 +83,13 @@ final class MadeUpCluster {
             chunks,
             OptionalLong.of(chunks * (3L << 30)),
             List.of("db" + chunks),
+            List.of(),
             left));
   }
 
   /** The last shard drains, and has 41 chunks left. */
   MadeUpCluster draining(int jumboChunks) {
-    list(
-        SHARDS.getLast(),
-        41,
-        Optional.of(new Shard.Remaining(List.of(), jumboChunks, List.of(), List.of())));
+    list(SHARDS.getLast(), 41, Optional.of(new Shard.Remaining(List.of(), jumboChunks, List.of())));
     return annotated(SHARDS.getLast(), ClusterAnnotations.DRAIN, "true");
   }
 
