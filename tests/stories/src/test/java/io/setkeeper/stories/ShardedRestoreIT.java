@@ -80,41 +80,20 @@ class ShardedRestoreIT {
     kubectl("delete", "statefulset/" + SECOND);
   }
 
-  /**
-   * Gives the files a folder as their repository, known passwords, and chunks that may move back at
-   * once.
-   */
+  /** Gives the files known passwords, and chunks that may move back at once. */
   private void up(Path folder) throws IOException {
     repository = folder.resolve("repository").toString();
     setkeeper =
         Cli.sandbox(folder, folder.resolve("state"))
-            .with(
-                Map.of(
-                    "MONGODB_USERNAME",
-                    "setkeeper",
-                    "MONGODB_PASSWORD",
-                    "sesame",
-                    "RESTIC_PASSWORD",
-                    "sesame"));
+            .with(Map.of("MONGODB_USERNAME", "setkeeper", "MONGODB_PASSWORD", "sesame"));
     Path files = folder.resolve("shop");
     Path secrets = files.resolve("private/secrets.yaml");
-    String bucket = "s3:http://127.0.0.1/shop";
-    setkeeper
-        .bare()
-        .ok(
-            "create",
-            "shop",
-            "--shards=2",
-            "--routers=1",
-            "--backup",
-            bucket,
-            "-o",
-            files.toString());
+
+    setkeeper.bare().ok("create", "shop", "--shards=2", "--routers=1", "-o", files.toString());
+
     Files.writeString(
-        secrets,
-        Files.readString(secrets)
-            .replace(bucket, repository)
-            .replaceAll("( password| RESTIC_PASSWORD): .*", "$1: sesame"));
+        secrets, Files.readString(secrets).replaceAll("( password): .*", "$1: sesame"));
+
     for (String shard : List.of(FIRST, SECOND)) {
       Path file = files.resolve(shard + ".yaml");
       Files.writeString(
@@ -123,7 +102,8 @@ class ShardedRestoreIT {
               .replaceFirst(
                   "( +- )\"--shardsvr\"", "$0\n$1--setParameter=orphanCleanupDelaySecs=0"));
     }
-    setkeeper.up("-f", secrets.toString(), "-f", files.toString());
+    setkeeper.up("-f", secrets.toString(), "-f", files.toString(), "--backup", repository);
+    setkeeper.ok("status", "--wait", "--timeout=2m");
   }
 
   private void chooseASecondOfTransfers(Bank bank) {

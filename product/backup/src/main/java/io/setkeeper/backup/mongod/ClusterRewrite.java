@@ -58,7 +58,7 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
   void apply(CloneMongod primary) {
     ClusterMetadata metadata = new ClusterMetadata(primary.client(), ReadConcern.LOCAL);
     metadata
-        .change()
+        .changeInFiles()
         .ifPresent(
             what -> {
               throw new GivenUp(UNSAFE + what);

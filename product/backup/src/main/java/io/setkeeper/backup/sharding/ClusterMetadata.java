@@ -38,23 +38,30 @@ public record ClusterMetadata(MongoClient mongod, ReadConcern concern) {
   /**
    * The change under way that a restored cluster could not finish; empty if there is none.
    *
-   * <p>Resharding reads the donors' past data and oplog, which a copy does not keep. The addition
-   * or removal of a shard goes on with a set that is not restored. A change of the
-   * featureCompatibilityVersion leaves open which release each set needs.
+   * <p>Resharding reads the donors' past data and oplog, which a copy does not keep. A change of
+   * the featureCompatibilityVersion leaves open which release each set needs.
    */
   public Optional<String> change() {
     if (has("config", "reshardingOperations", Filters.nin("state", "done", "quiesced"))) {
       return Optional.of("a collection was being moved or resharded");
     }
-    if (has(
-        "config",
-        "system.sharding_ddl_coordinators",
-        Filters.regex("_id.operationType", "^(add|remove)Shard"))) {
-      return Optional.of(MEMBERSHIP);
-    }
+
     return has("admin", "system.version", Filters.exists("targetVersion"))
         ? Optional.of("the feature compatibility version was changing")
         : Optional.empty();
+  }
+
+  /**
+   * The same for restored files, which also show the records that not even root may read. A
+   * recorded addition or removal of a shard would go on, with a set that is not restored.
+   */
+  public Optional<String> changeInFiles() {
+    return has(
+            "config",
+            "system.sharding_ddl_coordinators",
+            Filters.regex("_id.operationType", "^(add|remove)Shard"))
+        ? Optional.of(MEMBERSHIP)
+        : change();
   }
 
   private boolean has(String database, String collection, Bson filter) {

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.restore;
 
+import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.backup.report.Succession;
 import io.setkeeper.backup.sharding.ClusterBackups;
 import io.setkeeper.manifests.json.Json;
@@ -48,8 +49,15 @@ public record LiveCluster(
     ClusterBackups reported = SetBackups.ofCluster(cluster, pods).orElseGet(this::presumed);
     List<String> silent = reported.behind(0);
     Map<String, ClusterBackups.Saved> sets = new HashMap<>(reported.sets());
-    List<Window> always = List.of(new Window(0, clock.instant().getEpochSecond()));
-    silent.forEach(name -> sets.put(name, new ClusterBackups.Saved(always, Optional.empty())));
+    ClusterBackups.Saved unknown =
+        new ClusterBackups.Saved(
+            List.of(new Window(0, clock.instant().getEpochSecond())), Optional.empty());
+    silent.forEach(name -> sets.put(name, unknown));
+    // The config servers may not have reported the last minutes of a shard that has just left.
+    long lately = clock.instant().minus(ReportText.SILENCE).getEpochSecond();
+    reported.topology().shards().stream()
+        .filter(it -> it.member().to() > lately)
+        .forEach(it -> sets.putIfAbsent(it.statefulSet(), unknown));
     BackupReport own = SetBackups.report(pods.stream().filter(it -> config().owns(Json.name(it))));
     return new Archive(
         new ClusterBackups(reported.config(), reported.topology(), sets),
@@ -86,7 +94,7 @@ public record LiveCluster(
       throw new BlockedException(RestoreReason.CONFIG_SHARD.with());
     }
     return cluster.shards().stream()
-        .filter(it -> it.name().equals(shard.statefulSet()))
+        .filter(it -> it.setName().equals(shard.set()))
         .findFirst()
         .map(this::read)
         .orElseGet(() -> deleted(shard));
