@@ -148,10 +148,11 @@ final class ClusterUpgradeProcedure implements Procedure {
     return plan.notes();
   }
 
-  private static void requireNone(List<StepReason> obstacles) {
+  private void requireNone(List<StepReason> obstacles) {
     if (!obstacles.isEmpty()) {
       throw new BlockedException(
-          StepResult.Blocked.before(obstacles, ClusterUpgradeReason.CANT_BEGIN::with));
+          cluster.withHoldAdvice(
+              StepResult.Blocked.before(obstacles, ClusterUpgradeReason.CANT_BEGIN::with)));
     }
   }
 
@@ -174,7 +175,8 @@ final class ClusterUpgradeProcedure implements Procedure {
         ObservedSet part = cluster.part(name);
         StepResult result = procedure(part).replacePods(by, part);
         written.put(name, target().image(by, part.image()));
-        yield result.map(part::about);
+        yield (result instanceof StepResult.Blocked it ? cluster.withHoldAdvice(it) : result)
+            .map(part::about);
       }
       case ClusterStep.OfPart<UpgradeStep>(String _, UpgradeStep.RaiseFeatures(var to)) -> {
         requireNone(obstacles(upgrade));

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * The reads and writes that the upgrade of a cluster and its way back share. Used by one thread.
@@ -193,6 +194,16 @@ final class HeldCluster implements AutoCloseable {
         .filter(it -> next instanceof Next.DeletePod<?>(String pod) && client.set(it).owns(pod))
         .findFirst()
         .orElseGet(this::config);
+  }
+
+  /** A refusal that comes after the hold says what it leaves behind. */
+  StepResult.Blocked withHoldAdvice(StepResult.Blocked blocked) {
+    Stream<StepReason> held =
+        Stream.of(ClusterUpgradeReason.STILL_HELD.with()).filter(_ -> hasHeld);
+    return new StepResult.Blocked(
+        blocked.why(),
+        blocked.isAboutHealth(),
+        Stream.concat(blocked.advice().stream(), held).toList());
   }
 
   List<StepReason> advice() {

@@ -1,0 +1,208 @@
+package io.setkeeper.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.mongodb.MongoException;
+import com.mongodb.MongoSecurityException;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import io.setkeeper.backup.mongod.Versions;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The upgrade and the rotations of a sharded cluster with login and TLS, each killed on its way.
+ */
+@Needs({Need.MONGOD, Need.FORMER_MONGOD})
+@Tag("long")
+class ClusterDayTwoIT {
+  private static final String PATIENCE = "--timeout=150s";
+
+  private final Path folder;
+  private final Cli setkeeper;
+
+  ClusterDayTwoIT(@TempDir Path folder) {
+    this.folder = folder;
+    this.setkeeper = Cli.sandbox(folder, folder.resolve("state"));
+  }
+
+  @AfterEach
+  void down() {
+    setkeeper.run("down", "--volumes");
+  }
+
+  private void up(Need mongod, int routers) {
+    String files = folder.resolve("shop").toString();
+    setkeeper
+        .bare()
+        .ok(
+            "create",
+            "shop",
+            "--user=app",
+            "--shards=1",
+            "--replicas=1",
+            "--routers=" + routers,
+            "--mongodb=" + release(mongod),
+            "-o",
+            files);
+    setkeeper.ok(
+        "up", "-d", "--mongod", mongod.program().toString(), "-f", files, "-f", files + "/private");
+    awaitHealth();
+  }
+
+  private void awaitHealth() {
+    setkeeper.ok("status", "--wait", PATIENCE);
+  }
+
+  private static String release(Need mongod) {
+    return Versions.release(mongod.program()).orElseThrow().toString();
+  }
+
+  private String refusal(String... words) {
+    Run run = setkeeper.run(words);
+    assertThat(run.exitCode()).as(run.all()).isEqualTo(2);
+    return run.all();
+  }
+
+  private String uri() {
+    return setkeeper.ok("uri", "--login").lines().toList().getLast();
+  }
+
+  private static void write(MongoClient client) {
+    client.getDatabase("shop").getCollection("orders").insertOne(new Document());
+  }
+
+  private static void logInAndWrite(String uri) {
+    try (MongoClient client = MongoClients.create(uri)) {
+      write(client);
+    }
+  }
+
+  @Test
+  void anUpgradeTurnsAroundGoesOnAndIsFinishedThroughARouter() {
+    up(Need.FORMER_MONGOD, 1);
+    String[] upgrade = {"upgrade", "--to", release(Need.MONGOD), "--mongod", Cli.MONGOD, PATIENCE};
+    assertThat(refusal("upgrade", "shop-shard-0", "--finish")).contains("upgrade cluster/shop");
+    assertThat(refusal("rotate", "password", "shop-config")).contains("password cluster/shop");
+    assertThat(refusal("tls", "off")).contains("sharded cluster shop");
+    assertThat(refusal("auth", "off", "shop-shard-0")).contains("sharded cluster shop");
+
+    setkeeper.killAt("shop-router: Replacing", upgrade);
+    assertThat(setkeeper.ok("upgrade", "--back", PATIENCE))
+        .containsSubsequence(
+            "shop-router: Replacing",
+            "shop-shard-0: Replacing",
+            "shop-config: Replacing",
+            "Started the balancer");
+    setkeeper.killAt("shop-config: Replacing", upgrade);
+    assertThat(setkeeper.ok(upgrade))
+        .containsSubsequence(
+            "shop-shard-0: Replacing",
+            "shop-router: Replacing",
+            "Started the balancer",
+            "cluster/shop --finish");
+    assertThat(setkeeper.ok("upgrade", "--finish", PATIENCE))
+        .containsSubsequence("through a router", "with all its features");
+
+    assertThat(refusal("upgrade", "--back")).contains("no way back");
+    logInAndWrite(uri());
+  }
+
+  @Test
+  void noLoginFailsWhileTheKeyAndThePasswordsChange() {
+    up(Need.MONGOD, 2);
+    setkeeper.ok("scale", "statefulset/shop-config", "--replicas=3");
+    awaitHealth();
+    String uri = uri();
+
+    CompletableFuture<Void> rotations =
+        CompletableFuture.runAsync(
+            () -> {
+              setkeeper.killAt("shop-shard-0: Replacing", "rotate", "key-file", PATIENCE);
+              assertThat(setkeeper.ok("rotate", "key-file", PATIENCE))
+                  .containsSubsequence(
+                      "has begun already",
+                      "shop-router: Replacing",
+                      "Removed the former key",
+                      "shop-config: Replacing",
+                      "shop-shard-0: Replacing",
+                      "shop-router: Replacing");
+              setkeeper.killAt("shop-config: Replacing", "rotate", "password", PATIENCE);
+              assertThat(setkeeper.ok("rotate", "password", PATIENCE))
+                  .containsSubsequence("has begun already", "shop-shard-0: Replacing")
+                  .doesNotContain("shop-router");
+              setkeeper.ok("rotate", "password", "--user=app", PATIENCE);
+            });
+    List<MongoException> failures = new ArrayList<>();
+    await()
+        .pollInterval(Duration.ofMillis(500))
+        .atMost(Duration.ofMinutes(20))
+        .until(
+            () -> {
+              try {
+                logInAndWrite(uri);
+              } catch (MongoException e) {
+                failures.add(e);
+              }
+              return rotations.isDone();
+            });
+    rotations.join();
+
+    logInAndWrite(uri());
+    try (MongoClient former = MongoClients.create(uri + "&appName=straggler")) {
+      write(former);
+      assertThat(refusal("rotate", "password", "--user=app", "--finish")).contains("straggler");
+    }
+    setkeeper.ok("rotate", "password", "--user=app", "--finish", PATIENCE);
+    awaitHealth();
+    // The only member of the shard restarts, so a write may fail.
+    assertThat(failures).noneMatch(MongoSecurityException.class::isInstance);
+  }
+
+  @Test
+  void allPartsTrustANewCaBeforeAnyShowsItsCertificate() {
+    up(Need.MONGOD, 1);
+
+    setkeeper.killAt("shop-shard-0: Replacing", "rotate", "certificates", "--new-ca", PATIENCE);
+    assertThat(setkeeper.ok("rotate", "certificates", "--new-ca", PATIENCE))
+        .containsSubsequence("shop-router: Replacing", "rotate certificates cluster/shop");
+    setkeeper.killAt("Wrote the new certificate", "rotate", "certificates", PATIENCE);
+    assertThat(setkeeper.ok("rotate", "certificates", PATIENCE))
+        .containsSubsequence(
+            "Removed the former CA",
+            "shop-config: Replacing",
+            "shop-shard-0: Replacing",
+            "shop-router: Replacing",
+            "show the new certificate");
+
+    awaitHealth();
+    logInAndWrite(uri());
+  }
+
+  @Test
+  void oneShardGetsBiggerVolumesAndANewMember() {
+    up(Need.MONGOD, 1);
+    setkeeper.ok("scale", "statefulset/shop-shard-0", "--replicas=3");
+    awaitHealth();
+    assertThat(refusal("resize", "shop", "--storage=500Gi")).contains("shop-shard-0");
+
+    setkeeper.ok("resize", "shop-shard-0", "--storage=500Gi", PATIENCE);
+    setkeeper.ok("replace", "pod/shop-shard-0-2", PATIENCE);
+
+    awaitHealth();
+    logInAndWrite(uri());
+  }
+}
