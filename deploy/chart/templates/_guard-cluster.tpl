@@ -19,7 +19,7 @@
 {{- range $value := list "drain" "omit" -}}
 {{- range get $sharding $value | toStrings | compact -}}
 {{- if ge (int .) (int $sharding.shards) -}}
-{{- fail (printf "sharding.%s has the number %s, and the shards are 0 to %d. Take it out; sharding.%[1]s=null empties the list" $value . (sub $sharding.shards 1)) -}}
+{{- fail (printf "sharding.%s has the number %s, and the shards are 0 to %d. Take it out; --set-json 'sharding.%[1]s=[]' empties the list" $value . (sub $sharding.shards 1)) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

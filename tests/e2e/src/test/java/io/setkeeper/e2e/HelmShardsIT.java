@@ -46,7 +46,14 @@ class HelmShardsIT {
       TestSet.patiently("an upgrade without the drained shard")
           .pollInterval(Duration.ofSeconds(3))
           .untilAsserted(
-              () -> release.upgrade("sharding.shards=1,sharding.drain=null").succeeded());
+              () ->
+                  release
+                      .chart(
+                          "upgrade",
+                          "--reuse-values",
+                          "--set=sharding.shards=1",
+                          "--set-json=sharding.drain=[]")
+                      .succeeded());
       release.helm().ok("rollback", "mongo", "1");
 
       assertThat(set.client().apps().statefulSets().inNamespace(set.namespace()).list().getItems())
