@@ -45,11 +45,24 @@ public record TopologyUpdate(Topology before) {
     }
     for (Shard shard : listed) {
       if (!has(present, shard)) {
-        shards.add(shard);
-        changes.add(around(shard.member().from()));
+        long added = added(shard, since);
+        shards.add(new Shard(shard.set(), shard.statefulSet(), added));
+        changes.add(around(added));
       }
     }
     return new Topology(before.cluster(), shards, changes);
+  }
+
+  /**
+   * The second from which a shard counts. A restore in the cluster's place brings a removed shard
+   * back with the time of its first addition. It was no shard between its removal and now.
+   */
+  private long added(Shard shard, Window since) {
+    return before.shards().stream()
+        .filter(it -> it.set().equals(shard.set()) && it.member().to() >= shard.member().from())
+        .mapToLong(it -> Math.max(it.member().to() + 1, since.from()))
+        .max()
+        .orElse(shard.member().from());
   }
 
   private List<Change> changes(Optional<String> now, Window since) {

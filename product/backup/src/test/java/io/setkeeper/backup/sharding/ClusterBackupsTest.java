@@ -63,6 +63,16 @@ class ClusterBackupsTest {
   }
 
   @Test
+  void aRestoreThatBringsARemovedShardBackKeepsAllEarlierSeconds() {
+    List<Window> before = backups().windows();
+    look(2000, "", shard("a", 100), shard("b", 200));
+
+    assertThat(backups().windows()).isEqualTo(before);
+    assertThat(topology.shardsAt(250)).map(Shard::set).containsExactly("a", "b");
+    assertThat(topology.shardsAt(2000)).map(Shard::set).containsExactly("b", "a");
+  }
+
+  @Test
   void theProofsOfThePresentSetsSpeakForTheCluster() {
     assertThat(sentence()).contains("The last proof of every set found identical data");
     sets.put("b", saved(230, 990, "shop.orders differ"));
