@@ -12,6 +12,7 @@ import io.setkeeper.mongodb.backup.ProofResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +38,12 @@ public final class Repository {
 
   /** The most snapshots in one command, whose length the system limits. */
   private static final int AT_ONCE = 2000;
+
+  /**
+   * How long a copy waits for a lock. The sets of a cluster are copied at once, and the first that
+   * is done prunes the data of all. A copy that gave up would lock its member again.
+   */
+  private static final Duration COPY_WAIT = Duration.ofHours(1);
 
   private final Restic restic;
   private final String of;
@@ -111,7 +118,7 @@ public final class Repository {
   /** Saves a copy of a member's files. */
   public Copy save(Path files, String set, OpTime at, Optional<MongoVersion> features)
       throws InterruptedException {
-    return new Copy(save(files, set, Snapshots.copy(at, features)), set, at, features);
+    return new Copy(save(files, set, Snapshots.copy(at, features), COPY_WAIT), set, at, features);
   }
 
   /** Saves a stretch of the oplog. */
@@ -133,8 +140,15 @@ public final class Repository {
   }
 
   String save(Path files, String set, String what) throws InterruptedException {
+    return save(files, set, what, Restic.LOCK_WAIT);
+  }
+
+  private String save(Path files, String set, String what, Duration wait)
+      throws InterruptedException {
+    var _ = home();
     String tags = Snapshots.tags(of, set, what) + "," + Contents.tag(files);
-    String output = run(files, List.of("backup", "--json", "--host", of, "--tag", tags, "."));
+    String output =
+        restic.run(files, List.of("backup", "--json", "--host", of, "--tag", tags, "."), wait);
     return output
         .lines()
         .filter(line -> line.contains(SUMMARY))

@@ -36,7 +36,9 @@ record Restic(
     Function<List<String>, Patience> patience) {
   private static final String LOCKED = "already locked";
   private static final Duration PAUSE = Duration.ofSeconds(5);
-  private static final int ATTEMPTS = 24;
+
+  /** The usual wait for the lock of another process. */
+  static final Duration LOCK_WAIT = Duration.ofMinutes(2);
 
   /** A lock of a few seconds is no news. */
   private static final int ATTEMPTS_TO_TELL = 5;
@@ -81,7 +83,12 @@ record Restic(
    * @throws BackupFailure if restic fails, with its own reason
    */
   String run(Path folder, List<String> arguments) throws InterruptedException {
-    return output(folder, whenUnlocked(folder, arguments, ResticRun::text));
+    return run(folder, arguments, LOCK_WAIT);
+  }
+
+  /** The same with another wait for a lock. */
+  String run(Path folder, List<String> arguments, Duration wait) throws InterruptedException {
+    return output(folder, whenUnlocked(folder, arguments, ResticRun::text, wait));
   }
 
   /** The same program with another listener. */
@@ -119,13 +126,16 @@ record Restic(
     }
     return output(
         folder,
-        result.exitCode() != 0 && isLocked ? whenUnlocked(folder, arguments, reading) : result);
+        result.exitCode() != 0 && isLocked
+            ? whenUnlocked(folder, arguments, reading, LOCK_WAIT)
+            : result);
   }
 
-  private <T> Result<T> whenUnlocked(Path folder, List<String> arguments, Reading<T> reading)
+  private <T> Result<T> whenUnlocked(
+      Path folder, List<String> arguments, Reading<T> reading, Duration wait)
       throws InterruptedException {
     Result<T> result = reading.of(start(folder, arguments));
-    for (int i = 1; i < ATTEMPTS && isLocked(result); i++) {
+    for (long i = 1; i < wait.dividedBy(PAUSE) && isLocked(result); i++) {
       if (i == ATTEMPTS_TO_TELL) {
         listener.delay().accept("another process has locked it, such as one that deletes old data");
       }

@@ -1,6 +1,7 @@
 package io.setkeeper.backup.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +56,15 @@ class ResticTest {
     var _ = restic(Duration.ofMinutes(4)).read(folder, List.of("restore", "repacked"));
 
     assertThat(folder.resolve("released")).exists();
+  }
+
+  @Test
+  void aCommandWaitsForALockAsLongAsItsCallerSays() throws Exception {
+    Restic restic = restic(Duration.ofMinutes(4));
+
+    assertThatThrownBy(() -> restic.run(folder, List.of("backup"), Duration.ZERO))
+        .hasMessageContaining("locked");
+    assertThat(restic.run(folder, List.of("backup"), Duration.ofHours(1))).isBlank();
   }
 
   @Test
