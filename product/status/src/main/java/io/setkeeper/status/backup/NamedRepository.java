@@ -123,17 +123,23 @@ public final class NamedRepository {
   public StoredSets list() throws InterruptedException {
     List<StoredSet> all = sets();
     List<StoredCluster> clusters = new ArrayList<>();
-    try {
-      for (StoredSet set : all) {
+    for (StoredSet set : all) {
+      try {
         inventory()
             .topology(set)
             .ifPresent(
                 it ->
                     clusters.add(
                         new StoredCluster(set.namespace(), ClusterBackups.of(set, it, all))));
+      } catch (BackupFailure e) {
+        throw new Refusal(
+            "The list of the shards of %s in %s can't be read: %s"
+                .formatted(set.of(), address, e.getMessage()),
+            set.topologies().size() > 1
+                ? "Try again. If it is damaged, go back to the list before it: restic forget "
+                    + set.topologies().getLast()
+                : "Try again, or look for damage: restic check --read-data");
       }
-    } catch (BackupFailure e) {
-      throw refusal(String.valueOf(e.getMessage()));
     }
     return new StoredSets(address.toString(), all, clusters);
   }
