@@ -47,6 +47,13 @@ public record Settings(Map<String, String> environment) {
   /** The first member of the restored set, as {@code host:port}. */
   public static final String RESTORE_AS = "SETKEEPER_RESTORE_AS";
 
+  /**
+   * Replaces {@link #RESTORE_AS} in the restore of a cluster, so that an earlier version fails.
+   * That would leave the original's addresses in a shard, which would then take the original's
+   * place.
+   */
+  public static final String RESTORE_PART_AS = "SETKEEPER_RESTORE_PART_AS";
+
   /** {@code true} if the restored member must refuse writes. */
   public static final String READ_ONLY = "SETKEEPER_RESTORE_READ_ONLY";
 
@@ -165,7 +172,8 @@ public record Settings(Map<String, String> environment) {
   }
 
   HostPort restoreAs() {
-    return HostPort.parse(required(RESTORE_AS));
+    return HostPort.parse(
+        required(environment.containsKey(RESTORE_PART_AS) ? RESTORE_PART_AS : RESTORE_AS));
   }
 
   /** The file that says that the data was restored. Only sets of earlier versions have it. */

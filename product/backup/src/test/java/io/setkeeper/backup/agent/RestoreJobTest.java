@@ -27,6 +27,12 @@ class RestoreJobTest {
   private String complete = "";
 
   @Test
+  void aPartOfAClusterHasItsHostInAnotherVariable() {
+    assertThat(new Settings(Map.of(Settings.RESTORE_PART_AS, "a-0.a:27017")).restoreAs())
+        .hasToString("a-0.a:27017");
+  }
+
+  @Test
   void aNewVolumeOfARestoredSetStaysEmpty() throws Exception {
     Path data = folder.resolve("data");
     List<String> said = new ArrayList<>();

@@ -245,7 +245,7 @@ class ClusterRestoreIT {
             Need.MONGOD.program().toString(),
             Settings.DATA,
             volume.toString(),
-            Settings.RESTORE_AS,
+            Settings.RESTORE_PART_AS,
             "127.0.0.1:" + ports.get(set),
             Settings.RESTORE_TO,
             Long.toString(second),

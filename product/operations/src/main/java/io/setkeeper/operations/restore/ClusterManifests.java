@@ -1,5 +1,6 @@
 package io.setkeeper.operations.restore;
 
+import io.setkeeper.backup.agent.Settings;
 import io.setkeeper.backup.sharding.ClusterAddresses;
 import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Fields;
@@ -97,12 +98,7 @@ record ClusterManifests(
     ObjectNode pod = Json.with(restored.statefulSet(), "spec", "template", "spec");
     Fields.objects(pod, "initContainers").stream()
         .filter(BackupContainer::makesBackups)
-        .forEach(
-            it ->
-                Json.list(it, "env")
-                    .addObject()
-                    .put("name", ClusterAddresses.VARIABLE)
-                    .put("value", addresses.text()));
+        .forEach(it -> giveAddresses(it, addresses));
     if (request.readOnly()
         && part.original().template().member().orElseThrow().options().stream()
             .noneMatch(it -> it.value().equals("ttlMonitorEnabled=false"))) {
@@ -110,6 +106,16 @@ record ClusterManifests(
           pod, part.set().container(), "--setParameter=ttlMonitorEnabled=false");
     }
     return restored;
+  }
+
+  private static void giveAddresses(ObjectNode restore, ClusterAddresses addresses) {
+    Fields.objects(restore, "env").stream()
+        .filter(it -> Json.text(it, "name").equals(Settings.RESTORE_AS))
+        .forEach(it -> it.put("name", Settings.RESTORE_PART_AS));
+    Json.list(restore, "env")
+        .addObject()
+        .put("name", ClusterAddresses.VARIABLE)
+        .put("value", addresses.text());
   }
 
   private RestoreManifests ofRouters(Part part, String seeds) {

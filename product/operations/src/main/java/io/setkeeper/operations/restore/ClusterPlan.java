@@ -6,6 +6,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.restore.ClusterSource.Part;
@@ -83,12 +84,24 @@ final class ClusterPlan implements RestorePlan {
         && backups.change(second.getEpochSecond()).isPresent()) {
       throw refusal;
     }
+    if (request.to() instanceof RestoreTarget.Second
+        && mayBeUnreported(backups, second.getEpochSecond())) {
+      return Optional.of(new RestorePoint(second));
+    }
     try {
       return windows.choose(request.to());
     } catch (BlockedException outside) {
       refusal.addSuppressed(outside);
       throw refusal;
     }
+  }
+
+  /** A full report lacks the oldest windows. The restoring pods find out. */
+  private static boolean mayBeUnreported(ClusterBackups backups, long second) {
+    return !backups.topology().shardsAt(second).isEmpty()
+        && backups.sets().values().stream()
+            .map(ClusterBackups.Saved::windows)
+            .anyMatch(it -> it.size() == BackupReport.MOST && second < it.getFirst().from());
   }
 
   private List<RestoredPart> parts(Topology topology, RestorePoint point) {

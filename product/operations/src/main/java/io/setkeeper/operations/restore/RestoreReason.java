@@ -16,6 +16,7 @@ public enum RestoreReason implements StepReason.Code {
   LATEST_UNKNOWN("sets"),
   CONFIG_SHARD(""),
   NO_ROLE(""),
+  OLD_BACKUP_IMAGE(""),
   OLD_ADDRESS("object copy"),
   HIDDEN_CONFIG_DB("routers"),
   PARTS_LEFT("copy cluster objects"),

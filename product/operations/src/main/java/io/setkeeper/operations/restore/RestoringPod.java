@@ -1,6 +1,7 @@
 package io.setkeeper.operations.restore;
 
 import io.setkeeper.backup.agent.RestoreJob;
+import io.setkeeper.backup.agent.Settings;
 import io.setkeeper.backup.mongod.ClusterRewrite;
 import io.setkeeper.backup.mongod.ShardedData;
 import io.setkeeper.backup.report.Succession;
@@ -100,6 +101,9 @@ record RestoringPod(JsonNode pod) {
     }
     if (last.equals(ShardedData.REFUSED)) {
       return RestoreReason.SHARDED_DATA.with();
+    }
+    if (last.startsWith(Settings.RESTORE_AS)) {
+      return RestoreReason.OLD_BACKUP_IMAGE.with();
     }
     if (last.startsWith(ClusterRewrite.UNSAFE)) {
       return RestoreReason.UNSAFE_SECOND.with(last.substring(ClusterRewrite.UNSAFE.length()));

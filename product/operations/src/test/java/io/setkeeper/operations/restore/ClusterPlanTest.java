@@ -140,6 +140,34 @@ class ClusterPlanTest {
   }
 
   @Test
+  void aProgramThatWouldNotChangeTheAddressesFailsBeforeItFetchesAnything() {
+    assertThat(all(plan(request(1500))).toString())
+        .contains("SETKEEPER_RESTORE_PART_AS")
+        .doesNotContain("SETKEEPER_RESTORE_AS");
+    String pod =
+        """
+        {"status": {"initContainerStatuses": [{"name": "restore", "lastState":
+          {"terminated": {"exitCode": 1, "message": "SETKEEPER_RESTORE_AS is not set"}}}]}}""";
+    assertThat(new RestoringPod(Json.parse(pod)).result().toString()).contains("OLD_BACKUP_IMAGE");
+  }
+
+  @Test
+  void aSecondBeforeAllThatFitIntoAReportIsLeftToThePods() {
+    List<Window> daily =
+        Stream.iterate(4000, it -> it + 10)
+            .limit(BackupReport.MOST + 1)
+            .map(it -> new Window(it, it + 5))
+            .toList();
+    Json.with(objects.getLast(), "metadata", "annotations")
+        .put(
+            OwnPod.BACKUP,
+            new BackupReport(NOW, daily, Optional.empty(), Optional.empty(), "").json());
+
+    assertThat(plan(request(4001))).map(it -> it.original().name()).contains("shop-shard-1");
+    assertRefused(request(4017), "the backups of shop-shard-1 lack that second");
+  }
+
+  @Test
   void routersWhoseConfigServersAreNotInTheManifestAreRefused() {
     mongos()
         .without("args")
