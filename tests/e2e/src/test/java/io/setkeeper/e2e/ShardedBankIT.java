@@ -135,8 +135,7 @@ class ShardedBankIT {
   }
 
   private Run finishTheConversion() {
-    return setkeeper.run(
-        "shard", "statefulset/mongo", "--finish", "-o", folder.resolve("cluster").toString());
+    return setkeeper.run("shard", "statefulset/mongo", "--finish");
   }
 
   private void addAShard() {
