@@ -86,8 +86,9 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
     }
     Shard shard = shard();
     long chunks = cluster.known().orElseThrow().shards().stream().mapToLong(Shard::chunks).sum();
-    List<String> left =
-        new ArrayList<>(List.of(shard.chunks() + " of " + Plural.of(chunks, "chunk")));
+    List<String> left = new ArrayList<>();
+    left.add(
+        shard.chunks() == 0 ? "0 chunks" : shard.chunks() + " of " + Plural.of(chunks, "chunk"));
     shard.remaining().ifPresent(it -> left.add(Plural.of(it.collections().size(), "collection")));
     left.add(Plural.of(shard.databases().size(), "database"));
     return new Next.Wait<>(
