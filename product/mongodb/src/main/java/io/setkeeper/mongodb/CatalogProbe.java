@@ -39,6 +39,8 @@ final class CatalogProbe {
             .sorted(Comparator.comparing(it -> text(it, "_id")))
             .toList();
     MongoVersion features = features();
+    // listDatabases takes no limit, so this fails first if there are too many.
+    queries.config("databases", "[{$project: {_id: 1}}]");
     Optional<BsonDocument> stored = ofShards(() -> router.ask("listDatabases"));
     Optional<List<String>> moves =
         stored

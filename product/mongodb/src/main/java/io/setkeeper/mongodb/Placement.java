@@ -89,21 +89,21 @@ record Placement(Map<String, String> primaries, List<Chunks> chunks) {
                 .map(Chunks::namespace)
                 .filter(it -> !it.contains(".resharding.")),
             databases(shard).stream()
-                .flatMap(
-                    database ->
-                        router.collections(database).stream()
-                            .filter(Placement::isMovable)
-                            .map(it -> database + "." + text(it, "name")))
+                .flatMap(database -> movable(database, router))
                 .filter(it -> !tracked.contains(it)))
         .sorted()
         .toList();
   }
 
   /** Views, MongoDB's own collections and encrypted ones go with {@code movePrimary}. */
-  private static boolean isMovable(BsonDocument collection) {
-    return !text(collection, "type").equals("view")
-        && Stream.of("system.", "enxcol_.", "tmp.agg_out.")
-            .noneMatch(text(collection, "name")::startsWith)
-        && !collection.getDocument("options", new BsonDocument()).containsKey("encryptedFields");
+  private static Stream<String> movable(String database, Queries router) {
+    List<BsonDocument> all = router.collections(database);
+    Set<String> encrypted = router.encrypted(database);
+    return all.stream()
+        .filter(it -> !text(it, "type").equals("view"))
+        .map(it -> text(it, "name"))
+        .filter(it -> Stream.of("system.", "enxcol_.", "tmp.agg_out.").noneMatch(it::startsWith))
+        .filter(it -> !encrypted.contains(it))
+        .map(it -> database + "." + it);
   }
 }

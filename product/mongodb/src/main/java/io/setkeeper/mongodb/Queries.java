@@ -7,10 +7,23 @@ import java.util.stream.Collectors;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
+import org.bson.BsonInt64;
 import org.bson.BsonString;
 
-/** Queries whose whole result fits into one reply. They read what a majority has. */
-record Queries(Commands server) {
+/**
+ * Queries whose whole result fits into one reply. They read what a majority has.
+ *
+ * @param most the documents that a pipeline may return. A sidecar ends when its small heap is full,
+ *     and then does not keep its own set either.
+ */
+record Queries(Commands server, long most) {
+  /** A decoded document takes up to 1 KiB, and a probe holds several results. */
+  private static final int HEAP_PER_DOCUMENT = 8 * 1024;
+
+  Queries(Commands server) {
+    this(server, Runtime.getRuntime().maxMemory() / HEAP_PER_DOCUMENT);
+  }
+
   /** The documents of a collection that match a filter. */
   List<BsonDocument> find(String database, String collection, BsonDocument filter) {
     return committed(
@@ -25,18 +38,38 @@ record Queries(Commands server) {
    * shard answers every pipeline with nothing, so the shards themselves need {@link #find}.
    */
   List<BsonDocument> config(String collection, String pipeline) {
-    return committed(
-        "config",
-        new BsonDocument("aggregate", new BsonString(collection))
-            .append("pipeline", BsonArray.parse(pipeline))
-            .append("cursor", oneBatch()));
+    BsonArray stages = BsonArray.parse(pipeline);
+    stages.add(new BsonDocument("$limit", new BsonInt64(most + 1)));
+    List<BsonDocument> found =
+        committed(
+            "config",
+            new BsonDocument("aggregate", new BsonString(collection))
+                .append("pipeline", stages)
+                .append("cursor", oneBatch()));
+    if (found.size() > most) {
+      throw new MongoException(
+          "config.%s is too large for this heap; raise -Xmx in _JAVA_OPTIONS (docs/sharding.md#the-coordinators-rules)"
+              .formatted(collection));
+    }
+    return found;
   }
 
-  /** The collections and views of a database. */
+  /** The name and the type of each collection and view of a database. */
   List<BsonDocument> collections(String database) {
-    return all(
-        database,
-        new BsonDocument("listCollections", new BsonInt32(1)).append("cursor", oneBatch()));
+    return listed(database, "{listCollections: 1, nameOnly: true}");
+  }
+
+  /** The names of a database's collections with Queryable Encryption. */
+  Set<String> encrypted(String database) {
+    return listed(
+            database, "{listCollections: 1, filter: {'options.encryptedFields': {$exists: true}}}")
+        .stream()
+        .map(it -> text(it, "name"))
+        .collect(Collectors.toSet());
+  }
+
+  private List<BsonDocument> listed(String database, String command) {
+    return all(database, BsonDocument.parse(command).append("cursor", oneBatch()));
   }
 
   /** The texts in an array of a document. */
