@@ -324,6 +324,20 @@ groups:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
         (docs/monitoring.md, SetkeeperNoRouter)
 
+  - alert: SetkeeperRouterDown
+    expr: |-
+      max by (cluster, namespace, sharded_cluster, router) (setkeeper_router_up) == 0
+      and on (cluster, namespace, sharded_cluster) setkeeper_cluster_reachable == 1
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: The router {{ $labels.namespace }}/{{ $labels.router }} does not answer
+      description: >-
+        The other routers take its clients. This command says why:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
+        (docs/monitoring.md, SetkeeperRouterDown)
+
   # A resize deletes the StatefulSet for a moment.
   - alert: SetkeeperShardMissing
     expr: |-

@@ -279,7 +279,6 @@ tests:
     - {labels: 'ALERTS{alertname="SetkeeperBackupProofFailed", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo"}', value: 1}
   - {expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: []}
 
-# The process moves from one pod to another, and none reports in between.
 - name: an archive that stands still has stopped
   interval: 1m
   input_series:
@@ -303,6 +302,20 @@ tests:
     eval_time: 3m
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperNoRouter", alertstate="firing", severity="critical", namespace="shop", sharded_cluster="a"}', value: 1}
+
+- name: one silent router raises an alert, unless it only restarts or all are silent
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_cluster_reachable{namespace="shop", sharded_cluster="a"}', values: '1x10 0'}
+  - {series: 'setkeeper_router_up{namespace="shop", sharded_cluster="a", router="silent"}', values: '0x11'}
+  - {series: 'setkeeper_router_up{namespace="shop", sharded_cluster="a", router="restarts"}', values: '0 0 1x8 0'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 9m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 10m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperRouterDown", alertstate="firing", severity="warning", namespace="shop", sharded_cluster="a", router="silent"}', value: 1}
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 11m, exp_samples: []}
 
 - name: a deleted shard raises an alert, and one that is resized does not
   interval: 1m

@@ -12,6 +12,7 @@ tests:
   promql_expr_test:
   - {expr: 'ALERTS{alertstate="firing"}', eval_time: 71h, exp_samples: []}
 
+# The process moves from one pod to another, and none reports in between.
 - name: without a proof for two days the backups are uncertain
   interval: 10m
   input_series:

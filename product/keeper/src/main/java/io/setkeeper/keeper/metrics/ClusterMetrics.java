@@ -11,13 +11,17 @@ import io.setkeeper.core.sharding.ClusterReconciler;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.Shard;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.keeper.sharding.ClusterPass;
+import io.setkeeper.mongodb.Mongods;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * The metrics of a sharded cluster. Only its coordinator has them, and what it does not know has no
@@ -30,6 +34,7 @@ final class ClusterMetrics implements ClusterPass.Listener {
     CLUSTER_BALANCER_ON("1 while the balancer is on"),
     CLUSTER_HELD("1 while an operation keeps shards from being added and drained"),
     CLUSTER_NEEDS_HELP("1 for each rule of the coordinator that waits for a person"),
+    ROUTER_UP("1 while a wanted router answers"),
     SHARD_STATE("1 for the present state of a shard"),
     SHARD_DATA_BYTES("Size of the databases on a shard's disk"),
     SHARD_CHUNKS("Chunks on a shard"),
@@ -58,17 +63,28 @@ final class ClusterMetrics implements ClusterPass.Listener {
 
   @Override
   public void taken(ClusterPass pass) {
-    show(Optional.of(pass.snapshot()));
+    show(
+        pass.snapshot(),
+        (part, pod) -> pass.servers().send(part, pod, ClusterMetrics::answers).orElse(false));
+  }
+
+  /** The driver's heartbeats decide, so a silent router does not delay a pass. */
+  private static Optional<Boolean> answers(Mongods mongods, HostPort router) {
+    mongods.watch(router);
+    return Optional.of(mongods.isConnected(router));
   }
 
   @Override
   public void resigned() {
-    show(Optional.empty());
+    show(List.of());
   }
 
-  /** Shows what a pass has read; nothing if this sidecar is no longer the coordinator. */
-  void show(Optional<ClusterSnapshot> snapshot) {
-    List<Sample> samples = snapshot.map(ClusterMetrics::samples).orElse(List.of());
+  /** Shows what a pass has read, and which routers answer. */
+  void show(ClusterSnapshot snapshot, BiPredicate<ClusterPart, Pod> answers) {
+    show(samples(snapshot, answers));
+  }
+
+  private void show(List<Sample> samples) {
     for (Figure figure : Figure.values()) {
       if (!only(figure, samples).equals(only(figure, shown))) {
         gauges
@@ -94,13 +110,15 @@ final class ClusterMetrics implements ClusterPass.Listener {
         .register(registry);
   }
 
-  private static List<Sample> samples(ClusterSnapshot snapshot) {
+  private static List<Sample> samples(
+      ClusterSnapshot snapshot, BiPredicate<ClusterPart, Pod> answers) {
     ClusterLayout layout = snapshot.layout();
     List<ClusterPart> config = layout.parts(ClusterRole.CONFIG);
     List<Sample> all = new ArrayList<>();
     if (config.size() == 1) {
       all.add(Sample.flag(Figure.CLUSTER_REACHABLE, snapshot.known().isPresent()));
       all.add(Sample.flag(Figure.CLUSTER_HELD, config.getFirst().orders().hold().isPresent()));
+      layout.parts(ClusterRole.ROUTER).forEach(part -> addRouters(part, answers, all));
       snapshot.known().ifPresent(catalog -> addCatalog(snapshot, catalog, all));
     } else {
       // The StatefulSets can't be read, or two clusters have one name.
@@ -112,6 +130,17 @@ final class ClusterMetrics implements ClusterPass.Listener {
                 new Sample(
                     it.figure(), it.tags().and("sharded_cluster", layout.name()), it.value()))
         .toList();
+  }
+
+  private static void addRouters(
+      ClusterPart part, BiPredicate<ClusterPart, Pod> answers, List<Sample> all) {
+    for (HostPort host : part.hosts()) {
+      String name = host.host().split("\\.", 2)[0];
+      boolean up =
+          part.pods().stream()
+              .anyMatch(pod -> pod.name().equals(name) && pod.running() && answers.test(part, pod));
+      all.add(new Sample(Figure.ROUTER_UP, Tags.of("router", name), up ? 1 : 0));
+    }
   }
 
   private static void addCatalog(

@@ -15,6 +15,7 @@ import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,16 @@ class ClusterMetricsTest {
         name,
         ClusterOrders.NONE,
         hosts(name),
-        List.of());
+        List.of(
+            new Pod(
+                name + "-0",
+                0,
+                name,
+                hosts(name).getFirst(),
+                Optional.empty(),
+                true,
+                Optional.empty(),
+                Optional.empty())));
   }
 
   private static List<HostPort> hosts(String name) {
@@ -87,8 +97,9 @@ class ClusterMetricsTest {
   }
 
   private List<String> seriesAfter(Optional<ClusterSnapshot> next) {
-    metrics.show(Optional.of(troubled(9)));
-    metrics.show(next);
+    metrics.show(troubled(9), (_, _) -> true);
+    next.ifPresentOrElse(
+        it -> metrics.show(it, (_, _) -> it.known().isPresent()), metrics::resigned);
     return registry
         .scrape()
         .lines()
@@ -101,6 +112,7 @@ class ClusterMetricsTest {
   void theSeriesFollowADrainAndNameWhatNeedsAPerson() {
     assertThat(seriesAfter(Optional.of(troubled(5))))
         .contains(
+            "router_up{router=router-0,sharded_cluster=shop} 1.0",
             "shard_drain_remaining{shard=a,sharded_cluster=shop} 7.0",
             "shard_state{shard=b,sharded_cluster=shop,state=missing} 1.0",
             "cluster_needs_help{rule=drain-unordered,shard=a,sharded_cluster=shop} 1.0")
@@ -114,7 +126,8 @@ class ClusterMetricsTest {
     assertThat(seriesAfter(Optional.of(silent)))
         .containsExactly(
             "cluster_held{sharded_cluster=shop} 0.0",
-            "cluster_reachable{sharded_cluster=shop} 0.0");
+            "cluster_reachable{sharded_cluster=shop} 0.0",
+            "router_up{router=router-0,sharded_cluster=shop} 0.0");
   }
 
   @Test

@@ -45,7 +45,7 @@ final class Scrape {
     meters.mongodEnded(ExitReason.Kind.DISK_FULL);
     meters.certificateExpires(NOW);
     new BackupMetrics(registry).show(Optional.of(REPORT));
-    new ClusterMetrics(registry).show(Optional.of(ClusterMetricsTest.troubled(1)));
+    new ClusterMetrics(registry).show(ClusterMetricsTest.troubled(1), (_, _) -> true);
     return registry.scrape();
   }
 }
