@@ -23,6 +23,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record PartFrame(ClusterParts parts, String name) {
   private static final String APPLICATION = "app.kubernetes.io/name";
+
+  /** For all parts beside a converted set that selects every pod with the usual value. */
+  private static final String OTHER_APPLICATION = "mongodb-sharded";
+
   private static final Pattern OF_THE_MODEL =
       Pattern.compile(
           "[^/]*|([^/]*\\.)?(app\\.kubernetes\\.io|setkeeper\\.io|helm\\.sh|argoproj\\.io|fluxcd\\.io)/.*");
@@ -45,12 +49,14 @@ record PartFrame(ClusterParts parts, String name) {
   }
 
   private ObjectNode selector() {
+    Map<String, String> model = new StatefulSetObject(parts.model()).selector();
     boolean isTaken =
-        new StatefulSetObject(parts.model()).selector().equals(Map.of(APPLICATION, "mongodb"));
+        model.equals(Map.of(APPLICATION, "mongodb"))
+            || OTHER_APPLICATION.equals(model.get(APPLICATION));
     ObjectNode selector = Json.object();
     selector
         .putObject("matchLabels")
-        .put(APPLICATION, isTaken ? "mongodb-sharded" : "mongodb")
+        .put(APPLICATION, isTaken ? OTHER_APPLICATION : "mongodb")
         .put("app.kubernetes.io/instance", name);
     return selector;
   }

@@ -112,6 +112,19 @@ class ClusterPartsTest {
   }
 
   @Test
+  void aConvertedSetDoesNotSelectTheCopyOfItsCopy() {
+    String text =
+        MODEL.replace("COMMAND", PLAIN).replace("role: mongo", "app.kubernetes.io/name: mongodb");
+    JsonNode first = ParsedFile.of("", text).trees().getFirst();
+
+    JsonNode second = new ClusterParts("db", "mongo", first, MAPS).shard(1, 3);
+    JsonNode third = new ClusterParts("db", "mongo", second, MAPS).shard(2, 3);
+
+    assertThat(Fields.strings(third, "spec", "template", "metadata", "labels"))
+        .doesNotContainEntry("app.kubernetes.io/name", "mongodb");
+  }
+
+  @Test
   void theConfigServersOfALargeShardAreSmall() {
     assertThat(parts(PLAIN).configServers(5).toString())
         .contains("\"replicas\":3", "20Gi", "\"4Gi")
