@@ -126,13 +126,6 @@ final class SetOption {
     return place.reading(rights, opened -> work.with(choose(opened)));
   }
 
-  /** Does the same in a cluster: the named one, or else the current context's. */
-  <T> T withCluster(String rights, Work<T> work) throws InterruptedException {
-    try (PlaceOption.Opened opened = place.openCluster()) {
-      return opened.run(rights, at -> work.with(choose(at)));
-    }
-  }
-
   /** Does one work if the user means a replica set, and the other for a sharded cluster. */
   <T> T withEither(String rights, Work<T> onSet, ClusterWork<T> onCluster)
       throws InterruptedException {
