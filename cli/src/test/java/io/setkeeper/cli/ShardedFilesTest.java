@@ -117,6 +117,21 @@ class ShardedFilesTest {
   }
 
   @Test
+  void anAllowedPortIsOpenForClientsAlsoOnAFurtherShardUnlessItLeadsToMongod() throws IOException {
+    run("modernize --in-place --allow-port=9216 --allow-port=4143 --allow-port=27017", folder)
+        .succeeded();
+    run("add shard -f", folder).succeeded();
+
+    assertThat(
+            ParsedFile.of("", part("shard-2")).trees().stream()
+                .flatMap(it -> Fields.objects(it, "spec", "ingress").stream())
+                .filter(rule -> rule.toString().contains("setkeeper.io/client"))
+                .flatMap(rule -> rule.findValuesAsString("port").stream()))
+        .containsExactly("8427", "9216");
+    assertThat(part("shard-2")).isEqualTo(part("shard-1").replace("shard-1", "shard-2"));
+  }
+
+  @Test
   void backupsThatAreAddedLaterShareOneRepositoryAndOnePassword() throws IOException {
     run("modernize --in-place " + BACKUP, folder).succeeded();
 

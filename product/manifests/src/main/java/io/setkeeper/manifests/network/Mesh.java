@@ -45,6 +45,11 @@ public record Mesh(JsonNode pod, JsonNode namespace) {
    */
   public record Proxy(String mesh, String annotation) {}
 
+  /** Whether a mesh may deliver the connections for other ports at this one. */
+  public static boolean isTunnel(int port) {
+    return port == AMBIENT_PORT || port == LINKERD_PORT;
+  }
+
   /** The mesh of a set. */
   public static Mesh of(DeclaredSet set, Bundle bundle) {
     return new Mesh(

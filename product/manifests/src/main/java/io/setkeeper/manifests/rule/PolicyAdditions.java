@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 
 /**
  * The rule that adds to the NetworkPolicies of a set what its mesh needs, and the ports that the
- * user names. A port is added only where mongod's port is allowed, so for the same clients. A
- * policy that selects more than the StatefulSet does stays as it is: a change would open other
- * pods, too. So does the {@link ExternalPolicy}, which is for every source.
+ * user names. A port is added only for the clients of mongod, or of its routers. A policy that
+ * selects more than the StatefulSet does stays as it is: a change would open other pods, too. So
+ * does the {@link ExternalPolicy}, which is for every source.
  */
 final class PolicyAdditions implements Rule.OfSet {
   @Override
@@ -30,12 +30,13 @@ final class PolicyAdditions implements Rule.OfSet {
     Mesh mesh = Mesh.of(set, bundle);
     return Stream.of(
             options.network().ports().stream()
-                .flatMap(port -> allow(ingress, port, "--allow-port names it")),
+                .flatMap(
+                    port -> allow(forNamedPort(set, ingress, port), port, "--allow-port names it")),
             mesh.tunnel(set.port()).stream()
                 .flatMap(
                     tunnel ->
                         Stream.of(ingress, egress)
-                            .flatMap(rules -> allow(rules, tunnel.port(), why(tunnel)))),
+                            .flatMap(rules -> allow(ofMongod(rules), tunnel.port(), why(tunnel)))),
             probes(set, ingress, mesh).stream())
         .flatMap(steps -> steps);
   }
@@ -45,8 +46,23 @@ final class PolicyAdditions implements Rule.OfSet {
         .formatted(tunnel.mesh());
   }
 
-  private static Stream<Step> allow(List<PolicyRule> rules, int port, String why) {
-    return ofMongod(rules)
+  /**
+   * Behind routers, mongod's rule admits no client. The rule for the sidecar in the same policy
+   * does, so it gets every port that does not lead to mongod.
+   */
+  private static Stream<PolicyRule> forNamedPort(
+      DeclaredSet set, List<PolicyRule> ingress, int port) {
+    if (!ClientAccess.isForClusterOnly(set) || port == set.port() || Mesh.isTunnel(port)) {
+      return ofMongod(ingress);
+    }
+    List<Item> policies = ofMongod(ingress).map(PolicyRule::policy).toList();
+    return ingress.stream()
+        .filter(rule -> policies.contains(rule.policy()) && !rule.isOnlyForProbes())
+        .filter(rule -> rule.allows(set.port()) || rule.allows(set.keeperPort()));
+  }
+
+  private static Stream<Step> allow(Stream<PolicyRule> rules, int port, String why) {
+    return rules
         .filter(rule -> !rule.allows(port))
         .map(
             rule ->

@@ -46,8 +46,8 @@ public record FurtherShard(
     }
     PodTemplate pod = new StatefulSetObject(statefulSet).template(growing.configMaps());
     MongoSet set = MongoSet.of(statefulSet, pod).orElseThrow();
-    return new FurtherShard(
-        set, model.name(), PartFile.of(statefulSet), ShardCertificate.of(growing, set, pod));
+    PartFile file = PartFile.of(statefulSet, Optional.empty(), growing.allowedPorts(model.set()));
+    return new FurtherShard(set, model.name(), file, ShardCertificate.of(growing, set, pod));
   }
 
   /** During an upgrade, a copy could get the release that the cluster is leaving. */

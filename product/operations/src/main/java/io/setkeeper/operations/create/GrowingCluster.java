@@ -1,5 +1,6 @@
 package io.setkeeper.operations.create;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ContainerVariables;
@@ -9,6 +10,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.net.HttpURLConnection;
@@ -26,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A sharded cluster that is to get another shard, as its files or its API server show it.
  *
- * @param sources the Secrets and ConfigMaps of its namespace, as far as they can be read
+ * @param sources the objects of its namespace, as far as they can be read
  * @param certificates cert-manager's Certificates in the files
  * @param taken the names of the StatefulSets, claims and ConfigMaps in its namespace
  */
@@ -91,6 +93,24 @@ public record GrowingCluster(
                 .map(Item::tree),
         items.apply("Certificate").toList(),
         items.apply("StatefulSet").map(Item::name).toList());
+  }
+
+  /** The TCP ports that a set's own NetworkPolicy allows in the first rule with mongod's. */
+  List<Integer> allowedPorts(MongoSet set) {
+    return sources.find(Kind.NETWORK_POLICY, set.name()).stream()
+        .flatMap(policy -> Fields.objects(policy, "spec", "ingress").stream())
+        .map(GrowingCluster::tcpPorts)
+        .filter(ports -> ports.contains(set.port()))
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private static List<Integer> tcpPorts(JsonNode rule) {
+    return Fields.objects(rule, "ports").stream()
+        .filter(it -> Fields.optional(it, "protocol").orElse("TCP").equals("TCP"))
+        .map(it -> Fields.number(it, 0, "port"))
+        .filter(port -> port != 0)
+        .toList();
   }
 
   ConfigMaps configMaps() {
