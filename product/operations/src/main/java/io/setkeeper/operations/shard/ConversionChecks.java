@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -74,6 +75,23 @@ record ConversionChecks(ObservedSet set, PodTemplate template) {
       found.add(ConversionReason.RESERVED_NAME.with());
     }
     return found;
+  }
+
+  /**
+   * A tag such as {@code latest} may have moved since the set's pods pulled it.
+   *
+   * @param versions those that the new config servers and routers report
+   */
+  Optional<StepReason> otherRelease(List<String> versions) {
+    return set.versions()
+        .map(Compatibility::release)
+        .flatMap(
+            own ->
+                versions.stream()
+                    .flatMap(it -> MongoVersion.parse(it).stream())
+                    .filter(it -> !it.equals(own))
+                    .findFirst()
+                    .map(it -> ConversionReason.OTHER_RELEASE.with(own, it, set.image())));
   }
 
   private Stream<String> hosts(Predicate<Member> which) {

@@ -124,9 +124,9 @@ public final class ConversionProcedure implements Procedure {
     if (now.isDone(ConversionStep.GIVE_ROLE)) {
       return List.of();
     }
-    List<StepReason> found =
-        new ArrayList<>(
-            new ConversionChecks(set, now.wanted().template()).obstacles(request.isSuspended()));
+    ConversionChecks checks = new ConversionChecks(set, now.wanted().template());
+    List<StepReason> found = new ArrayList<>(checks.obstacles(request.isSuspended()));
+    checks.otherRelease(now.versionsOfParts()).ifPresent(found::add);
     now.certificate().flatMap(ClusterCertificate::obstacle).ifPresent(found::add);
     if (target.set().demandsLogin()
         && client.sidecarLogin().filter(Credentials::canBeCreated).isEmpty()) {

@@ -35,6 +35,7 @@ public enum ConversionReason implements StepReason.Code {
   OPERATOR("kind name"),
   KEPT_BY("tool"),
   OLD_RELEASE("release"),
+  OTHER_RELEASE("release other image"),
   OLD_FEATURES("features release"),
   LONG_NAME("most"),
   RESERVED_NAME(""),

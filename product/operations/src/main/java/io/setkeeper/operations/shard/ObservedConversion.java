@@ -58,6 +58,17 @@ record ObservedConversion(
     return cluster.orElseThrow().cluster().parts(ClusterRole.CONFIG).getFirst();
   }
 
+  /** The versions of the config servers and routers that answer. */
+  List<String> versionsOfParts() {
+    return cluster.stream()
+        .flatMap(
+            it ->
+                Stream.concat(
+                    configStatus().mongodb().versions().stream(),
+                    it.routers().stream().flatMap(router -> router.version().stream())))
+        .toList();
+  }
+
   private SetStatus configStatus() {
     return cluster.orElseThrow().set(config().name()).orElseThrow().status();
   }

@@ -48,6 +48,17 @@ class ConversionChecksTest {
   }
 
   @Test
+  void theNewPartsMustHavePulledTheReleaseOfTheSet() {
+    ConversionChecks checks = new ConversionChecks(seen, seen.view().template(ConfigMaps.NONE));
+
+    assertThat(checks.otherRelease(List.of("5.0.3", "5.0.31"))).isEmpty();
+    assertThat(checks.otherRelease(List.of("5.0.3", "8.3.7")))
+        .contains(
+            ConversionReason.OTHER_RELEASE.with(
+                new MongoVersion(5, 0), new MongoVersion(8, 3), seen.image()));
+  }
+
+  @Test
   void theSetNeedsMongoDb7AndAFinishedUpgrade() {
     assertThat(obstacles(7, 7, false)).isEmpty();
     assertThat(obstacles(6, 6, false)).containsExactly("OLD_RELEASE");
