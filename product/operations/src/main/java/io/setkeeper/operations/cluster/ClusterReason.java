@@ -6,6 +6,7 @@ import io.setkeeper.core.plan.StepReason;
 public enum ClusterReason implements StepReason.Code {
   ONLY_TOGETHER("cluster verb"),
   NOT_SWITCHED("cluster verb"),
+  CONVERTING("name"),
   NO_PART("what"),
   REGISTRY_UNKNOWN("obstacle"),
   SHARDS_ELSEWHERE("shards"),

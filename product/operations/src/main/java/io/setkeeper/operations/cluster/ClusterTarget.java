@@ -1,13 +1,19 @@
 package io.setkeeper.operations.cluster;
 
+import io.setkeeper.core.plan.Conversion;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The sharded cluster that an operation changes.
@@ -20,13 +26,40 @@ public record ClusterTarget(OperationTarget any, ShardedCluster cluster) {
    * Keeps an operation from changing one set of a cluster alone.
    *
    * @param why has the cluster and the verb as facts
-   * @throws BlockedException if the set is a part of a cluster
+   * @throws BlockedException if the set is a part of a cluster, or is becoming one
    */
   public static void refusePart(OperationTarget target, ClusterReason why, String verb) {
-    Optional<String> cluster =
-        target.kube().find(target.set().ref()).flatMap(it -> new StatefulSetObject(it).cluster());
-    if (cluster.isPresent()) {
-      throw new BlockedException(why.with(cluster.get(), verb));
+    refuse(target.kube().find(target.set().ref()).flatMap(it -> refusal(it, why, verb)));
+  }
+
+  static Optional<StepReason> refusal(JsonNode statefulSet, ClusterReason why, String verb) {
+    return new StatefulSetObject(statefulSet)
+        .cluster()
+        .map(it -> why.with(it, verb))
+        .or(() -> halfConverted(statefulSet));
+  }
+
+  /**
+   * Keeps an operation from changing the cluster without the set that is becoming its first shard.
+   *
+   * @throws BlockedException if that set lacks the cluster's label yet
+   */
+  public void refuseHalfConverted() {
+    Ref set = Ref.to(Kind.STATEFUL_SET, cluster.namespace(), cluster.name());
+    refuse(any.kube().find(set).flatMap(ClusterTarget::halfConverted));
+  }
+
+  /** The new parts have the set's image, login and TLS before the set has their label. */
+  static Optional<StepReason> halfConverted(JsonNode statefulSet) {
+    StatefulSetObject set = new StatefulSetObject(statefulSet);
+    return set.cluster().isEmpty() && !Meta.annotation(statefulSet, Conversion.MARK).isEmpty()
+        ? Optional.of(ClusterReason.CONVERTING.with(set.name()))
+        : Optional.empty();
+  }
+
+  private static void refuse(Optional<StepReason> why) {
+    if (why.isPresent()) {
+      throw new BlockedException(why.get());
     }
   }
 

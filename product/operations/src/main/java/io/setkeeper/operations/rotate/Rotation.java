@@ -30,7 +30,10 @@ public final class Rotation {
   /** The same for all parts of a sharded cluster. */
   public static Operation of(ClusterTarget cluster, RotationRequest request) {
     return new Operation(
-        () -> open(new RotationScope(cluster.config(), Optional.of(cluster)), request));
+        () -> {
+          cluster.refuseHalfConverted();
+          return open(new RotationScope(cluster.config(), Optional.of(cluster)), request);
+        });
   }
 
   private static String verb(RotationRequest request) {

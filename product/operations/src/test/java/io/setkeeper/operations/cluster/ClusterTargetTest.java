@@ -1,0 +1,27 @@
+package io.setkeeper.operations.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.Conversion;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.manifests.json.Json;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class ClusterTargetTest {
+  @Test
+  void aSetIsNotChangedAloneFromTheFirstStepOfItsConversionOn() {
+    ObjectNode set = Json.object();
+    Json.with(set, "metadata").put("name", "db");
+    assertThat(ClusterTarget.refusal(set, ClusterReason.NOT_SWITCHED, "tls")).isEmpty();
+
+    Json.with(set, "metadata", "annotations").put(Conversion.MARK, "2");
+    assertThat(ClusterTarget.refusal(set, ClusterReason.NOT_SWITCHED, "tls"))
+        .contains(ClusterReason.CONVERTING.with("db"));
+
+    Json.with(set, "metadata", "labels").put(ClusterAnnotations.LABEL, "db");
+    assertThat(ClusterTarget.refusal(set, ClusterReason.NOT_SWITCHED, "tls"))
+        .contains(ClusterReason.NOT_SWITCHED.with("db", "tls"));
+    assertThat(ClusterTarget.halfConverted(set)).isEmpty();
+  }
+}
