@@ -16,7 +16,7 @@ import org.bson.BsonString;
  *
  * @param shards the names of the shards' replica sets
  * @param draining those of them that are being drained
- * @param routers the version of each router that has reported lately, by its host name
+ * @param routers the version of each router that has reported lately, by its {@code host:port}
  */
 public record ClusterRegistry(
     List<String> shards, List<String> draining, Map<String, String> routers) {
@@ -29,7 +29,7 @@ public record ClusterRegistry(
       Map<String, String> routers = new TreeMap<>();
       for (BsonDocument router : find(configServer, "mongos", LATELY)) {
         routers.put(
-            Replies.text(router, "_id").orElse("").replaceFirst("[.:].*", ""),
+            Replies.text(router, "_id").orElse(""),
             Replies.text(router, "mongoVersion").orElse(""));
       }
       return Optional.of(

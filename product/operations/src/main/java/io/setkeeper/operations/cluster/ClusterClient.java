@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -107,34 +106,18 @@ public final class ClusterClient implements AutoCloseable {
         .flatMap(pod -> client(set(config)).observer().send(pod, Mongods::registry));
   }
 
-  /** The same for a check that can't do without it. */
-  public ClusterRegistry requireRegistry(ObservedSet config) {
-    StepReason why = ClusterReason.REGISTRY_UNKNOWN.with(config.status().obstacle());
-    return registry(config)
-        .orElseThrow(() -> new BlockedException(new StepResult.Blocked(why, true, List.of())));
-  }
-
-  /** The obstacle that the cluster has shards that no operation reaches. */
-  public Optional<StepReason> shardsElsewhere(ClusterRegistry registry) {
-    List<String> own = sets.values().stream().map(MongoSet::setName).toList();
-    List<String> others = registry.shards().stream().filter(it -> !own.contains(it)).toList();
-    return Optional.of(ClusterReason.SHARDS_ELSEWHERE.with(others)).filter(_ -> !others.isEmpty());
-  }
-
   /**
-   * The same for routers. In a sandbox, all routers report the name of the machine.
+   * Compares that with the cluster's StatefulSets as they are now.
    *
-   * @param counts gets the version of such a router
+   * @throws BlockedException if the primary does not answer
    */
-  public Optional<StepReason> routersElsewhere(ClusterRegistry registry, Predicate<String> counts) {
-    List<String> others =
-        registry.routers().entrySet().stream()
-            .filter(it -> counts.test(it.getValue()))
-            .map(Map.Entry::getKey)
-            .filter(host -> sets.values().stream().noneMatch(it -> it.owns(host)))
-            .toList();
-    return Optional.of(ClusterReason.ROUTERS_ELSEWHERE.with(others))
-        .filter(_ -> !others.isEmpty() && !target.any().place().isLocal());
+  public UnmanagedParts unmanaged(ObservedSet config) {
+    StepReason why = ClusterReason.REGISTRY_UNKNOWN.with(config.status().obstacle());
+    return new UnmanagedParts(
+        registry(config)
+            .orElseThrow(() -> new BlockedException(new StepResult.Blocked(why, true, List.of()))),
+        target.parts().stream().map(ShardedCluster.Part::set).toList(),
+        target.any().place().isLocal());
   }
 
   /** Reads the pods of all routers. */

@@ -13,6 +13,7 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.cluster.ClusterClient;
 import io.setkeeper.operations.cluster.ClusterReason;
 import io.setkeeper.operations.cluster.ClusterTarget;
+import io.setkeeper.operations.cluster.UnmanagedParts;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 import java.util.Optional;
@@ -77,12 +78,8 @@ final class ClusterMembers implements Members {
     if (!parts.getFirst().status().healthy()) {
       return List.of();
     }
-    ClusterClient client = now();
-    ClusterRegistry known = client.requireRegistry(parts.getFirst());
-    return Stream.concat(
-            client.shardsElsewhere(known).stream(),
-            client.routersElsewhere(known, _ -> true).stream())
-        .toList();
+    UnmanagedParts others = now().unmanaged(parts.getFirst());
+    return Stream.concat(others.shards().stream(), others.routers(_ -> true).stream()).toList();
   }
 
   @Override

@@ -161,7 +161,7 @@ public final class UserPasswordProcedure implements Procedure {
     }
     ClusterClient all = cluster.get();
     all.routerPods().forEach(pod -> reader.askRouter(all, pod));
-    return reader.census(all.routersElsewhere(all.requireRegistry(set), _ -> true).isPresent());
+    return reader.census(all.unmanaged(set).routers(_ -> true).isPresent());
   }
 
   private Next<UserRotationStep> next(UserRotation now, UserSecret secret) {

@@ -5,21 +5,25 @@ import io.setkeeper.core.plan.UpgradeStep;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.template.ImageName;
-import io.setkeeper.mongodb.ClusterRegistry;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.cluster.ClusterClient;
+import io.setkeeper.operations.cluster.UnmanagedParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What must hold for a cluster as a whole before its upgrade. */
-record ClusterChecks(HeldCluster cluster) {
+/**
+ * What must hold for a cluster as a whole before its upgrade. Pure.
+ *
+ * @param parts the config servers come first
+ */
+record ClusterChecks(List<ObservedSet> parts) {
   /** An upgrade that has not begun waits for nothing. */
   void requireHealth() {
-    ObservedSet part = ClusterClient.focus(cluster.parts());
+    ObservedSet part = ClusterClient.focus(parts);
     if (!part.status().healthy()) {
       throw new BlockedException(
           new StepResult.Blocked(
@@ -30,20 +34,17 @@ record ClusterChecks(HeldCluster cluster) {
   }
 
   /** What keeps these steps from beginning. */
-  List<StepReason> obstacles(ClusterRegistry registry, List<UpgradeStep> left) {
+  List<StepReason> obstacles(UnmanagedParts others, List<UpgradeStep> left) {
     List<StepReason> found = new ArrayList<>(otherImages());
-    cluster.client().shardsElsewhere(registry).ifPresent(found::add);
+    others.shards().ifPresent(found::add);
+    List<String> draining = others.registry().draining();
     // A drain that has begun just before the hold must not keep the upgrade from releasing it.
-    if (!registry.draining().isEmpty()
-        && cluster.config().annotation(ClusterAnnotations.HOLD).isEmpty()) {
-      found.add(ClusterUpgradeReason.DRAINING.with(registry.draining()));
+    if (!draining.isEmpty() && parts.getFirst().annotation(ClusterAnnotations.HOLD).isEmpty()) {
+      found.add(ClusterUpgradeReason.DRAINING.with(draining));
     }
     for (UpgradeStep step : left) {
       if (step instanceof UpgradeStep.RaiseFeatures(MongoVersion to)) {
-        cluster
-            .client()
-            .routersElsewhere(registry, it -> !MongoVersion.parse(it).equals(Optional.of(to)))
-            .ifPresent(found::add);
+        others.routers(it -> !MongoVersion.parse(it).equals(Optional.of(to))).ifPresent(found::add);
       }
     }
     return found.stream().distinct().toList();
@@ -51,12 +52,12 @@ record ClusterChecks(HeldCluster cluster) {
 
   /** An image that the user names, and that of the way back, is for all parts. */
   private List<StepReason> otherImages() {
-    ObservedSet config = cluster.config();
+    ObservedSet config = parts.getFirst();
     List<String> repositories =
         Stream.concat(Stream.of(config.image()), FormerRelease.image(config).stream())
             .map(ImageName::untagged)
             .toList();
-    return cluster.parts().stream()
+    return parts.stream()
         .filter(it -> !repositories.contains(ImageName.untagged(it.image())))
         .map(it -> ClusterUpgradeReason.OTHER_IMAGE.with(it.name(), it.image(), config.image()))
         .toList();

@@ -90,7 +90,7 @@ final class ClusterUpgradeProcedure implements Procedure {
       throw new BlockedException(refusal.get());
     }
     if (!upgrade.hold().hasBegun()) {
-      new ClusterChecks(cluster).requireHealth();
+      new ClusterChecks(cluster.parts()).requireHealth();
       procedure(cluster.config()).checkWay(cluster.config());
     }
   }
@@ -100,9 +100,9 @@ final class ClusterUpgradeProcedure implements Procedure {
     if (upgrade.hold().hasBegun() && !cluster.config().status().healthy()) {
       return List.of();
     }
-    return new ClusterChecks(cluster)
+    return new ClusterChecks(cluster.parts())
         .obstacles(
-            cluster.client().requireRegistry(cluster.config()),
+            cluster.client().unmanaged(cluster.config()),
             upgrade.left().stream().map(Lockstep.Turn::step).toList());
   }
 
@@ -260,7 +260,7 @@ final class ClusterUpgradeProcedure implements Procedure {
   /** If the user names no target, it is the release of the config servers at the first read. */
   private UpgradeTarget target() {
     if (target.isEmpty()) {
-      new ClusterChecks(cluster).requireHealth();
+      new ClusterChecks(cluster.parts()).requireHealth();
       MongoVersion release = UpgradeProcedure.versions(cluster.config()).release();
       target = Optional.of(new UpgradeTarget(release, release.toString(), Optional.empty()));
     }

@@ -1,0 +1,89 @@
+package io.setkeeper.operations.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.UpgradeStep;
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.ClusterRegistry;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Trial;
+import io.setkeeper.operations.cluster.ClusterReason;
+import io.setkeeper.operations.cluster.UnmanagedParts;
+import io.setkeeper.remote.cluster.MongoSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ClusterChecksTest {
+  private static final MongoVersion V83 = new MongoVersion(8, 3);
+  private static final UpgradeStep PODS = new UpgradeStep.ReplacePods(V83);
+  private static final UpgradeStep FEATURES = new UpgradeStep.RaiseFeatures(V83);
+  private static final List<MongoSet> OWN =
+      List.of(set("mongo", "rs0"), set("mongo-router", "mongo-router"));
+
+  private final ObservedSet config;
+
+  ClusterChecksTest() {
+    try (Trial trial = new Trial()) {
+      config = new ObedientSet(trial.api()).read();
+    }
+  }
+
+  private static MongoSet set(String name, String setName) {
+    return new MongoSet(
+        "shop",
+        name,
+        setName,
+        2,
+        0,
+        name,
+        "cluster.local",
+        "mongo",
+        27017,
+        false,
+        false,
+        List.of());
+  }
+
+  private List<StepReason> obstacles(ClusterRegistry registry, UpgradeStep... left) {
+    return new ClusterChecks(List.of(config))
+        .obstacles(new UnmanagedParts(registry, OWN, false), List.of(left));
+  }
+
+  @Test
+  void aDrainKeepsAnUpgradeFromBeginningButNotFromEnding() {
+    ClusterRegistry registry = new ClusterRegistry(List.of("rs0"), List.of("rs0"), Map.of());
+    assertThat(obstacles(registry, PODS))
+        .containsExactly(ClusterUpgradeReason.DRAINING.with(List.of("rs0")));
+
+    Json.with(config.statefulSet(), "metadata", "annotations")
+        .put(ClusterAnnotations.HOLD, "upgrade --to 8.3");
+    assertThat(obstacles(registry, PODS)).isEmpty();
+  }
+
+  @Test
+  void aShardWithoutALabelledStatefulSetIsNotLeftBehind() {
+    assertThat(obstacles(new ClusterRegistry(List.of("rs0", "rs1"), List.of(), Map.of()), PODS))
+        .containsExactly(ClusterReason.SHARDS_ELSEWHERE.with(List.of("rs1")));
+  }
+
+  @Test
+  void onlyAnOldRouterOutsideTheStatefulSetsBlocksTheFeatures() {
+    ClusterRegistry registry =
+        new ClusterRegistry(
+            List.of("rs0"),
+            List.of(),
+            Map.of(
+                "mongo-router-0:27017", "8.0.23",
+                "mongo-router-1.mongo-router.shop.svc.cluster.local:27017", "8.0.23",
+                "app.east:27017", "8.0.23",
+                "app.west:27017", "8.3.7"));
+
+    assertThat(obstacles(registry, PODS)).isEmpty();
+    assertThat(obstacles(registry, PODS, FEATURES))
+        .containsExactly(ClusterReason.ROUTERS_ELSEWHERE.with(List.of("app.east:27017")));
+  }
+}
