@@ -1,6 +1,7 @@
 package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
+import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.DefaultWriteConcern;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -102,6 +103,10 @@ final class MongodProbe {
             ? new VolumeContents(cached).config().map(Replies::newlyAdded).orElse(Set.of())
             : Set.of();
     List<PeerView> peers = Replies.peers(status);
+    DefaultWriteConcern concern =
+        writable
+            ? new WriteConcernProbe(commands).ask(hello, config.getDocument("config"))
+            : DefaultWriteConcern.of(DefaultWriteConcern.Source.UNCHECKED);
     return new Mongod.InSet(
         self,
         ownState(peers, self),
@@ -111,12 +116,20 @@ final class MongodProbe {
         Replies.flag(config, "commitmentStatus"),
         peers,
         heartbeatInterval(status),
-        writable
-            ? new WriteConcernProbe(commands).ask(hello, config.getDocument("config"))
-            : DefaultWriteConcern.of(DefaultWriteConcern.Source.UNCHECKED),
+        concern,
         writable
             ? CompatibilityCommands.ask(commands, cached, config.getDocument("config"))
+                .map(it -> withRole(it, concern))
             : Optional.empty());
+  }
+
+  /**
+   * A shard has no identity until it is added, but only a shard hides its default write concern.
+   */
+  private static Compatibility withRole(Compatibility read, DefaultWriteConcern concern) {
+    return concern.source() == DefaultWriteConcern.Source.UNCHECKED
+        ? new Compatibility(read.release(), read.features(), read.changing(), true)
+        : read;
   }
 
   private static Duration heartbeatInterval(BsonDocument status) {

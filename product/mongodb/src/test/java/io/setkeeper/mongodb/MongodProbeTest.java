@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.MongoSocketOpenException;
 import com.mongodb.MongoTimeoutException;
 import com.mongodb.ServerAddress;
+import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.DefaultWriteConcern;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -188,6 +189,23 @@ class MongodProbeTest {
     assertThat(in.heartbeatInterval()).isEqualTo(Duration.ofSeconds(2));
     assertThat(in.defaultWriteConcern())
         .isEqualTo(DefaultWriteConcern.of(DefaultWriteConcern.Source.CONFIG));
+  }
+
+  @Test
+  void aShardThatIsNotAddedYetLeavesItsFeaturesToTheCluster() {
+    Script mongod =
+        new Script()
+            .reply("replSetGetStatus", Recordings.line("grow_one_by_one", 83).reply())
+            .reply("hello", "{isWritablePrimary: true, maxWireVersion: 13}")
+            .reply("replSetGetConfig", Recordings.line("grow_one_by_one", 9).reply())
+            .reply("find", Recordings.line("grow_one_by_one", 10).reply())
+            .error("getDefaultRWConcern", 51301, "not supported on shard nodes")
+            .reply("buildInfo", "{version: '5.0.7'}")
+            .reply(
+                "system.version",
+                "{cursor: {firstBatch: [{_id: 'featureCompatibilityVersion', version: '4.4'}]}}");
+    assertThat(((Mongod.InSet) MongodProbe.ask(mongod)).compatibility().map(Compatibility::sharded))
+        .contains(true);
   }
 
   @Test

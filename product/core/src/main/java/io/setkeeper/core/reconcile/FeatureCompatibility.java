@@ -143,7 +143,7 @@ record FeatureCompatibility(PrimaryView view, Compatibility now) {
 
   private String how() {
     if (now.sharded()) {
-      return now.raiseThroughMongos();
+      return "a new shard gets it when it is added; otherwise, " + now.raiseThroughMongos();
     }
     return view.otherMembers().isEmpty()
         ? KubectlCommands.annotate(
