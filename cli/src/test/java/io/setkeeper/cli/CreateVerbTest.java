@@ -182,23 +182,24 @@ class CreateVerbTest {
   }
 
   @Test
-  void aSandboxGetsNoLoginOfProductionUnlessTheFileIsNamed() {
+  void aSandboxGetsNoLoginOrKeyOfProductionUnlessTheFileIsNamed() {
     create("shop " + BACKUP).succeeded();
     List<String> logins =
         objects(secrets()).stream()
             .flatMap(
                 it ->
-                    Stream.of("password", "key")
+                    Stream.of("password", "key", "tls.key", "tls-combined.pem")
                         .flatMap(key -> it.findValuesAsString(key).stream()))
             .toList();
 
     List<JsonNode> taken = inSandbox(folder);
 
-    assertThat(taken).isEqualTo(inSandbox(folder));
-    assertThat(taken).map(Json::name).contains("shop-auth", "shop-app", "shop-tls");
+    assertThat(inSandbox(folder))
+        .containsAll(taken.stream().filter(it -> it.has("stringData")).toList());
+    assertThat(taken).map(Json::name).contains("shop-auth", "shop-app", "shop-tls", "shop-ca");
     assertThat(taken.toString())
         .doesNotContain(logins)
-        .doesNotContain("shop-ca", "RESTIC_", "shop-backup-password");
+        .doesNotContain("RESTIC_", "shop-backup-password");
     assertThat(inSandbox(folder, secrets()).toString()).contains(logins);
   }
 

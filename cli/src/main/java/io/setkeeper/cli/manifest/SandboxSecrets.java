@@ -3,12 +3,15 @@ package io.setkeeper.cli.manifest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.rule.Yaml;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.operations.certificate.CertificateSecrets;
+import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.manifest.SourceFile;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -32,38 +35,55 @@ public final class SandboxSecrets {
     List<SourceFile> all = new ArrayList<>(files);
     for (SourceFile file : SourceReader.read(SetFolder.unreadSecrets(names, files))) {
       String name = file.source().name();
-      all.add(SourceFile.made(name, text(ParsedFile.of(name, file.source().text()).trees())));
-      out.accept(name + ": the sandbox gets other passwords and another key file");
+      all.add(SourceFile.made(name, text(name, ParsedFile.of(name, file.source().text()).trees())));
+      out.accept(name + ": the sandbox gets other passwords and keys");
     }
     return all;
   }
 
-  private static String text(List<JsonNode> secrets) {
-    List<String> authorities =
-        secrets.stream()
-            .map(it -> Json.text(it, "metadata", "annotations", CertificateSecrets.CA_SECRET))
+  private static String text(String file, List<JsonNode> production) {
+    List<ObjectNode> secrets =
+        production.stream()
+            .filter(
+                it ->
+                    it.findValue("RESTIC_REPOSITORY") == null
+                        && it.findValue("RESTIC_PASSWORD") == null)
+            .filter(JsonNode::isObject)
+            .map(it -> (ObjectNode) it.deepCopy())
             .toList();
-    return secrets.stream()
-        .filter(it -> !authorities.contains(Json.name(it)))
-        .filter(
-            it ->
-                it.findValue("RESTIC_REPOSITORY") == null
-                    && it.findValue("RESTIC_PASSWORD") == null)
-        .map(it -> Yaml.block(withOtherLogin(it)) + "\n")
-        .collect(Collectors.joining("---\n"));
+    for (ObjectNode secret : secrets) {
+      replaceLogin(secret);
+      replaceCa(file, secret, secrets);
+    }
+    return secrets.stream().map(it -> Yaml.block(it) + "\n").collect(Collectors.joining("---\n"));
   }
 
-  private static JsonNode withOtherLogin(JsonNode secret) {
-    JsonNode copy = secret.deepCopy();
-    if (copy.path("metadata").path("annotations") instanceof ObjectNode annotations) {
-      annotations.remove(CertificateSecrets.CA_SECRET);
+  /**
+   * If the Secret is that of a CA, it and its certificates get new keys. A second {@code up} keeps
+   * the first ones.
+   */
+  private static void replaceCa(String file, ObjectNode secret, List<ObjectNode> all) {
+    List<ObjectNode> issued =
+        all.stream()
+            .filter(
+                it -> Meta.annotation(it, CertificateSecrets.CA_SECRET).equals(Json.name(secret)))
+            .toList();
+    if (issued.isEmpty()) {
+      return;
     }
+    try {
+      CertificateSecrets.replaceKeys(secret, issued, Instant.now());
+    } catch (IllegalArgumentException e) {
+      throw new Refusal(file + ": " + e.getMessage(), "Correct the file");
+    }
+  }
+
+  private static void replaceLogin(ObjectNode secret) {
     for (String key : List.of("password", "key")) {
-      if (copy.path("stringData") instanceof ObjectNode entries && entries.has(key)) {
+      if (secret.path("stringData") instanceof ObjectNode entries && entries.has(key)) {
         entries.put(key, derived(entries.path(key).toString()));
       }
     }
-    return copy;
   }
 
   /** A hash, because a second {@code up} must bring the values that the set has already. */

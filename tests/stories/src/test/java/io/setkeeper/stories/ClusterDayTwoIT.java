@@ -58,8 +58,7 @@ class ClusterDayTwoIT {
             "--mongodb=" + release(mongod),
             "-o",
             files);
-    setkeeper.ok(
-        "up", "-d", "--mongod", mongod.program().toString(), "-f", files, "-f", files + "/private");
+    setkeeper.ok("up", "-d", "--mongod", mongod.program().toString(), "-f", files);
     awaitHealth();
   }
 

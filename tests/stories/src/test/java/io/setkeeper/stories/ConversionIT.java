@@ -49,7 +49,7 @@ class ConversionIT {
   void usersAndDataOutliveTheConversionAndTheDrainOfTheFirstShard() throws Exception {
     String files = folder.resolve("shop").toString();
     setkeeper.bare().ok("create", "shop", "-n", "default", "--replicas=1", "-o", files);
-    setkeeper.up("-f", files, "-f", files + "/private");
+    setkeeper.up("-f", files);
     String root = "setkeeper:" + secret("shop-auth", "password");
     try (MongoClient direct = client(root, "billing");
         MongoClient monitor = client(root, "exporter")) {

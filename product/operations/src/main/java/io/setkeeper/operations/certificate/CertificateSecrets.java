@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
@@ -41,12 +42,32 @@ public final class CertificateSecrets {
   /** The members' Secret, with a new certificate. */
   public static ObjectNode ofMembers(SetNames names, CertificateAuthority ca, Instant now) {
     CertificateText certificate = ca.issue("CN=" + names.statefulSet(), names.hosts(), now);
+    ObjectNode secret = secret(names, names.secret(), entries(certificate, ca));
+    Json.with(secret, "metadata", "annotations").put(CA_SECRET, names.caSecret());
+    return secret;
+  }
+
+  /**
+   * Puts a new CA into a CA's Secret, and a certificate from it, with the same names, into each
+   * Secret of members.
+   *
+   * @throws IllegalArgumentException if one of these has no certificate
+   */
+  public static void replaceKeys(ObjectNode ofCa, List<ObjectNode> ofMembers, Instant now) {
+    CertificateAuthority ca = CertificateAuthority.create(now);
+    fill(ofCa, apart(ca.text()));
+    for (ObjectNode secret : ofMembers) {
+      CertificateText former =
+          new CertificateText("Secret " + Json.name(secret), text(secret, COMBINED));
+      fill(secret, entries(ca.renew(former, List.of(), now), ca));
+    }
+  }
+
+  private static Map<String, String> entries(CertificateText certificate, CertificateAuthority ca) {
     Map<String, String> entries = new HashMap<>(apart(certificate));
     entries.put(COMBINED, certificate.text());
     entries.put(TRUSTED, ca.certificate().text());
-    ObjectNode secret = secret(names, names.secret(), entries);
-    Json.with(secret, "metadata", "annotations").put(CA_SECRET, names.caSecret());
-    return secret;
+    return entries;
   }
 
   /** A certificate and its key as two entries. */
@@ -76,6 +97,11 @@ public final class CertificateSecrets {
 
   private static ObjectNode secret(SetNames names, String name, Map<String, String> entries) {
     ObjectNode secret = names.object("v1", "Secret", name).put("type", "kubernetes.io/tls");
+    fill(secret, entries);
+    return secret;
+  }
+
+  private static void fill(ObjectNode secret, Map<String, String> entries) {
     ObjectNode data = secret.putObject("data");
     new TreeMap<>(entries)
         .forEach(
@@ -83,6 +109,5 @@ public final class CertificateSecrets {
                 data.put(
                     key,
                     Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
-    return secret;
   }
 }
