@@ -39,9 +39,11 @@ public record Overview(Kube kube, Place place, MongodAccess given, String rights
 
   /** All sets, also those of the sharded clusters, and these clusters. */
   public record Listing(List<SetSummary> sets, List<ClusterSummary> clusters) {
+    /** A cluster answers for its sets, because a removed shard does not count. */
     public boolean healthy() {
       return Stream.concat(
-              sets.stream().map(SetSummary::health), clusters.stream().map(ClusterSummary::health))
+              sets.stream().filter(it -> clusterOf(it).isEmpty()).map(SetSummary::health),
+              clusters.stream().map(ClusterSummary::health))
           .allMatch(SetSummary.Health.HEALTHY::equals);
     }
 

@@ -7,9 +7,12 @@ import io.setkeeper.cli.view.Colours;
 import io.setkeeper.core.sharding.Candidate;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.status.history.HistoryText;
+import io.setkeeper.status.overview.ClusterSummary;
+import io.setkeeper.status.overview.Overview;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.sharding.ClusterJson;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +28,10 @@ class ClusterStatusTest {
 
   private void assertHealth(String health) {
     assertThat(cluster.status().healthy()).as(text()).isEqualTo(health.equals("healthy"));
-    assertThat(cluster.row().summary().health()).hasToString(health);
+    ClusterSummary summary = cluster.row().summary();
+    assertThat(summary.health()).hasToString(health);
+    assertThat(new Overview.Listing(summary.sets(), List.of(summary)).healthy())
+        .isEqualTo(health.equals("healthy"));
     assertThat(cluster.detail().path("condition").asString()).isEqualTo(health);
   }
 
@@ -109,7 +115,8 @@ class ClusterStatusTest {
         .unlisted("orders-shard-2", new Candidate.Removed("orders-shard-2"))
         .down("orders-shard-2", 0);
     assertHealth("healthy");
-    assertThat(text()).contains("statefulset/orders-shard-2 may be deleted");
+    assertThat(text())
+        .contains("statefulset/orders-shard-2 may be deleted", "is healthy: 2 shards");
   }
 
   @Test
