@@ -31,6 +31,7 @@ record ShardSteps(ShardedCluster cluster, FurtherShard shard, Path file, Optiona
                     Plural.of(shard.set().replicas(), "member"),
                     shard.model()),
             remnants(),
+            ports(),
             certificate(),
             directClients(),
             "Apply it. The shard joins when it is healthy, and the balancer then moves data to it:\n  %s\n  %s"
@@ -47,6 +48,15 @@ record ShardSteps(ShardedCluster cluster, FurtherShard shard, Path file, Optiona
             + kubectl(
                 "get pvc -n %s -l app.kubernetes.io/instance=%s"
                     .formatted(cluster.namespace(), shard.set().name()));
+  }
+
+  private String ports() {
+    return shard.hasModelsPorts()
+        ? ""
+        : "The NetworkPolicy %s %s, so the new one has only the ports of mongod and the sidecar.\nAdd any others to the file, such as an exporter's or a mesh's."
+            .formatted(
+                shard.model(),
+                running.isPresent() ? "is missing, or you may not get it" : "is not in the files");
   }
 
   private String certificate() {

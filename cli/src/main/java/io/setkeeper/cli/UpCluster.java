@@ -1,8 +1,8 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.cli.view.Changes;
+import io.setkeeper.cli.view.ClusterTable;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.core.state.Plural;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -129,13 +129,7 @@ final class UpCluster implements AutoCloseable {
       return Stream.of(now.obstacle());
     }
     return Stream.concat(
-        Stream.of(
-            "%s is healthy: %s, %s"
-                .formatted(
-                    cluster,
-                    Plural.of(now.cluster().shards().size(), "shard"),
-                    Plural.of(now.routers().size(), "router"))),
-        place.connection(now.cluster()).stream());
+        Stream.of(ClusterTable.healthy(now)), place.connection(now.cluster()).stream());
   }
 
   @Override

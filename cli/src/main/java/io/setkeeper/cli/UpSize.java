@@ -3,6 +3,7 @@ package io.setkeeper.cli;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.sharding.ClusterParts;
+import io.setkeeper.operations.create.GrowingCluster;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
@@ -110,13 +111,13 @@ final class UpSize {
           "Convert it with setkeeper shard, delete the data with setkeeper down --volumes, or name another folder: --state DIR");
     }
     cluster
-        .filter(it -> it.shards().size() > shards.orElse(Integer.MAX_VALUE))
+        .filter(it -> it.stayingShards().size() > shards.orElse(Integer.MAX_VALUE))
         .ifPresent(
             it ->
                 out.accept(
                     "%s keeps its %d shards. To remove one: setkeeper drain shard NAME"
-                        .formatted(it, it.shards().size())));
-    return cluster.map(it -> derived.resumed(it, shards.orElse(0)));
+                        .formatted(it, it.stayingShards().size())));
+    return cluster.map(it -> derived.resumed(GrowingCluster.of(kube, it), shards.orElse(0)));
   }
 
   /** Writes the numbers of pods into the StatefulSets. */

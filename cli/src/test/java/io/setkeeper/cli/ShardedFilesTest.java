@@ -7,6 +7,7 @@ import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The verbs that write and read the files of a sharded cluster. */
 class ShardedFilesTest {
@@ -191,7 +193,8 @@ class ShardedFilesTest {
 
   @Test
   void aFurtherShardDiffersFromTheLastOnlyInItsName() throws IOException {
-    run("add shard cluster/shop -f", folder).succeeded();
+    assertThat(run("add shard cluster/shop -f", folder).succeeded().out())
+        .doesNotContain("NetworkPolicy");
 
     assertThat(part("shard-2")).isEqualTo(part("shard-1").replace("shard-1", "shard-2"));
   }
@@ -227,5 +230,27 @@ class ShardedFilesTest {
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains(message);
     assertThat(texts(folder)).isEqualTo(texts(created));
+  }
+
+  @Test
+  void aFurtherShardSaysThatItLacksThePortsOfAForbiddenPolicy() throws IOException {
+    ObjectNode sets = Json.object();
+    ParsedFile.of("", part("shard-1")).trees().stream()
+        .filter(it -> Json.text(it, "kind").equals("StatefulSet"))
+        .forEach(sets.putArray("items")::add);
+    sets.withObject("/items/0/metadata").put("namespace", "shop");
+    try (FakeApi api = new FakeApi()) {
+      api.with("GET /apis/apps/v1/namespaces/shop/statefulsets", sets.toString())
+          .with("GET /api/v1/namespaces/shop/persistentvolumeclaims", "{\"items\": []}")
+          .with("GET /api/v1/namespaces/shop/configmaps", "{\"items\": []}")
+          .forbidding(
+              "GET /apis/networking.k8s.io/v1/namespaces/shop/networkpolicies/shop-shard-1", "no");
+
+      assertThat(
+              run("add shard --kubeconfig=%s -o".formatted(api.kubeconfig(folder)), folder)
+                  .succeeded()
+                  .out())
+          .contains("The NetworkPolicy shop-shard-1 is missing, or you may not get it");
+    }
   }
 }

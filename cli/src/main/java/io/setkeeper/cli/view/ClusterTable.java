@@ -91,13 +91,7 @@ public final class ClusterTable {
 
   private static List<String> health(ClusterStatus status, Colours colours) {
     if (status.healthy()) {
-      return List.of(
-          colours.good(
-              "%s is healthy: %s, %s"
-                  .formatted(
-                      status.cluster(),
-                      Plural.of(status.snapshot().known().orElseThrow().shards().size(), "shard"),
-                      Plural.of(status.routers().size(), "router"))));
+      return List.of(colours.good(healthy(status)));
     }
     return Stream.concat(
             Stream.of(colours.waiting(status.cluster() + " is not healthy")),
@@ -138,5 +132,14 @@ public final class ClusterTable {
         shard.bytes().map(SizeText::of).orElse(NONE),
         shard.listed().map(it -> Long.toString(it.chunks())).orElse(NONE),
         shard.listed().map(it -> Integer.toString(it.databases().size())).orElse(NONE));
+  }
+
+  /** The line for a cluster that is healthy. It counts the shards that the routers list. */
+  public static String healthy(ClusterStatus status) {
+    return "%s is healthy: %s, %s"
+        .formatted(
+            status.cluster(),
+            Plural.of(status.snapshot().known().orElseThrow().shards().size(), "shard"),
+            Plural.of(status.routers().size(), "router"));
   }
 }

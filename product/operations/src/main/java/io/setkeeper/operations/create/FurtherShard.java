@@ -13,17 +13,22 @@ import io.setkeeper.operations.certificate.SetNames;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The manifest of another shard for a cluster: an empty copy of its last shard.
  *
  * @param model the StatefulSet that it is a copy of
+ * @param hasModelsPorts whether the model's NetworkPolicy could be read
  */
 public record FurtherShard(
-    MongoSet set, String model, PartFile file, ShardCertificate certificate) {
+    MongoSet set,
+    String model,
+    PartFile file,
+    ShardCertificate certificate,
+    boolean hasModelsPorts) {
   /**
    * Makes the manifest.
    *
@@ -46,8 +51,10 @@ public record FurtherShard(
     }
     PodTemplate pod = new StatefulSetObject(statefulSet).template(growing.configMaps());
     MongoSet set = MongoSet.of(statefulSet, pod).orElseThrow();
-    PartFile file = PartFile.of(statefulSet, Optional.empty(), growing.allowedPorts(model.set()));
-    return new FurtherShard(set, model.name(), file, ShardCertificate.of(growing, set, pod));
+    Optional<List<Integer>> ports = growing.allowedPorts(model.set());
+    PartFile file = PartFile.of(statefulSet, Optional.empty(), ports.orElse(List.of()));
+    return new FurtherShard(
+        set, model.name(), file, ShardCertificate.of(growing, set, pod), ports.isPresent());
   }
 
   /** During an upgrade, a copy could get the release that the cluster is leaving. */
@@ -59,8 +66,7 @@ public record FurtherShard(
             "An operation is under way in %s: %s".formatted(cluster, hold), "Finish it first");
       }
     }
-    return cluster.parts(ClusterRole.SHARD).reversed().stream()
-        .filter(it -> !Meta.annotation(it.statefulSet(), ClusterAnnotations.DRAIN).equals("true"))
+    return cluster.stayingShards().reversed().stream()
         .findFirst()
         .orElseThrow(
             () ->
@@ -71,14 +77,9 @@ public record FurtherShard(
 
   private static int number(GrowingCluster growing, Optional<Integer> wanted) {
     PartNames names = new PartNames(growing.cluster().name());
-    int next = names.nextShard(growing.cluster().shards().stream().map(MongoSet::name).toList());
-    int free =
-        IntStream.iterate(next, it -> it + 1)
-            .filter(it -> growing.remnantOf(names.shard(it)).isEmpty())
-            .findFirst()
-            .orElseThrow();
+    int free = growing.freeNumbers().findFirst().orElseThrow();
     // A renewal of the certificate reaches only so far.
-    int last = next + SetNames.SPARE_SHARDS - 1;
+    int last = growing.nextNumber() + SetNames.SPARE_SHARDS - 1;
     if (wanted.filter(it -> it < 0 || it > last).isPresent()) {
       throw new Refusal(
           "--number can't be " + wanted.get(), "Use 0 to %d; %d is free".formatted(last, free));

@@ -7,6 +7,7 @@ import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -95,10 +97,16 @@ public record GrowingCluster(
         items.apply("StatefulSet").map(Item::name).toList());
   }
 
-  /** The TCP ports that a set's own NetworkPolicy allows in the first rule with mongod's. */
-  List<Integer> allowedPorts(MongoSet set) {
-    return sources.find(Kind.NETWORK_POLICY, set.name()).stream()
-        .flatMap(policy -> Fields.objects(policy, "spec", "ingress").stream())
+  /**
+   * The TCP ports that a set's own NetworkPolicy allows in the first rule with mongod's. Empty if
+   * that policy is missing, or can't be read.
+   */
+  Optional<List<Integer>> allowedPorts(MongoSet set) {
+    return sources.find(Kind.NETWORK_POLICY, set.name()).map(policy -> allowedPorts(policy, set));
+  }
+
+  private static List<Integer> allowedPorts(JsonNode policy, MongoSet set) {
+    return Fields.objects(policy, "spec", "ingress").stream()
         .map(GrowingCluster::tcpPorts)
         .filter(ports -> ports.contains(set.port()))
         .findFirst()
@@ -111,6 +119,19 @@ public record GrowingCluster(
         .map(it -> Fields.number(it, 0, "port"))
         .filter(port -> port != 0)
         .toList();
+  }
+
+  /** The number after that of the last shard. */
+  int nextNumber() {
+    return new PartNames(cluster.name())
+        .nextShard(cluster.shards().stream().map(MongoSet::name).toList());
+  }
+
+  /** The numbers for further shards, without end. It skips those of which something is left. */
+  public IntStream freeNumbers() {
+    PartNames names = new PartNames(cluster.name());
+    return IntStream.iterate(nextNumber(), it -> it + 1)
+        .filter(it -> remnantOf(names.shard(it)).isEmpty());
   }
 
   ConfigMaps configMaps() {

@@ -1,6 +1,8 @@
 package io.setkeeper.remote.cluster;
 
+import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -47,6 +49,11 @@ public record ShardedCluster(String namespace, String name, List<Part> parts) {
                       statefulSet));
     }
 
+    /** Whether it has the order to drain, which a removed shard keeps. */
+    public boolean isLeaving() {
+      return ClusterOrders.of(Fields.strings(statefulSet, "metadata", "annotations")).drain();
+    }
+
     /** The StatefulSet's name. */
     public String name() {
       return set.name();
@@ -60,6 +67,11 @@ public record ShardedCluster(String namespace, String name, List<Part> parts) {
   /** The clusters in a namespace, sorted by name. */
   public static List<ShardedCluster> in(Kube kube, String namespace) {
     return among(kube.list(Kind.STATEFUL_SET, namespace), it -> MongoSet.template(kube, it));
+  }
+
+  /** The shards without the order to drain. */
+  public List<Part> stayingShards() {
+    return parts(ClusterRole.SHARD).stream().filter(it -> !it.isLeaving()).toList();
   }
 
   /**

@@ -5,10 +5,10 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
+import io.setkeeper.operations.create.GrowingCluster;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
-import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.ArrayList;
@@ -62,11 +62,12 @@ public record DerivedCluster(SetManifest model) {
 
   /**
    * The objects of the files, with the {@link #existing} cluster in place of the set. New parts are
-   * copies of its last shard, so they have its release, login and backups.
+   * copies of its last shard that stays, so they have its release, login and backups.
    *
-   * @param shards the least number of shards
+   * @param shards the least number of shards that stay
    */
-  public List<Manifest> resumed(ShardedCluster cluster, int shards) {
+  public List<Manifest> resumed(GrowingCluster growing, int shards) {
+    ShardedCluster cluster = growing.cluster();
     List<Manifest> all = withoutModel();
     cluster
         .parts()
@@ -77,11 +78,14 @@ public record DerivedCluster(SetManifest model) {
                         "the sandbox",
                         part.set().ref(),
                         (ObjectNode) part.statefulSet().deepCopy())));
-    ShardedCluster.Part last = cluster.parts(ClusterRole.SHARD).getLast();
+    List<ShardedCluster.Part> staying = cluster.stayingShards();
+    ShardedCluster.Part last =
+        (staying.isEmpty() ? cluster.parts(ClusterRole.SHARD) : staying).getLast();
     ClusterParts parts = partsLike(last.statefulSet());
-    int next = parts.names().nextShard(cluster.shards().stream().map(MongoSet::name).toList());
-    IntStream.range(0, shards - cluster.shards().size())
-        .forEach(index -> add(parts.shard(next + index, Math.max(1, last.set().replicas())), all));
+    growing
+        .freeNumbers()
+        .limit(Math.max(0, shards - staying.size()))
+        .forEach(number -> add(parts.shard(number, Math.max(1, last.set().replicas())), all));
     if (cluster.routers().isEmpty()) {
       add(
           parts.routers(
