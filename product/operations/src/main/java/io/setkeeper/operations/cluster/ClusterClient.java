@@ -113,9 +113,15 @@ public final class ClusterClient implements AutoCloseable {
    */
   public UnmanagedParts unmanaged(ObservedSet config) {
     StepReason why = ClusterReason.REGISTRY_UNKNOWN.with(config.status().obstacle());
-    return new UnmanagedParts(
+    return unmanaged(
         registry(config)
-            .orElseThrow(() -> new BlockedException(new StepResult.Blocked(why, true, List.of()))),
+            .orElseThrow(() -> new BlockedException(new StepResult.Blocked(why, true, List.of()))));
+  }
+
+  /** Does the same with an earlier answer. */
+  public UnmanagedParts unmanaged(ClusterRegistry registry) {
+    return new UnmanagedParts(
+        registry,
         target.parts().stream().map(ShardedCluster.Part::set).toList(),
         target.any().place().isLocal());
   }

@@ -10,13 +10,14 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.cluster.ClusterClient;
 import io.setkeeper.operations.cluster.UnmanagedParts;
+import io.setkeeper.remote.cluster.MongoSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What must hold for a cluster as a whole before its upgrade. Pure.
+ * What must hold for a cluster as a whole before its upgrade, or the way back. Pure.
  *
  * @param parts the config servers come first
  */
@@ -48,6 +49,28 @@ record ClusterChecks(List<ObservedSet> parts) {
       }
     }
     return found.stream().distinct().toList();
+  }
+
+  /**
+   * What keeps the parts from returning to an image.
+   *
+   * @param others empty if the config servers do not answer, which may be the reason for going back
+   */
+  Optional<StepReason> obstacleToReturn(Optional<UnmanagedParts> others, String image) {
+    return others
+        .filter(_ -> parts.stream().anyMatch(it -> !it.image().equals(image)))
+        .flatMap(UnmanagedParts::shards)
+        .map(ClusterUpgradeReason.CANT_RETURN::with);
+  }
+
+  /** The note about the routers that are not among the parts, because they want no pods. */
+  Optional<StepReason> idleRouters(List<MongoSet> routers) {
+    List<String> idle =
+        routers.stream()
+            .map(MongoSet::name)
+            .filter(name -> parts.stream().noneMatch(it -> it.name().equals(name)))
+            .toList();
+    return Optional.of(ClusterUpgradeReason.IDLE_ROUTERS.with(idle)).filter(_ -> !idle.isEmpty());
   }
 
   /** An image that the user names, and that of the way back, is for all parts. */

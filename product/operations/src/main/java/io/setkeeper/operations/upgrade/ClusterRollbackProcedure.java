@@ -47,8 +47,11 @@ record ClusterRollbackProcedure(HeldCluster cluster, Optional<String> named) imp
     return new Plan(
         List.of(),
         List.of(),
-        left.stream()
-            .flatMap(it -> RollOutChecks.severalAtATime(it).map(it::about).stream())
+        Stream.concat(
+                new ClusterChecks(cluster.parts())
+                    .obstacleToReturn(cluster.unmanaged(), image).stream(),
+                left.stream()
+                    .flatMap(it -> RollOutChecks.severalAtATime(it).map(it::about).stream()))
             .toList(),
         cluster.leftOut(),
         Stream.concat(

@@ -9,6 +9,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.progress.ClusterChange;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,6 +42,9 @@ public final class ClusterUpgradeUnderWay {
     }
     List<String> options = Stream.of(hold.split(" ", -1)).skip(1).toList();
     boolean isBack = options.contains("--back");
+    // No upgrade begins during a drain, so a shard with that order is removed, and stays as it is.
+    List<ShardedCluster.Part> parts =
+        change.parts().stream().filter(it -> !it.isLeaving()).toList();
     String goal =
         value(options, "--image")
             .or(() -> value(options, "--to").map(to -> ReleaseImage.like(present, to)))
@@ -49,7 +53,7 @@ public final class ClusterUpgradeUnderWay {
         change
             .through(
                 (isBack ? ProgressReason.ROLLBACK : ProgressReason.UPGRADE).with(goal),
-                isBack ? change.parts().reversed() : change.parts(),
+                isBack ? parts.reversed() : parts,
                 pod ->
                     UpgradeUnderWay.nameAndTag(image(pod)).equals(UpgradeUnderWay.nameAndTag(goal)))
             .continuedBy(change.command("upgrade", options.toArray(String[]::new))));

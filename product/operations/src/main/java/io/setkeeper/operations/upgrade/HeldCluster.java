@@ -19,6 +19,7 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.cluster.ClusterClient;
 import io.setkeeper.operations.cluster.ClusterReason;
 import io.setkeeper.operations.cluster.ClusterTarget;
+import io.setkeeper.operations.cluster.UnmanagedParts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,10 +86,18 @@ final class HeldCluster implements AutoCloseable {
         || registry.map(it -> it.shards().contains(client.set(part).setName())).orElse(true);
   }
 
-  /** The note about the sets that are left out, if there are any. */
+  /** The notes about the parts that are left out, if there are any. */
   List<StepReason> leftOut() {
     List<String> names = all.stream().filter(it -> !belongs(it)).map(ObservedSet::name).toList();
-    return names.isEmpty() ? List.of() : List.of(ClusterUpgradeReason.LEFT_OUT.with(names));
+    return Stream.concat(
+            Stream.of(ClusterUpgradeReason.LEFT_OUT.with(names)).filter(_ -> !names.isEmpty()),
+            new ClusterChecks(all).idleRouters(target.cluster().routers()).stream())
+        .toList();
+  }
+
+  /** Empty if the config servers have not answered yet. */
+  Optional<UnmanagedParts> unmanaged() {
+    return registry.map(client::unmanaged);
   }
 
   StatefulSetPatches patches(ObservedSet part) {

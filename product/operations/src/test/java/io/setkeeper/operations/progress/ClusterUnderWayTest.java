@@ -85,4 +85,12 @@ class ClusterUnderWayTest {
 
     assertThat(underWay()).isEmpty();
   }
+
+  @Test
+  void anUpgradeHasNoStepForARemovedShard() {
+    Json.with(config, "metadata", "annotations").put(ClusterAnnotations.HOLD, "upgrade --to 8.3");
+    Json.with(shard, "metadata", "annotations").put(ClusterAnnotations.DRAIN, "true");
+
+    assertThat(underWay()).containsExactly("[LEFT, LEFT] upgrade --to 8.3");
+  }
 }

@@ -15,6 +15,7 @@ import io.setkeeper.operations.cluster.UnmanagedParts;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ClusterChecksTest {
@@ -85,5 +86,33 @@ class ClusterChecksTest {
     assertThat(obstacles(registry, PODS)).isEmpty();
     assertThat(obstacles(registry, PODS, FEATURES))
         .containsExactly(ClusterReason.ROUTERS_ELSEWHERE.with(List.of("app.east:27017")));
+  }
+
+  @Test
+  void theWayBackLeavesNoShardBehindButNeedsNoConfigServers() {
+    ClusterChecks checks = new ClusterChecks(List.of(config));
+    Optional<UnmanagedParts> others =
+        Optional.of(
+            new UnmanagedParts(
+                new ClusterRegistry(List.of("rs0", "rs1"), List.of(), Map.of()), OWN, false));
+
+    assertThat(checks.obstacleToReturn(others, "mongo:4.4"))
+        .contains(
+            ClusterUpgradeReason.CANT_RETURN.with(
+                ClusterReason.SHARDS_ELSEWHERE.with(List.of("rs1"))));
+    assertThat(checks.obstacleToReturn(others, config.image()))
+        .as("only the hold is left")
+        .isEmpty();
+    assertThat(checks.obstacleToReturn(Optional.empty(), "mongo:4.4")).isEmpty();
+  }
+
+  @Test
+  void routersThatKeepTheirImageAreNamed() {
+    ClusterChecks checks = new ClusterChecks(List.of(config));
+    MongoSet replaced = set(config.name(), "");
+
+    assertThat(checks.idleRouters(List.of(replaced))).isEmpty();
+    assertThat(checks.idleRouters(List.of(replaced, set("spare", ""))))
+        .contains(ClusterUpgradeReason.IDLE_ROUTERS.with(List.of("spare")));
   }
 }
