@@ -9,6 +9,7 @@ import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.sharding.ShardDrain;
 import io.setkeeper.core.state.Plural;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
  * volumes.
  */
 public record Drain(ClusterSnapshot cluster, String statefulSet) {
+  /** Twice the default of {@code orphanCleanupDelaySecs}, before which no range can go back. */
+  private static final Duration RANGE_CLEANUP = Duration.ofMinutes(30);
+
   /** The only step. */
   public enum Step {
     ORDER
@@ -99,14 +103,20 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
   }
 
   /**
-   * Whether hours may pass without a sign: during the copy of a collection, or outside the
-   * balancer's window.
+   * Whether it is normal that nothing has changed for this time. Hours may pass during the copy of
+   * a collection or a database, or outside the balancer's window.
    */
-  public boolean mayTakeLong() {
-    return cluster
-        .known()
-        .filter(it -> !it.moves().isEmpty() || it.balancer().window().isPresent())
-        .isPresent();
+  public boolean explains(Duration standstill) {
+    boolean waitsForBalancer =
+        ClusterReconciler.decide(cluster, statefulSet)
+            .reason()
+            .rule()
+            .equals(ShardDrain.CHUNKS_RULE);
+    return (waitsForBalancer && standstill.compareTo(RANGE_CLEANUP) < 0)
+        || cluster
+            .known()
+            .filter(it -> !it.moves().isEmpty() || it.balancer().window().isPresent())
+            .isPresent();
   }
 
   /** The shard, while the cluster lists it. */

@@ -25,6 +25,9 @@ import java.util.Optional;
  */
 public record ShardDrain(
     ClusterLayout layout, Catalog.Known catalog, ClusterPart part, Shard shard) {
+  /** The rule that waits for the balancer. */
+  public static final String CHUNKS_RULE = "drain-chunks";
+
   private static final String RULE = "drain-shard";
 
   /** Why the shard in a StatefulSet can't be drained, with the remedy. It needs no order yet. */
@@ -119,7 +122,7 @@ public record ShardDrain(
     return new ClusterDecision.Wait(
         RULE,
         "wait to drain shard " + shard.name(),
-        "what is left on it can't be read while a shard does not answer");
+        "what is left on it can't be read: listing the databases and collections fails or takes too long; a shard may be down or busy, or have very many");
   }
 
   private ClusterDecision empty(Shard.Remaining left) {
@@ -160,21 +163,21 @@ public record ShardDrain(
   }
 
   private ClusterDecision chunks(Shard.Remaining left) {
-    String rule = "drain-chunks";
+
     if (!left.unbalanced().isEmpty()) {
       return refuse(
-          rule,
+          CHUNKS_RULE,
           "balancing is disabled for a collection with chunks on it; run on a router: sh.enableBalancing(\"%s\")"
               .formatted(left.unbalanced().getFirst()));
     }
     if (left.jumboChunks() >= shard.chunks()) {
       return refuse(
-          rule,
+          CHUNKS_RULE,
           "it has %s, which the balancer does not move; sh.status(true) shows each: split it, after refineCollectionShardKey if it has one key, or run moveChunk with forceJumbo, which blocks writes"
               .formatted(Plural.of(left.jumboChunks(), "jumbo chunk")));
     }
     return new ClusterDecision.Wait(
-        rule,
+        CHUNKS_RULE,
         "wait for the balancer",
         "%s has %s left; %s"
             .formatted(

@@ -25,6 +25,8 @@ import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.sharding.ClusterStatusReader;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,8 @@ public final class DrainProcedure implements Procedure {
   private final ShardedCluster cluster;
   private final DrainRequest request;
   private final ClusterStatusReader reader;
+  private Optional<StepReason> lastWait = Optional.empty();
+  private Instant waitsSince = Instant.EPOCH;
 
   private DrainProcedure(OperationTarget target, ShardedCluster cluster, DrainRequest request) {
     this.target = target;
@@ -122,8 +126,18 @@ public final class DrainProcedure implements Procedure {
     Drain drain = drain();
     Next<Drain.Step> next = drain.next();
     return next instanceof Next.Wait<Drain.Step>(StepReason why)
-        ? new StepResult.Waiting(why, drain.mayTakeLong())
+        ? new StepResult.Waiting(why, drain.explains(standstill(why)))
         : carryOut(next, set, target.patches(), _ -> order(set, drain), () -> summary(set));
+  }
+
+  /** How long the drain has waited for this same reason, which counts what is left. */
+  private Duration standstill(StepReason why) {
+    Instant now = target.clock().instant();
+    if (!lastWait.equals(Optional.of(why))) {
+      lastWait = Optional.of(why);
+      waitsSince = now;
+    }
+    return Duration.between(waitsSince, now);
   }
 
   private StepResult order(ObservedSet set, Drain drain) {

@@ -20,6 +20,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,9 @@ class DrainTest {
   private final Map<String, Candidate> candidates = new HashMap<>();
   private MongoVersion features = new MongoVersion(8, 0);
   private long jumboChunks;
+  private long chunks = 2;
+  private boolean hasSizes = true;
+  private List<String> moves = List.of();
 
   private static List<HostPort> hosts(String name) {
     return List.of(new HostPort(name + "-0." + name, 27017));
@@ -71,8 +75,8 @@ class DrainTest {
         hosts(name),
         annotations.containsKey(name),
         Set.of(),
-        2,
-        OptionalLong.of(bytes),
+        chunks,
+        hasSizes ? OptionalLong.of(bytes) : OptionalLong.empty(),
         List.of("orders"),
         List.of(),
         Optional.of(new Shard.Remaining(List.of(), jumboChunks, List.of())));
@@ -91,7 +95,7 @@ class DrainTest {
             sizes.entrySet().stream().map(it -> shard(it.getKey(), it.getValue())).toList(),
             new Balancer(true, false, Optional.empty()),
             Set.of(),
-            List.of(),
+            moves,
             Map.of());
     return new Drain(
         new ClusterSnapshot(ClusterLayout.of("shop", parts), catalog, candidates), "a");
@@ -157,5 +161,32 @@ class DrainTest {
     assertThat(drain().next()).isInstanceOf(Next.Refuse.class);
     candidates.put("a", new Candidate.Removed("a"));
     assertThat(drain().next()).isInstanceOf(Next.Finished.class);
+  }
+
+  @Test
+  void theBalancerMayWaitForTheCleanupOfARangeButNotForEver() {
+    order("a");
+
+    assertThat(drain().explains(Duration.ofMinutes(16))).isTrue();
+    assertThat(drain().explains(Duration.ofMinutes(31))).isFalse();
+  }
+
+  @Test
+  void theMoveOfADatabaseMayTakeHoursOnceItHasBegun() {
+    order("a");
+    chunks = 0;
+    assertThat(drain().explains(Duration.ofMinutes(11))).isFalse();
+
+    moves = List.of("orders");
+    assertThat(drain().explains(Duration.ofHours(5))).isTrue();
+  }
+
+  @Test
+  void unknownSizesMayComeFromASlowList() {
+    order("a");
+    hasSizes = false;
+
+    assertThat(drain().next()).isInstanceOf(Next.Wait.class).asString().contains("takes too long");
+    assertThat(drain().explains(Duration.ofMinutes(11))).isFalse();
   }
 }
