@@ -4,6 +4,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,17 +13,22 @@ import java.util.stream.Stream;
  * The check for data that the entry point of the official image writes before a member joins. A
  * replica set takes only members without data of their own, so at most one of them would join.
  */
-final class InitDataCheck implements Check {
+public final class InitDataCheck implements Check {
   private static final List<String> VARIABLES =
       List.of("MONGO_INITDB_ROOT_USERNAME", "MONGO_INITDB_ROOT_USERNAME_FILE");
 
   private static final String SCRIPTS = "/docker-entrypoint-initdb.d";
 
+  InitDataCheck() {}
+
   @Override
   public Stream<Finding> findings(DeclaredSet set, Scope scope) {
-    return set.member().usesEntryPoint()
-        ? cause(set.mongod()).map(cause -> finding(set, cause)).stream()
-        : Stream.empty();
+    return cause(set.member()).map(cause -> finding(set, cause)).stream();
+  }
+
+  /** The variable or the mount that makes the entry point write data. */
+  public static Optional<String> cause(Mongod mongod) {
+    return mongod.usesEntryPoint() ? cause(mongod.container()) : Optional.empty();
   }
 
   private static Optional<String> cause(Container mongod) {

@@ -7,6 +7,7 @@ import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.manifests.check.InitDataCheck;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
@@ -54,6 +55,11 @@ record ConversionChecks(ObservedSet set, PodTemplate template) {
         .isPresent()) {
       found.add(ConversionReason.X509.with());
     }
+    template
+        .member()
+        .flatMap(InitDataCheck::cause)
+        .map(ConversionReason.INIT_DATA::with)
+        .ifPresent(found::add);
     named(
             ConversionReason.OLD_SIDECARS,
             set.podObjects().stream().filter(ConversionChecks::hasOldSidecar).map(Json::name))

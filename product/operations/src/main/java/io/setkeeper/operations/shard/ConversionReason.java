@@ -43,6 +43,7 @@ public enum ConversionReason implements StepReason.Code {
   X509(""),
   NO_SIDECAR_USER(""),
   OLD_SIDECARS("pods"),
+  INIT_DATA("cause"),
   ARBITERS("hosts"),
   FOREIGN_MEMBERS("hosts"),
   USER_PROBLEMS("problems"),

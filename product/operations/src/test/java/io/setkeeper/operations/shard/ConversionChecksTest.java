@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.SidecarContract;
@@ -19,6 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ConversionChecksTest {
   private final ObservedSet seen;
   private final ObjectNode pod = ObedientSet.pod(0, "a", true);
+  private List<Member> further = List.of();
 
   ConversionChecksTest() {
     try (Trial trial = new Trial()) {
@@ -31,12 +35,14 @@ class ConversionChecksTest {
   private List<String> obstacles(int release, int features, boolean isSuspended) {
     Compatibility versions =
         new Compatibility(new MongoVersion(release, 0), new MongoVersion(features, 0), false);
+    Mongod.InSet primary = seen.primary().orElseThrow();
     ObservedSet set =
         new ObservedSet(
             seen.statefulSet(),
             "mongo",
             seen.snapshot()
-                .withMongods(Map.of("db-0", seen.primary().orElseThrow().with(versions))),
+                .withMongods(
+                    Map.of("db-0", primary.with(primary.config().plus(further)).with(versions))),
             seen.status(),
             List.of(pod));
     return new ConversionChecks(set, set.view().template(ConfigMaps.NONE))
@@ -88,5 +94,22 @@ class ConversionChecksTest {
 
     assertThat(obstacles(8, 8, false))
         .containsExactly("PAUSED", "HORIZONS", "X509", "OLD_SIDECARS");
+  }
+
+  @Test
+  void anArbiterIsRefused() {
+    further = List.of(Member.arbiter(1, new HostPort("db-1", 27017)));
+
+    assertThat(obstacles(8, 8, false)).containsExactly("ARBITERS");
+  }
+
+  @Test
+  void aFirstUserIsRefusedIfTheEntryPointWouldCreateIt() {
+    ObjectNode mongod = seen.statefulSet().withObject("/spec/template/spec/containers/0");
+    mongod.putArray("env").addObject().put("name", "MONGO_INITDB_ROOT_USERNAME").put("value", "a");
+    assertThat(obstacles(8, 8, false)).isEmpty();
+
+    mongod.set("args", mongod.remove("command"));
+    assertThat(obstacles(8, 8, false)).containsExactly("INIT_DATA");
   }
 }
