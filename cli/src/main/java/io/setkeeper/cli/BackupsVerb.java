@@ -58,11 +58,7 @@ final class BackupsVerb implements Callable<Integer> {
   @Option(names = "--from", paramLabel = "REPOSITORY", description = FromOption.REPOSITORY)
   private Optional<String> from = Optional.empty();
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "text|json",
-      description = "The output format.")
-  private OutputFormat format = OutputFormat.text;
+  @Mixin private FormatOption format = new FormatOption();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -118,7 +114,7 @@ final class BackupsVerb implements Callable<Integer> {
   }
 
   private int print(StoredSets sets) {
-    if (format == OutputFormat.json) {
+    if (format.isJson()) {
       streams.println(sets.json().toPrettyString());
     } else {
       sets.lines(text()).forEach(streams::println);
@@ -139,7 +135,7 @@ final class BackupsVerb implements Callable<Integer> {
     List<JsonNode> pods = opened.kube().list(Kind.POD, cluster.namespace());
     Optional<StoredCluster> whole =
         SetBackups.ofCluster(cluster, pods).map(it -> new StoredCluster(cluster.namespace(), it));
-    if (format == OutputFormat.json) {
+    if (format.isJson()) {
       ObjectNode json = Json.object().put("source", "pods");
       json.putArray("clusters").addAll(whole.map(StoredCluster::json).stream().toList());
       for (MongoSet each : cluster.sets()) {
@@ -162,7 +158,7 @@ final class BackupsVerb implements Callable<Integer> {
     warn(why);
     BackupReport report = SetBackups.report(opened.set().pods(opened.kube()).stream());
     streams.println(
-        format == OutputFormat.json
+        format.isJson()
             ? StoredSets.json(opened.set(), report).toPrettyString()
             : ShardedCluster.of(opened.kube(), opened.set()).isPresent()
                 ? text().ofSharded(opened.set().setName(), report)

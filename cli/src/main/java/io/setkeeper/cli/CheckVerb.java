@@ -47,11 +47,7 @@ final class CheckVerb implements Callable<Integer> {
               + " standard input.")
   private List<String> paths = List.of();
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "text|json",
-      description = "The output format.")
-  private OutputFormat format = OutputFormat.text;
+  @Mixin private FormatOption format = new FormatOption();
 
   @Option(
       names = "--kubernetes",
@@ -74,7 +70,7 @@ final class CheckVerb implements Callable<Integer> {
     Requirements.checkSets(objects);
     List<Finding> findings =
         Checks.run(Scope.ofFiles(objects, kubernetes.map(KubernetesVersion::parse)));
-    if (format == OutputFormat.json) {
+    if (format.isJson()) {
       ArrayNode all = JsonNodeFactory.instance.arrayNode();
       findings.forEach(finding -> all.add(FindingText.json(finding)));
       streams.println(all.toPrettyString());

@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -59,17 +58,13 @@ final class ExplainVerb implements Callable<Integer> {
   @Mixin private Streams streams = new Streams();
   @Mixin private SetOption set = new SetOption();
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "text|json",
-      description = "The output format.")
-  private OutputFormat format = OutputFormat.text;
+  @Mixin private FormatOption format = new FormatOption();
 
   @Override
   public Integer call() throws InterruptedException {
     Explained explained =
         set.readingEither(ClusterRights.TO_READ, ExplainVerb::explained, ExplainVerb::ofCluster);
-    if (format == OutputFormat.json) {
+    if (format.isJson()) {
       ObjectNode json = explained.json();
       json.set("problems", ProblemJson.of(explained.problems()));
       ArrayNode findings = json.putArray("findings");

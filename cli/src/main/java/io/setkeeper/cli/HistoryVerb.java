@@ -39,11 +39,7 @@ final class HistoryVerb implements Callable<Integer> {
       description = "Leaves out what is older: 90m, 12h, 2d, 22:00 or '2026-12-17 22:00'.")
   private Optional<String> since = Optional.empty();
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "text|json",
-      description = "The output format.")
-  private OutputFormat format = OutputFormat.text;
+  @Mixin private FormatOption format = new FormatOption();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -64,7 +60,7 @@ final class HistoryVerb implements Callable<Integer> {
   }
 
   private int print(ObjectNode json, HistoryText text) {
-    if (format == OutputFormat.json) {
+    if (format.isJson()) {
       streams.println(json.toPrettyString());
     } else {
       text.lines().forEach(streams::println);

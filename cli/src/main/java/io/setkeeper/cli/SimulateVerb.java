@@ -69,19 +69,15 @@ final class SimulateVerb implements Callable<Integer> {
               + " it.")
   private boolean mutants;
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "text|json",
-      description = "The output format.")
-  private OutputFormat format = OutputFormat.text;
+  @Mixin private FormatOption format = new FormatOption();
 
   @Override
   public Integer call() throws InterruptedException {
     if (mutants) {
       refuseWithMutants();
-      return Mutants.run(format == OutputFormat.json, streams.out());
+      return Mutants.run(format.isJson(), streams.out());
     }
-    Order order = Order.of(seeds, first, minutes, trace, report, format == OutputFormat.json);
+    Order order = Order.of(seeds, first, minutes, trace, report, format.isJson());
     return Simulate.run(order, streams.out());
   }
 

@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bson.BsonDocument;
-import org.bson.BsonInt32;
-import org.bson.BsonString;
 
 /**
  * The shards and routers that the config servers know, wherever those run. Unlike a router, a
@@ -24,10 +22,11 @@ public record ClusterRegistry(
   private static final String LATELY = "{$expr: {$gt: ['$ping', {$subtract: ['$$NOW', 120000]}]}}";
 
   static Optional<ClusterRegistry> read(Commands configServer) {
+    Queries queries = new Queries(configServer);
     try {
-      List<BsonDocument> shards = find(configServer, "shards", "{}");
+      List<BsonDocument> shards = queries.findLatest("config", "shards", "{}");
       Map<String, String> routers = new TreeMap<>();
-      for (BsonDocument router : find(configServer, "mongos", LATELY)) {
+      for (BsonDocument router : queries.findLatest("config", "mongos", LATELY)) {
         routers.put(
             Replies.text(router, "_id").orElse(""),
             Replies.text(router, "mongoVersion").orElse(""));
@@ -44,14 +43,5 @@ public record ClusterRegistry(
 
   private static List<String> setNames(Stream<BsonDocument> shards) {
     return shards.map(it -> Replies.text(it, "host").orElse("").replaceFirst("/.*", "")).toList();
-  }
-
-  private static List<BsonDocument> find(Commands mongod, String collection, String filter) {
-    BsonDocument command =
-        new BsonDocument("find", new BsonString(collection))
-            .append("filter", BsonDocument.parse(filter))
-            .append("batchSize", new BsonInt32(Integer.MAX_VALUE));
-    return Replies.documents(mongod.ask("config", command).getDocument("cursor"), "firstBatch")
-        .toList();
   }
 }

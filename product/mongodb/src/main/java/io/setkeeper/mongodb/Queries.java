@@ -11,7 +11,7 @@ import org.bson.BsonInt64;
 import org.bson.BsonString;
 
 /**
- * Queries whose whole result fits into one reply. They read what a majority has.
+ * Queries whose whole result fits into one reply. Those of the catalog read what a majority has.
  *
  * @param most the documents that a pipeline may return. A sidecar ends when its small heap is full,
  *     and then does not keep its own set either.
@@ -26,11 +26,18 @@ record Queries(Commands server, long most) {
 
   /** The documents of a collection that match a filter. */
   List<BsonDocument> find(String database, String collection, BsonDocument filter) {
-    return committed(
-        database,
-        new BsonDocument("find", new BsonString(collection))
-            .append("filter", filter)
-            .append("batchSize", new BsonInt32(Integer.MAX_VALUE)));
+    return committed(database, findCommand(collection, filter));
+  }
+
+  /** The same with the server's default read concern, which usually needs no majority. */
+  List<BsonDocument> findLatest(String database, String collection, String filter) {
+    return all(database, findCommand(collection, BsonDocument.parse(filter)));
+  }
+
+  private static BsonDocument findCommand(String collection, BsonDocument filter) {
+    return new BsonDocument("find", new BsonString(collection))
+        .append("filter", filter)
+        .append("batchSize", new BsonInt32(Integer.MAX_VALUE));
   }
 
   /**

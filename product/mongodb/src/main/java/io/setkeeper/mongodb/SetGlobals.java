@@ -1,6 +1,5 @@
 package io.setkeeper.mongodb;
 
-import com.mongodb.MongoException;
 import io.setkeeper.core.users.Principal;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.bson.BsonDocument;
-import org.bson.BsonInt32;
-import org.bson.BsonString;
 
 /**
  * What a replica set has for all its databases, and {@code addShard} does not take along: users,
@@ -24,26 +20,16 @@ public final class SetGlobals {
 
   /** A shard refuses {@code getDefaultRWConcern}, but still has the document. */
   SetGlobals(Commands mongod) {
+    Queries queries = new Queries(mongod);
     for (String collection : List.of("system.users", "system.roles")) {
-      all(mongod, "admin", collection, "{}")
+      queries
+          .findLatest("admin", collection, "{}")
           .forEach(it -> principals.put(UserDocuments.principal(it), it));
     }
-    all(mongod, "config", "settings", "{_id: 'ReadWriteConcernDefaults'}")
+    queries
+        .findLatest("config", "settings", "{_id: 'ReadWriteConcernDefaults'}")
         .forEach(concerns::putAll);
     concerns.keySet().retainAll(Set.of("defaultReadConcern", "defaultWriteConcern"));
-  }
-
-  private static Stream<BsonDocument> all(
-      Commands mongod, String database, String collection, String filter) {
-    BsonDocument find =
-        new BsonDocument("find", new BsonString(collection))
-            .append("filter", BsonDocument.parse(filter))
-            .append("batchSize", new BsonInt32(Integer.MAX_VALUE));
-    BsonDocument cursor = mongod.ask(database, find).getDocument("cursor", new BsonDocument());
-    if (Replies.integer(cursor, "id", -1) != 0) {
-      throw new MongoException("%s.%s does not fit into one reply".formatted(database, collection));
-    }
-    return Replies.documents(cursor, "firstBatch");
   }
 
   /** Whether there is this user or role. */
