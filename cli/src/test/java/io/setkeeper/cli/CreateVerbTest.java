@@ -7,6 +7,7 @@ import io.setkeeper.cli.manifest.SetFolder;
 import io.setkeeper.cli.manifest.SourceReader;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.rule.Yaml;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -168,6 +169,18 @@ class CreateVerbTest {
         .map(Json::name)
         .containsExactly("shop-backup", "shop-backup-password");
     assertThat(run("check", folder.toString()).out().strip()).isEqualTo("No faults found");
+  }
+
+  @Test
+  void aSandboxGetsNoKeyOfProductionIfTheCaIsKeptElsewhere() throws IOException {
+    create("shop").succeeded();
+    var kept = objects(secrets()).stream().filter(it -> !Json.name(it).equals("shop-ca")).toList();
+    Files.write(secrets(), kept.stream().map(it -> "---\n" + Yaml.block(it)).toList());
+
+    assertThat(inSandbox(folder).toString())
+        .contains("tls.key")
+        .doesNotContain(
+            kept.stream().flatMap(it -> it.findValuesAsString("tls.key").stream()).toList());
   }
 
   private List<JsonNode> inSandbox(Path... paths) {

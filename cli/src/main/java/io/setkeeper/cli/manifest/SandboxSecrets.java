@@ -50,7 +50,8 @@ public final class SandboxSecrets {
                         && it.findValue("RESTIC_PASSWORD") == null)
             .filter(JsonNode::isObject)
             .map(it -> (ObjectNode) it.deepCopy())
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    secrets.addAll(missingCas(secrets));
     for (ObjectNode secret : secrets) {
       replaceLogin(secret);
       replaceCa(file, secret, secrets);
@@ -76,6 +77,22 @@ public final class SandboxSecrets {
     } catch (IllegalArgumentException e) {
       throw new Refusal(file + ": " + e.getMessage(), "Correct the file");
     }
+  }
+
+  /** An empty Secret for each CA that its owner keeps elsewhere. */
+  private static List<ObjectNode> missingCas(List<ObjectNode> secrets) {
+    List<String> present = secrets.stream().map(Json::name).toList();
+    return secrets.stream()
+        .map(
+            it ->
+                Meta.create(
+                    "v1",
+                    "Secret",
+                    Json.namespace(it),
+                    Meta.annotation(it, CertificateSecrets.CA_SECRET)))
+        .filter(it -> !Json.name(it).isEmpty() && !present.contains(Json.name(it)))
+        .distinct()
+        .toList();
   }
 
   private static void replaceLogin(ObjectNode secret) {
