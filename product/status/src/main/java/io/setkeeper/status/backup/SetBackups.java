@@ -1,16 +1,20 @@
 package io.setkeeper.status.backup;
 
 import io.setkeeper.backup.agent.Settings;
+import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.backup.sharding.ClusterBackups;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,18 +71,24 @@ public final class SetBackups {
       BackupReport report = report(pods.stream().filter(it -> set.owns(Json.name(it))));
       sets.put(set.name(), new ClusterBackups.Saved(report.windows(), report.proof()));
     }
-    // A process that has just taken the backups over has not read the topology yet.
     return cluster
         .config()
         .flatMap(
             config ->
-                report(
-                        pods.stream()
-                            .filter(
-                                it ->
-                                    config.owns(Json.name(it))
-                                        && report(Stream.of(it)).topology().isPresent()))
-                    .topology()
+                topology(pods.stream().filter(it -> config.owns(Json.name(it))).toList())
                     .map(it -> new ClusterBackups(config.name(), it, sets)));
+  }
+
+  /**
+   * The topology that the config servers' pods report. A process that has just taken the backups
+   * over has not read it yet, so the report before counts. One from long before may lack shards.
+   */
+  static Optional<Topology> topology(List<? extends JsonNode> pods) {
+    Instant oldest = report(pods.stream()).at().minus(ReportText.SILENCE);
+    return pods.stream()
+        .map(pod -> report(Stream.of(pod)))
+        .filter(it -> it.topology().isPresent() && it.at().isAfter(oldest))
+        .max(Comparator.comparing(BackupReport::at))
+        .flatMap(BackupReport::topology);
   }
 }
