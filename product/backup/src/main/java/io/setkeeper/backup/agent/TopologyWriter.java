@@ -92,6 +92,10 @@ final class TopologyWriter {
           reported = Reason.of(e);
           LOG.warn("The list of the cluster's shards is not up to date: {}", reported);
         }
+        if (known.isEmpty() && e instanceof BackupFailure) {
+          // Each attempt to read the repository starts restic.
+          Thread.sleep(MINUTE);
+        }
       }
     }
   }

@@ -16,10 +16,20 @@ import tools.jackson.databind.node.ObjectNode;
 public final class SidecarRights {
   private SidecarRights() {}
 
-  /** The objects for a StatefulSet whose pods run a mongod with this service account. */
-  public static List<ObjectNode> of(JsonNode statefulSet, String account) {
+  /**
+   * The objects for a StatefulSet whose pods run a mongod with this service account. One of the
+   * ConfigMaps may have its config file, with its role in a cluster.
+   */
+  public static List<ObjectNode> of(
+      JsonNode statefulSet, String account, List<? extends JsonNode> configMaps) {
     String namespace = Json.namespace(statefulSet);
-    Bundle bundle = new Bundle(List.of(ParsedFile.ofLive("", List.of(statefulSet))), namespace);
+    Bundle bundle =
+        new Bundle(
+            List.of(
+                ParsedFile.ofLive(
+                    "",
+                    Stream.<JsonNode>concat(Stream.of(statefulSet), configMaps.stream()).toList())),
+            namespace);
     DeclaredSet set = DeclaredSet.of(bundle.items().getFirst(), bundle).orElseThrow();
     ModernizeOptions options =
         new ModernizeOptions("", false, Optional.empty(), Optional.empty(), namespace);

@@ -20,8 +20,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Companions(ObjectNode statefulSet, List<ObjectNode> given) {
 
-  /** The objects, in the order in which they can be created. */
-  List<ObjectNode> all(int port) {
+  /**
+   * The objects, in the order in which they can be created. Those that were made may have mongod's
+   * config file.
+   */
+  List<ObjectNode> all(int port, List<ObjectNode> made) {
     JsonNode pod = Json.at(statefulSet, "spec", "template", "spec");
     String account = Fields.optional(pod, "serviceAccountName").orElse("default");
     List<ObjectNode> all = new ArrayList<>();
@@ -34,7 +37,14 @@ record Companions(ObjectNode statefulSet, List<ObjectNode> given) {
           named(Kind.SERVICE_ACCOUNT, account)
               .orElseGet(() -> Meta.create("v1", "ServiceAccount", "", account)));
     }
-    all.addAll(SidecarRights.of(statefulSet, account));
+    List<ObjectNode> configMaps =
+        Stream.concat(given.stream(), made.stream())
+            .filter(it -> Meta.kind(it).equals(Kind.CONFIG_MAP.kind()))
+            .map(ObjectNode::deepCopy)
+            .toList();
+    configMaps.forEach(
+        it -> Json.with(it, "metadata").put("namespace", Json.namespace(statefulSet)));
+    all.addAll(SidecarRights.of(statefulSet, account, configMaps));
     Map<String, String> labels =
         Fields.strings(statefulSet, "spec", "template", "metadata", "labels");
     of(Kind.NETWORK_POLICY)

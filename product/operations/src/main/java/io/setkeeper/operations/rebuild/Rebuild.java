@@ -230,7 +230,8 @@ public final class Rebuild {
     Stream<ObjectNode> referenced =
         lost.given().stream().filter(object -> pod.refersTo(Meta.kind(object), Json.name(object)));
     return Stream.of(
-            new Companions(statefulSet, lost.given()).all(member().port()).stream(),
+            new Companions(statefulSet, lost.given())
+                .all(member().port(), contents.made()).stream(),
             referenced,
             contents.made().stream())
         .flatMap(objects -> objects)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.history.StoredSet;
+import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
@@ -474,5 +475,24 @@ class RebuildTest {
 
     assertThat(LostSet.withVolumesOf(large, small)).contains("1Ti");
     assertThat(LostSet.withVolumesOf(small, large)).contains("1Ti");
+  }
+
+  @Test
+  void configServersWhoseRoleIsInALostConfigFileGetTheCoordinatorsRights() {
+    ObjectNode set = (ObjectNode) parse(statefulSet).getFirst();
+    Json.with(set, "metadata", "labels").put(ClusterAnnotations.LABEL, "shop");
+    statefulSet = set.toString();
+    int usual = rules();
+    ObjectNode withRole = Json.parse(options);
+    withRole.putObject("sharding").put("clusterRole", "configsvr");
+    options = withRole.toString();
+
+    assertThat(rules()).isGreaterThan(usual);
+  }
+
+  private int rules() {
+    return rebuild(false).original().around().stream()
+        .mapToInt(it -> it.object().path("rules").size())
+        .sum();
   }
 }
