@@ -3,9 +3,12 @@ package io.setkeeper.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.LocalPortForward;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -48,10 +51,14 @@ class CoordinatorIT {
       aNewPasswordIsPublishedWithTheRouters();
       String published = connection().getMetadata().getResourceVersion();
       issueCertificate();
-      try (ProxiedClient application =
-          ProxiedClient.of(Setkeeper.of(config), "connect", "--login")) {
+      try (LocalPortForward forward =
+              config.client().pods().resource(config.pod("shop-router-0")).portForward(27017);
+          MongoClient application =
+              MongoClients.create(
+                  "mongodb://shop-app:second@127.0.0.1:%d/shop"
+                      .formatted(forward.getLocalPort()))) {
         router("{enableSharding: 'shop', primaryShard: 'shop-shard-1'}");
-        MongoDatabase shop = application.client().getDatabase("shop");
+        MongoDatabase shop = application.getDatabase("shop");
         shop.getCollection("plain").insertOne(new Document());
         shop.getCollection("sharded").insertOne(new Document());
         router("{shardCollection: 'shop.sharded', key: {_id: 1}}");
