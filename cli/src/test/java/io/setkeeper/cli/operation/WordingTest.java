@@ -75,6 +75,15 @@ class WordingTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("enumsOfCodes")
+  void aCommandForKubectlNamesTheCluster(Class<?> type) {
+    ResourceBundle sentences = Wording.sentences((StepReason.Code) type.getEnumConstants()[0]);
+
+    assertThat(sentences.keySet().stream().map(sentences::getString))
+        .noneMatch(it -> it.contains("kubectl ") && !it.contains("{kubectlOptions}"));
+  }
+
   @Test
   void aCommandThatDeletesForACertificateNamesTheCluster() {
     assertThat(
