@@ -40,7 +40,8 @@ class ResizeWordingTest {
             remedy(
                 VolumeReason.ONLY_IN_CONFIG.with(
                     "db-2", "setkeeper.io/member-2", "{\"hidden\":true}")))
-        .endsWith("-n shop statefulset/db 'setkeeper.io/member-2={\"hidden\":true}'");
+        .endsWith(
+            "-n shop statefulset/db 'setkeeper.io/member-2={\"hidden\":true}' --kubeconfig /srv/box/kubeconfig");
     assertThat(remedy(VolumeReason.KEPT_BY_FLUX.with("kustomization", "apps", "flux", "REQUEST")))
         .contains("flux suspend kustomization apps -n flux; then: REQUEST --suspended");
     assertThat(remedy(VolumeReason.CANT_GROW.with("disks", "REQUEST")))
