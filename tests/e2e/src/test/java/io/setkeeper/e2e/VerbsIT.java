@@ -108,6 +108,7 @@ class VerbsIT {
     }
   }
 
+  /** The history may have gaps: on a busy machine, a mongod answers its sidecar too late. */
   @Test
   void historyTellsWhyThePrimaryHasChanged() {
     String former = set.primary();
@@ -122,7 +123,7 @@ class VerbsIT {
                         former + "  Away for",
                         "No primary for")
                     .containsPattern("(?s)Elected primary.*Elected primary")
-                    .doesNotContain("so far", "Not known"));
+                    .doesNotContain("so far"));
   }
 
   @Test

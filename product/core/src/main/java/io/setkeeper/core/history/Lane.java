@@ -57,6 +57,18 @@ public record Lane(List<Change> changes) {
     return changes.isEmpty() ? LaneState.ABSENT : changes.getLast().state();
   }
 
+  /** This lane without the unknown stretches that have ended within that time. */
+  public Lane withoutGapsBelow(Duration limit) {
+    List<Change> kept = new ArrayList<>();
+    for (Change change : changes) {
+      if (last(kept) == LaneState.UNKNOWN && kept.getLast().at().plus(limit).isAfter(change.at())) {
+        kept.removeLast();
+      }
+      kept.add(change);
+    }
+    return of(kept);
+  }
+
   /** This lane without the stretches that have ended by that time. */
   Lane since(Instant time) {
     int first = 0;

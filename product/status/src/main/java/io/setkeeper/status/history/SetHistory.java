@@ -6,6 +6,7 @@ import io.setkeeper.core.history.Lane;
 import io.setkeeper.core.history.LaneState;
 import io.setkeeper.core.history.Mark;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +32,12 @@ public record SetHistory(
     List<Stretch> withoutPrimary,
     List<Mark> marks,
     List<String> notes) {
+  /**
+   * The default time between two passes. A shorter gap is not shown, because that much is never
+   * observed. A mongod leaves such a gap if it ends while its sidecar waits for an answer.
+   */
+  private static final Duration PASS_INTERVAL = Duration.ofSeconds(5);
+
   /**
    * The states of a member.
    *
@@ -63,7 +70,7 @@ public record SetHistory(
             .orElseThrow();
     Function<String, List<Stretch>> stretches =
         member -> {
-          Lane lane = history.lane(member);
+          Lane lane = history.lane(member).withoutGapsBelow(PASS_INTERVAL);
           boolean holds = isWatched || lane.state() == LaneState.ABSENT;
           return stretches(holds ? lane : lane.with(history.until(), LaneState.UNKNOWN), to);
         };

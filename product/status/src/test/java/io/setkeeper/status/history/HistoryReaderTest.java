@@ -102,6 +102,32 @@ class HistoryReaderTest {
   }
 
   @Test
+  void aGapIsShownOnlyIfItIsAsLongAsTheTimeBetweenTwoPasses() {
+    Lane lane =
+        Lane.EMPTY
+            .with(START, LaneState.PRIMARY)
+            .with(START.plusSeconds(60), LaneState.UNKNOWN)
+            .with(START.plusSeconds(65), LaneState.PRIMARY)
+            .with(START.plusSeconds(120), LaneState.UNKNOWN)
+            .with(START.plusSeconds(122), LaneState.PRIMARY)
+            .with(FAILURE.minusMillis(300), LaneState.UNKNOWN)
+            .with(FAILURE, LaneState.AWAY);
+    History stored =
+        new History(Map.of("db-0", lane), List.of(), FAILURE, History.EMPTY.recorder());
+
+    assertThat(
+            SetHistory.of("shop", "db", stored, true, NOW, List.of())
+                .lanes()
+                .getFirst()
+                .stretches())
+        .containsExactly(
+            new SetHistory.Stretch(LaneState.PRIMARY, START, START.plusSeconds(60)),
+            new SetHistory.Stretch(LaneState.UNKNOWN, START.plusSeconds(60), START.plusSeconds(65)),
+            new SetHistory.Stretch(LaneState.PRIMARY, START.plusSeconds(65), FAILURE),
+            new SetHistory.Stretch(LaneState.AWAY, FAILURE, NOW));
+  }
+
+  @Test
   void aHistoryThatCantBeShownSaysWhy() {
     assertThat(text(read(new StoredHistory.Newer(2), START, START)))
         .startsWith("The history has format 2");
