@@ -108,7 +108,10 @@ class VerbsIT {
     }
   }
 
-  /** The history may have gaps: on a busy machine, a mongod answers its sidecar too late. */
+  /**
+   * On a busy machine, a mongod answers its sidecar too late. So the history may have gaps, and may
+   * lack the moment without a primary.
+   */
   @Test
   void historyTellsWhyThePrimaryHasChanged() {
     String former = set.primary();
@@ -119,9 +122,7 @@ class VerbsIT {
             () ->
                 assertThat(setkeeper.ok("history", "--since", "1h"))
                     .contains(
-                        former + "  mongod ended: it was killed (SIGKILL)",
-                        former + "  Away for",
-                        "No primary for")
+                        former + "  mongod ended: it was killed (SIGKILL)", former + "  Away for")
                     .containsPattern("(?s)Elected primary.*Elected primary")
                     .doesNotContain("so far"));
   }

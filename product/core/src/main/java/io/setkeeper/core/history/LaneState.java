@@ -14,7 +14,7 @@ public enum LaneState {
   AWAY,
   /** It changed more often than the history has room for. */
   UNSTABLE,
-  /** No sidecar has recorded this time. */
+  /** No sidecar ran, or the one that writes could not tell the state. */
   UNKNOWN,
   /** It is not in the config. */
   ABSENT;

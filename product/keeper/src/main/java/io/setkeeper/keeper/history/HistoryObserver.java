@@ -41,6 +41,10 @@ public final class HistoryObserver implements ControlLoop.Listener {
   private final InstantSource clock;
   private final InstantSource steady;
   private Optional<Reconciliation> pass = Optional.empty();
+
+  /** The last pass in which the own mongod answered, or refused the connection. */
+  private Optional<Reconciliation> answered = Optional.empty();
+
   private Sighting sighting = Sighting.NONE;
   private WatchedObjects objects = WatchedObjects.NONE;
   private Optional<ObjectNode> statefulSet = Optional.empty();
@@ -98,7 +102,7 @@ public final class HistoryObserver implements ControlLoop.Listener {
     UnaryOperator<Mark> steadied =
         mark -> mark.retimed(time -> at.plus(Duration.between(now, time)));
     List<Mark> common = objectMarks(snapshot, now);
-    pass.ifPresent(before -> common.addAll(PassMarks.common(before, step, now)));
+    answered.ifPresent(before -> common.addAll(PassMarks.common(before, step, now)));
     List<Mark> own = new ArrayList<>(PassMarks.own(pass, step, now));
     BackupReport latest = backups.get().orElse(report);
     own.addAll(BackupMarks.between(report, latest));
@@ -113,6 +117,9 @@ public final class HistoryObserver implements ControlLoop.Listener {
       writer.accept(News.of(at, next, snapshot, common, own));
     }
     pass = Optional.of(step);
+    if (!(snapshot.ownMongod() instanceof Mongod.Unknown unknown) || unknown.refused()) {
+      answered = pass;
+    }
     sighting = next;
     report = latest;
   }

@@ -107,7 +107,7 @@ final class Night {
     return this;
   }
 
-  /** One pass of one sidecar, whose mongod sees this. */
+  /** One pass of one sidecar, whose mongod sees this. With ? it does not answer in time. */
   Night sees(int self, String states) {
     Mongod.InSet in =
         Sets.inSet(self, states.chars().mapToObj(Night::state).toArray(MemberState[]::new));
@@ -120,8 +120,8 @@ final class Night {
                         : new PeerView(it.id(), it.state(), false, it.applied(), silence, silence))
             .toList();
     Mongod own =
-        states.charAt(self) == 'x'
-            ? new Mongod.Unknown("refused", true)
+        states.charAt(self) == 'x' || states.charAt(self) == '?'
+            ? new Mongod.Unknown("no answer", states.charAt(self) == 'x')
             : new Mongod.InSet(
                 self,
                 in.state(),

@@ -55,6 +55,15 @@ class NightTest {
   }
 
   @Test
+  void anElectionIsRecordedAlthoughNoMongodAnsweredInThePassBefore() {
+    night.at(100).sees(0, "?SS").sees(1, "P?S").sees(2, "PS?");
+    night.term = 2;
+    night.at(110).is("SPS").write();
+
+    assertThat(night.marks()).containsExactly("110 mongo-1 Elected primary");
+  }
+
+  @Test
   void theLastSurvivorTellsOfTheTimeWithoutPrimary() {
     night.at(100).is("dSd").write();
 

@@ -33,8 +33,9 @@ public record SetHistory(
     List<Mark> marks,
     List<String> notes) {
   /**
-   * The default time between two passes. A shorter gap is not shown, because that much is never
-   * observed. A mongod leaves such a gap if it ends while its sidecar waits for an answer.
+   * The default time between two passes. A shorter gap is not shown, because no sidecar looks at
+   * the set between two passes either. A mongod leaves such a gap if it ends while its sidecar
+   * waits for an answer.
    */
   private static final Duration PASS_INTERVAL = Duration.ofSeconds(5);
 
