@@ -166,8 +166,11 @@ record UpWorkflow(
       out.println("Stopping the sandbox.");
       out.flush();
       server.stop();
+      out.println("The sandbox is stopped; its data stays in %s.".formatted(server.state().path()));
+    } else {
+      // Another terminal may have run down --volumes.
+      out.println("The sandbox is stopped.");
     }
-    out.println("The sandbox is stopped; its data stays in %s.".formatted(server.state().path()));
     out.flush();
   }
 

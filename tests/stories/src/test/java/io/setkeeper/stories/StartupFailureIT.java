@@ -2,14 +2,17 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -110,6 +113,23 @@ class StartupFailureIT {
 
     assertThat(result.exitCode()).as(result.out()).isZero();
     assertThat(result.out()).contains("it has 0 replicas, so no member runs");
+  }
+
+  @Test
+  void upPromisesNoDataAfterAnotherTerminalHasDeletedIt() throws IOException {
+    Path file = Files.writeString(folder.resolve("tea.yaml"), SET);
+    try (Background up =
+        Background.start(setkeeper.builder("up", "--mongod", "standin", "-f", file.toString()))) {
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> up.out().contains("Ctrl-C ends the sandbox"));
+
+      setkeeper.ok("down", "--volumes");
+
+      assertThat(up.endsWithin(Duration.ofMinutes(2))).isTrue();
+      assertThat(up.out()).endsWith("The sandbox is stopped.\n");
+      assertThat(up.process().exitValue()).as(up.err()).isZero();
+    }
   }
 
   @Test
