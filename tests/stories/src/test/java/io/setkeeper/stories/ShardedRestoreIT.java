@@ -191,6 +191,42 @@ class ShardedRestoreIT {
     }
   }
 
+  @Test
+  @Order(4)
+  void theRepositoryAloneGivesANewClusterWithANewPassword(@TempDir Path folder) {
+    Cli laptop = Cli.sandbox(folder, folder.resolve("state"));
+    try {
+      List<String> said =
+          laptop
+              .ok(
+                  "restore",
+                  "--from",
+                  repository,
+                  "--to=" + second,
+                  "--replicas=1",
+                  "--mongod",
+                  Cli.MONGOD,
+                  "--timeout=5m")
+              .lines()
+              .toList();
+      said.forEach(System.out::println);
+
+      try (MongoClient copy = client(said.getLast(), newPassword(said))) {
+        assertHasTheSecond(copy);
+        new Bank(copy).transfer("copy", 1);
+      }
+    } finally {
+      laptop.run("down", "--volumes");
+    }
+  }
+
+  /** Runs the command that the restore has printed. */
+  private static String newPassword(List<String> said) {
+    String hint = "The user setkeeper has a new password. To read it: ";
+    String line = said.stream().filter(it -> it.startsWith(hint)).findFirst().orElseThrow();
+    return Run.of(new ProcessBuilder("sh", "-c", line.substring(hint.length()))).succeeded().out();
+  }
+
   private void assertHasTheSecond(MongoClient client) {
     Bank.Audit audit = new Bank(client).audit();
     assertThat(audit.sum()).isEqualTo(Bank.SUM);
@@ -230,6 +266,10 @@ class ShardedRestoreIT {
   }
 
   private static MongoClient client(String uri) {
-    return MongoClients.create(uri.replace("mongodb://", "mongodb://setkeeper:sesame@"));
+    return client(uri, "sesame");
+  }
+
+  private static MongoClient client(String uri, String password) {
+    return MongoClients.create(uri.replace("mongodb://", "mongodb://setkeeper:" + password + "@"));
   }
 }
