@@ -1,7 +1,7 @@
 package io.setkeeper.server;
 
-import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.MongodAccess;
+import io.setkeeper.mongodb.TlsSettings;
 import io.setkeeper.proxy.ConnectionString;
 import io.setkeeper.proxy.MemberAddress;
 import io.setkeeper.remote.Environment;
@@ -13,6 +13,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.SetLogin;
 import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.remote.cluster.SidecarSecrets;
 import io.setkeeper.remote.connect.RouterUri;
 import io.setkeeper.server.manifest.Manifests;
 import java.util.HashMap;
@@ -60,14 +61,18 @@ public record SandboxPlace(StateFolder folder, Environment environment, Optional
       return MongodAccess.OPEN;
     }
     MongodAccess own = given.get();
-    return new MongodAccess(
-        set.demandsLogin() ? own.credentials().or(() -> login(set)) : Optional.empty(),
-        set.demandsTls() ? own.tls().or(() -> PodTls.of(folder, set)) : Optional.empty());
-  }
-
-  private Optional<Credentials> login(MongoSet set) {
+    Optional<TlsSettings> tls =
+        set.demandsTls() ? own.tls().or(() -> PodTls.of(folder, set)) : Optional.empty();
+    if (!set.demandsLogin()) {
+      return new MongodAccess(Optional.empty(), tls);
+    }
+    if (own.credentials().isPresent()) {
+      return new MongodAccess(own.credentials(), tls, own.keyFile());
+    }
     try (Kube kube = Kube.open(folder.kubeconfig())) {
-      return SetLogin.of(kube, set).preferred();
+      SetLogin login = SetLogin.of(kube, set);
+      return new MongodAccess(
+          login.preferred(), tls, login.user().flatMap(_ -> new SidecarSecrets(kube).keyFile(set)));
     }
   }
 

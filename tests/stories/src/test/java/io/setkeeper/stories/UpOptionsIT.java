@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -15,10 +19,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -143,6 +149,25 @@ class UpOptionsIT {
         .isEqualTo(setkeeper().ok("uri", "--login", "--database=shop"));
     assertThat(said).contains("mongodb://127.0.0.1:26310/shop?").doesNotContain("root:");
     writeInATransaction(uri);
+  }
+
+  @Test
+  @Tag("long")
+  void explainSeesWithTheKeyFileThatANewPodIsEmpty() {
+    setkeeper().up("--replicas=1", "--auth");
+    try (Kube kube = Kube.open(setkeeper().state().resolve("kubeconfig"))) {
+      kube.patch(
+          Ref.to(Kind.STATEFUL_SET, "default", "mongo"),
+          Json.parse(
+              """
+              {"metadata": {"annotations": {"setkeeper.io/paused": "true"}}, "spec": {"replicas": 2}}
+              """));
+    }
+
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(
+            () -> assertThat(setkeeper().ok("explain")).contains("no config yet, and empty"));
   }
 
   @Test

@@ -12,7 +12,12 @@ import java.util.Optional;
  * file. Thread-safe.
  */
 final class SecretFiles {
+  /** The files last as long as the process, so all its users share them. */
+  static final SecretFiles OF_PROCESS = new SecretFiles();
+
   private final Map<String, Path> files = new HashMap<>();
+
+  private SecretFiles() {}
 
   /** The file with a text. It is deleted when the command ends. Empty if it can't be written. */
   synchronized Optional<Path> with(String text) {

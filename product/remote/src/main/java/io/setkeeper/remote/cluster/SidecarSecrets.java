@@ -21,7 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class SidecarSecrets {
   private final Kube kube;
-  private final SecretFiles files = new SecretFiles();
 
   /** Sends no request yet. */
   public SidecarSecrets(Kube kube) {
@@ -65,10 +64,19 @@ public final class SidecarSecrets {
     if (!lacksLogin) {
       return new MongodAccess(given.credentials(), tls, given.keyFile());
     }
-    // As for the sidecar, the key is the login at a mongod that does not know the user yet.
-    SetLogin login = SetLogin.of(template, sources);
-    return new MongodAccess(
-        login.user(), tls, login.key().flatMap(_ -> file(template, sources, "--keyFile")));
+    return new MongodAccess(SetLogin.of(template, sources).user(), tls, keyFile(template, sources));
+  }
+
+  /**
+   * A copy of the key file. As for the sidecar, it is the login at a mongod that has no user yet.
+   */
+  public Optional<Path> keyFile(MongoSet set) {
+    return findIfAllowed(kube, set.ref())
+        .flatMap(it -> keyFile(MongoSet.template(kube, it), readable(kube, set.namespace())));
+  }
+
+  private Optional<Path> keyFile(PodTemplate template, ContainerVariables.Sources sources) {
+    return SetLogin.of(template, sources).key().flatMap(_ -> file(template, sources, "--keyFile"));
   }
 
   /**
@@ -108,6 +116,6 @@ public final class SidecarSecrets {
         .member()
         .flatMap(mongod -> SetLogin.fileOf(template, mongod, sources, flags))
         .filter(text -> !text.isBlank())
-        .flatMap(files::with);
+        .flatMap(SecretFiles.OF_PROCESS::with);
   }
 }
