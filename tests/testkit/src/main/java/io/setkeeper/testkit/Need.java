@@ -18,6 +18,8 @@ public enum Need {
   MONGOSH("mongosh on the PATH, which npm has"),
   /** The program that writes dumps. */
   MONGODUMP("mongodump on the PATH, which conda-forge's package mongo-tools has"),
+  /** A Python with a current version of PyMongo. */
+  PYMONGO("python-current on the PATH, which .ci/tools installs"),
   /** The program that keeps the backups. */
   RESTIC("restic on the PATH"),
   /** SeaweedFS, which {@link S3Server} starts. */
@@ -68,6 +70,7 @@ public enum Need {
       case FORMER_MONGOD -> namedBy("story.formerMongod");
       case MONGOSH -> onPath("mongosh");
       case MONGODUMP -> onPath("mongodump");
+      case PYMONGO -> onPath("python-current");
       case RESTIC -> onPath("restic");
       case S3 -> onPath("weed");
       case PROMTOOL -> onPath("promtool");
