@@ -4,6 +4,7 @@ import io.setkeeper.backup.history.Description;
 import io.setkeeper.backup.history.StoredSet;
 import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.backup.report.Succession;
+import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -239,7 +240,7 @@ record RestoreFrom(
             it ->
                 RestoredHosts.ofCluster(
                     it.topology().cluster(), set.domain(), services, request, at, zone))
-        .orElseGet(() -> List.of(RestoredHosts.wildcard(set, request, at, zone), "localhost"));
+        .orElseGet(() -> RestoredHosts.of(set, request, at, zone));
   }
 
   private <T> T run(PlaceOption.Opened at, List<Rebuilt> all, RestoreOrigin.Work<T> work)
@@ -299,6 +300,19 @@ record RestoreFrom(
           "This %s has no backups. Its state: setkeeper status"
                   .formatted(choice.cluster().isPresent() ? "cluster" : "replica set")
               + place.options(restored.namespace()));
+      if (!place.isLocal() && restored.namespace().equals(rebuilt.set().namespace())) {
+        lines.add(
+            "To resume backups and create the connection Secrets, delete the StatefulSet without its pods, and then apply your manifests or install your Helm release:");
+        lines.add(
+            "  kubectl delete statefulset %s --cascade=orphan -n %s%s"
+                .formatted(
+                    choice
+                        .cluster()
+                        .map(it -> "-l " + ClusterAnnotations.LABEL + "=" + it.topology().cluster())
+                        .orElse(restored.name()),
+                    restored.namespace(),
+                    place.kubectlOptions()));
+      }
     }
     return lines;
   }

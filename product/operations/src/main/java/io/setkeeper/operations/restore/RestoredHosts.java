@@ -10,10 +10,10 @@ import java.util.List;
 public final class RestoredHosts {
   private RestoredHosts() {}
 
-  /** The name that stands for all of them in a certificate. */
-  public static String wildcard(MongoSet set, RestoreRequest request, Instant second, ZoneId zone) {
+  /** The names in the certificate of a restored replica set: those that a new set would get. */
+  public static List<String> of(MongoSet set, RestoreRequest request, Instant second, ZoneId zone) {
     String namespace = request.namespace(set.name(), new RestorePoint(second), zone);
-    return "*.%s.%s.svc.%s".formatted(set.service(), namespace, set.domain());
+    return new SetNames(namespace, set.name(), set.service(), set.domain(), List.of()).hosts();
   }
 
   /** The names in the one certificate of a restored cluster whose sets have these Services. */
