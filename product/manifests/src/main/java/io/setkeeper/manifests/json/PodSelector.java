@@ -38,6 +38,12 @@ public final class PodSelector {
         && Fields.objects(selector, "matchExpressions").stream().allMatch(it -> holds(it, labels));
   }
 
+  /** Whether a NetworkPolicy applies to pods with these labels. An empty selector matches all. */
+  public static boolean policyAppliesTo(JsonNode policy, Map<String, String> labels) {
+    JsonNode selector = Json.at(policy, "spec", "podSelector");
+    return selector.isEmpty() || selects(selector, labels);
+  }
+
   private static boolean holds(JsonNode expression, Map<String, String> labels) {
     Optional<String> value = Optional.ofNullable(labels.get(Json.text(expression, "key")));
     boolean isListed = value.filter(Fields.texts(expression, "values")::contains).isPresent();

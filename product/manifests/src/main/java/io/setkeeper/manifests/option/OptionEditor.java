@@ -37,6 +37,9 @@ public record OptionEditor(PodTemplate template, Mongod mongod) {
       }
     }
     for (MongodOption option : mongod.options()) {
+      if (option.origin() instanceof Origin.Script(String list, int index)) {
+        return script(list, index).add(List.of(flag)).map(OptionEditor::inSet);
+      }
       if (option.origin() instanceof Origin.MountedScript(String name, String key)) {
         return script(name, key).flatMap(it -> it.add(List.of(flag))).map(edit -> in(name, edit));
       }

@@ -24,6 +24,11 @@ record ScriptText(JsonPointer at, String text) {
           "(?<![\\w-])mongod(?=\\s(?:\\\\\\r?\\n|[^;&|\\n])*(?:--replSet|--config|\\s-f\\s))");
 
   private static final Pattern PROGRAM = Pattern.compile("(?<![\\w-])mongo(d|sh)?(?![\\w./:-])");
+
+  /** A mongod or mongos with arguments. */
+  private static final Pattern SERVER =
+      Pattern.compile("(?<![\\w-])mongo[ds](?=[ \\t]+[-$\"\\\\])");
+
   private static final Pattern FLAG = Pattern.compile("--\\w+");
 
   /** A word that means the same to a shell without quotes. */
@@ -43,9 +48,16 @@ record ScriptText(JsonPointer at, String text) {
     return FLAG.matcher(text).results().map(MatchResult::group).filter(flags).count();
   }
 
-  /** Adds words directly after the program; empty if one would need quotes. */
+  /**
+   * Adds words directly after the member's mongod, or else after the only mongod or mongos. Empty
+   * if there is no such command, or if a word would need quotes.
+   */
   Optional<Edit.Within> add(List<String> words) {
-    return add(MEMBER, words);
+    if (startsMember()) {
+      return add(MEMBER, "mongod", words);
+    }
+    List<String> servers = SERVER.matcher(text).results().map(MatchResult::group).toList();
+    return servers.size() == 1 ? add(SERVER, servers.getFirst(), words) : Optional.empty();
   }
 
   /**
@@ -53,12 +65,12 @@ record ScriptText(JsonPointer at, String text) {
    * --replSet}.
    */
   Optional<Edit.Within> addToOnly(List<String> words) {
-    return add(PROGRAM, words);
+    return add(PROGRAM, "mongod", words);
   }
 
-  private Optional<Edit.Within> add(Pattern program, List<String> words) {
+  private Optional<Edit.Within> add(Pattern program, String name, List<String> words) {
     return words.stream().allMatch(PLAIN.asMatchPredicate())
-        ? Optional.of(new Edit.Rewrite(at, program, "mongod " + String.join(" ", words)))
+        ? Optional.of(new Edit.Rewrite(at, program, name + " " + String.join(" ", words)))
         : Optional.empty();
   }
 

@@ -3,6 +3,7 @@ package io.setkeeper.operations.rebuild;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.rule.SidecarRights;
 import java.util.ArrayList;
@@ -47,10 +48,7 @@ record Companions(ObjectNode statefulSet, List<ObjectNode> given) {
     all.addAll(SidecarRights.of(statefulSet, account, configMaps));
     Map<String, String> labels =
         Fields.strings(statefulSet, "spec", "template", "metadata", "labels");
-    of(Kind.NETWORK_POLICY)
-        .filter(
-            it -> Fields.matches(Fields.strings(it, "spec", "podSelector", "matchLabels"), labels))
-        .forEach(all::add);
+    of(Kind.NETWORK_POLICY).filter(it -> PodSelector.policyAppliesTo(it, labels)).forEach(all::add);
     return all;
   }
 

@@ -5,6 +5,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodReferences;
 import io.setkeeper.manifests.template.SecretEntry;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +54,8 @@ record PodEntries(ObjectNode pod) {
             it ->
                 Stream.of(
                     ofSource(Kind.SECRET, it.path("secret")),
+                    ofSource(Kind.SECRET, Json.at(it, "csi", "nodePublishSecretRef")),
+                    ofSource(Kind.SECRET, it.path("azureFile")),
                     ofSource(Kind.CONFIG_MAP, it.path("configMap")),
                     ofSource(Kind.PERSISTENT_VOLUME_CLAIM, it.path("persistentVolumeClaim"))))
         .flatMap(entries -> entries);
@@ -73,7 +76,7 @@ record PodEntries(ObjectNode pod) {
     if (!source.isObject() || Fields.flag(source, "optional")) {
       return Stream.empty();
     }
-    Entry whole = new Entry(kind, nameIn(source), "");
+    Entry whole = new Entry(kind, PodReferences.nameIn(source), "");
     List<ObjectNode> items = Fields.objects(source, "items");
     return items.isEmpty()
         ? Stream.of(whole)
@@ -124,23 +127,7 @@ record PodEntries(ObjectNode pod) {
 
   /** Whether the pod names an object, even if it can start without it. */
   boolean refersTo(String kind, String name) {
-    List<String> fields =
-        switch (kind) {
-          case "Secret" -> List.of("secret", "secretRef", "secretKeyRef", "imagePullSecrets");
-          case "ConfigMap" -> List.of("configMap", "configMapRef", "configMapKeyRef");
-          case "PersistentVolumeClaim" -> List.of("persistentVolumeClaim");
-          default -> List.of();
-        };
-    return fields.stream()
-        .flatMap(field -> pod.findValues(field).stream())
-        .flatMap(found -> found.isArray() ? found.valueStream() : Stream.of(found))
-        .anyMatch(reference -> nameIn(reference).equals(name));
-  }
-
-  private static String nameIn(JsonNode reference) {
-    return Stream.of("name", "secretName", "claimName")
-        .map(field -> Json.text(reference, field))
-        .collect(Collectors.joining());
+    return new PodReferences(pod).contains(kind, name);
   }
 
   /** The volume of a mount; empty for a claim of the StatefulSet. */

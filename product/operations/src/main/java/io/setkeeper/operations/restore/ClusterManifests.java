@@ -67,6 +67,14 @@ record ClusterManifests(
     Map<Ref, Manifest> objects = new LinkedHashMap<>();
     // The last copy of a shared object has the changes for the routers.
     all.forEach(part -> part.manifests().forEach(it -> objects.put(it.ref(), it)));
+    // Parts can share the ConfigMap of their start scripts, so edit the copy that is created.
+    for (int i = 0; i < all.size(); i++) {
+      ServerOptions options = new ServerOptions(all.get(i).statefulSet(), objects.values());
+      options.acceptCertificatesOf(parts().get(i).set());
+      if (request.readOnly() && i < sets.size()) {
+        options.disableTtlMonitor();
+      }
+    }
     for (Manifest each : objects.values()) {
       old.redirect(each.object());
       if (existing.apply(each.ref()).filter(old::areIn).isPresent()) {
@@ -99,12 +107,7 @@ record ClusterManifests(
     Fields.objects(pod, "initContainers").stream()
         .filter(BackupContainer::makesBackups)
         .forEach(it -> giveAddresses(it, addresses));
-    if (request.readOnly()
-        && part.original().template().member().orElseThrow().options().stream()
-            .noneMatch(it -> it.value().equals("ttlMonitorEnabled=false"))) {
-      RestoreManifests.addOption(
-          pod, part.set().container(), "--setParameter=ttlMonitorEnabled=false");
-    }
+
     return restored;
   }
 

@@ -3,6 +3,7 @@ package io.setkeeper.operations.restore;
 import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
@@ -49,13 +50,7 @@ record ReferencedObjects(Kube kube, String namespace) {
     found.addAll(bindings);
     Map<String, String> labels = Fields.strings(original, "spec", "template", "metadata", "labels");
     all(Kind.NETWORK_POLICY)
-        .filter(
-            it ->
-                labels
-                    .entrySet()
-                    .containsAll(
-                        Fields.strings(it.object(), "spec", "podSelector", "matchLabels")
-                            .entrySet()))
+        .filter(it -> PodSelector.policyAppliesTo(it.object(), labels))
         .forEach(found::add);
     return found;
   }

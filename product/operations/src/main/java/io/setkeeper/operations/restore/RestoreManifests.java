@@ -11,6 +11,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodReferences;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.operations.BlockedException;
@@ -49,11 +50,6 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
   /** The sidecar's variables with the namespace. Without them, it takes that of its pod. */
   private static final Set<String> NAMESPACE = Set.of("KUBE_NAMESPACE", "KUBERNETES_NAMESPACE");
 
-  /** The sidecar's variable for certificates of other host names. */
-  private static final String OTHER_NAMES = "MONGO_SSL_ALLOW_INVALID_HOSTNAMES";
-
-  private static final String ANY_NAME = "--tlsAllowInvalidHostnames";
-
   public RestoreManifests {
     others = List.copyOf(others);
   }
@@ -64,14 +60,8 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
    */
   static boolean needs(JsonNode original, Ref object) {
     JsonNode pod = Json.at(original, "spec", "template", "spec");
-    if (object.type().equals(Kind.CONFIG_MAP)) {
-      return refersTo(pod, object.name(), "configMap", "configMapRef", "configMapKeyRef");
-    }
-    if (object.type().equals(Kind.SECRET)) {
-      return refersTo(
-              pod, object.name(), "secret", "secretRef", "secretKeyRef", "nodePublishSecretRef")
-          || Fields.objects(pod, "imagePullSecrets").stream()
-              .anyMatch(secret -> Json.text(secret, "name").equals(object.name()));
+    if (object.type().equals(Kind.CONFIG_MAP) || object.type().equals(Kind.SECRET)) {
+      return new PodReferences(pod).contains(object.type().kind(), object.name());
     }
     if (object.type().equals(Kind.SERVICE_ACCOUNT)) {
       // Each namespace gets the account "default" by itself.
@@ -80,15 +70,6 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     }
     // Any other Service would lead clients to the copy, or take a port of the nodes.
     return Json.text(original, "spec", "serviceName").equals(object.name());
-  }
-
-  private static boolean refersTo(JsonNode pod, String name, String... fields) {
-    return Stream.of(fields)
-        .flatMap(field -> pod.findValues(field).stream())
-        .anyMatch(
-            reference ->
-                Json.text(reference, "name").equals(name)
-                    || Json.text(reference, "secretName").equals(name));
   }
 
   /**
@@ -128,9 +109,10 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     new PodTemplate(pod, ConfigMaps.NONE)
         .sidecars()
         .forEach(sidecar -> dropNamespace((ObjectNode) sidecar.tree()));
-    acceptOtherNames(pod, set, member, namespace);
+    List<Manifest> others = copies.of(from.around());
+    new ServerOptions(statefulSet, others).acceptCertificatesOf(set);
     Json.with(statefulSet, "spec").put("replicas", request.members(original));
-    return new RestoreManifests(namespace, statefulSet, copies.of(from.around()));
+    return new RestoreManifests(namespace, statefulSet, others);
   }
 
   /** The objects of a cluster's routers. They still name the original's config servers. */
@@ -140,11 +122,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     ObjectNode statefulSet = copies.statefulSet();
     Json.with(statefulSet, "metadata", "labels").put(LABEL, set.namespace());
     Json.with(statefulSet, "spec").put("replicas", Math.max(1, set.replicas()));
-    acceptOtherNames(
-        Json.with(statefulSet, "spec", "template", "spec"),
-        set,
-        from.template().router().orElseThrow(),
-        namespace);
+
     return new RestoreManifests(namespace, statefulSet, copies.of(from.around()));
   }
 
@@ -177,36 +155,6 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
         .addAll(isSidecar.getOrDefault(false, List.of()))
         .add(restore)
         .addAll(isSidecar.getOrDefault(true, List.of()));
-  }
-
-  /** The certificates have the names of the original's members. */
-  private static void acceptOtherNames(
-      ObjectNode pod, MongoSet set, Mongod server, String namespace) {
-    if (namespace.equals(set.namespace())
-        || !(set.demandsTls() || server.has("--tlsMode", "--sslMode"))) {
-      return;
-    }
-    if (!server.has(ANY_NAME)) {
-      addOption(pod, set.container(), ANY_NAME);
-    }
-    new PodTemplate(pod, ConfigMaps.NONE)
-        .sidecars()
-        .forEach(
-            sidecar -> {
-              ArrayNode variables = Json.list((ObjectNode) sidecar.tree(), "env");
-              variables.removeIf(variable -> Json.text(variable, "name").equals(OTHER_NAMES));
-              variables.addObject().put("name", OTHER_NAMES).put("value", "true");
-            });
-  }
-
-  /** Adds a word to the command of a container. */
-  static void addOption(ObjectNode pod, String name, String option) {
-    Fields.objects(pod, "containers").stream()
-        .filter(container -> Json.text(container, "name").equals(name))
-        .forEach(
-            container ->
-                Json.list(container, container.path("args").isEmpty() ? "command" : "args")
-                    .add(option));
   }
 
   private static void dropNamespace(ObjectNode sidecar) {

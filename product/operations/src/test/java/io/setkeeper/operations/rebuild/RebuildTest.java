@@ -173,6 +173,39 @@ class RebuildTest {
   }
 
   @Test
+  void theSecretOfACsiVolumeIsTakenFromTheManifests() {
+    statefulSet =
+        STATEFUL_SET.replace(
+            "emptyDir: {}", "csi: {driver: vault, nodePublishSecretRef: {name: vault}}");
+    files = "{apiVersion: v1, kind: Secret, metadata: {name: vault}}";
+
+    assertThat(rebuild(false).original().around())
+        .map(it -> it.ref().toString())
+        .contains("secret/vault");
+
+    files = "";
+    assertThatThrownBy(() -> rebuild(false))
+        .isInstanceOf(Refusal.class)
+        .hasMessageContaining("vault");
+  }
+
+  @Test
+  void onlyNetworkPoliciesThatSelectThePodsAreRestored() {
+    String policy =
+        "---\n{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: %s}, spec: {podSelector: {%s}}}\n";
+    String role = "matchExpressions: [{key: role, operator: In, values: [%s]}]";
+    files =
+        policy.formatted("all", "")
+            + policy.formatted("db", role.formatted("mongo"))
+            + policy.formatted("web", role.formatted("web"));
+
+    assertThat(rebuild(false).original().around())
+        .filteredOn(it -> it.ref().type() == Kind.NETWORK_POLICY)
+        .map(it -> it.ref().name())
+        .containsExactly("all", "db");
+  }
+
+  @Test
   void onAClusterWithIpv6MongodListensWithItAndGetsTheOptionOnce() {
     assertThat(mongodCommand()).doesNotContain("--ipv6");
 

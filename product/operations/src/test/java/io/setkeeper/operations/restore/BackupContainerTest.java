@@ -7,9 +7,11 @@ import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.backup.BackupContainer;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -27,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -341,6 +344,46 @@ class BackupContainerTest {
 
     assertThat(first.statefulSet().toString()).contains(name);
     assertThat(restored(original, List.of()).statefulSet().toString()).doesNotContain(name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "exec mongod --replSet rs0 --tlsMode requireTLS",
+        "mongod $OPTIONS --tlsMode requireTLS",
+        "/scripts/start.sh"
+      })
+  void aMongodThatAScriptStartsAcceptsTheOriginalCertificates(String script) {
+    ObjectNode original = statefulSet("");
+    var _ = add(original);
+    ObjectNode mongod = (ObjectNode) container(original, "containers", "mongo");
+    (script.startsWith("/") ? List.of(script) : List.of("sh", "-c", script))
+        .forEach(mongod.putArray("command")::add);
+    Json.list(mongod, "volumeMounts")
+        .addObject()
+        .put("name", "scripts")
+        .put("mountPath", "/scripts");
+    Json.list(Json.with(original, "spec", "template", "spec"), "volumes")
+        .addObject()
+        .put("name", "scripts")
+        .putObject("configMap")
+        .put("name", "scripts");
+    ObjectNode scripts = Meta.create("v1", "ConfigMap", "shop", "scripts");
+    scripts
+        .putObject("data")
+        .put("start.sh", "#!/bin/sh\nexec mongod --replSet rs0 --tlsMode requireTLS\n");
+
+    RestoreManifests restored =
+        restored(original, List.of(ObjectCopies.manifest(Kind.CONFIG_MAP, scripts)));
+
+    assertThat(
+            new Original(restored.statefulSet(), restored.others(), "")
+                .template()
+                .member()
+                .orElseThrow()
+                .options())
+        .map(MongodOption::flag)
+        .containsOnlyOnce("--tlsAllowInvalidHostnames");
   }
 
   private static RestoreManifests restored(ObjectNode original, List<Manifest> around) {

@@ -13,6 +13,9 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupWish;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkWish;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.CopyProgress;
@@ -46,6 +49,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -137,6 +141,37 @@ class ClusterPlanTest {
         .doesNotContain(".prod", ClusterAnnotations.DRAIN, ClusterAnnotations.HOLD);
     assertThat(parts.getLast().manifests().statefulSet().toString())
         .contains("shop-config/shop-config-0.shop-config." + COPY, "--tlsAllowInvalidHostnames");
+  }
+
+  @Test
+  void serversThatAShellStartsGetTheOptionsOfAReadOnlyRestore() {
+    for (String name : List.of("shop-config", "shop-router")) {
+      Container server = server(statefulSet(name)).container();
+      ObjectNode container = (ObjectNode) server.tree();
+      String script =
+          Stream.of("command", "args")
+              .flatMap(list -> Fields.texts(container, list).stream())
+              .collect(Collectors.joining(" "));
+      container.putArray("command").add("sh").add("-c");
+      container.putArray("args").add("exec " + script);
+    }
+
+    List<RestoredPart> parts =
+        plan(new RestoreRequest(Instant.ofEpochSecond(1500), true, Optional.empty()));
+
+    assertThat(server(parts.getFirst().manifests().statefulSet()).options())
+        .map(MongodOption::value)
+        .containsOnlyOnce("ttlMonitorEnabled=false");
+    assertThat(parts)
+        .allSatisfy(
+            part ->
+                assertThat(server(part.manifests().statefulSet()).options())
+                    .map(MongodOption::flag)
+                    .containsOnlyOnce("--tlsAllowInvalidHostnames"));
+  }
+
+  private static Mongod server(ObjectNode statefulSet) {
+    return new Original(statefulSet, List.of(), "").template().server().orElseThrow();
   }
 
   @Test

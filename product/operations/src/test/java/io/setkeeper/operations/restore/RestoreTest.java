@@ -229,6 +229,21 @@ class RestoreTest {
   }
 
   @Test
+  void aNetworkPolicyForOtherPodsIsNotCopied() {
+    var _ =
+        api.with(
+            "GET /apis/networking.k8s.io/v1/namespaces/shop/networkpolicies",
+            """
+        {"items": [{"metadata": {"name": "all"}, "spec": {"podSelector": {}}},
+          {"metadata": {"name": "web"},
+           "spec": {"podSelector": {"matchExpressions": [{"key": "web", "operator": "Exists"}]}}}]}""");
+
+    assertThat(new ReferencedObjects(kube, "shop").of(Json.parse(SET)))
+        .map(it -> it.ref().name())
+        .containsExactly("mongo", "all");
+  }
+
+  @Test
   void aHealthySetIsMarkedAsComplete() throws Exception {
     createTheCopy(restore);
     String creation = "POST " + NAMESPACE + "/configmaps";
