@@ -23,7 +23,7 @@ replicaSet: rs0
 # change after the StatefulSet was created.
 labels: {}
 
-# A sharded cluster instead of a replica set (docs/deploy.md#a-sharded-cluster). The other values then describe each shard, and
+# A sharded cluster instead of a replica set (docs/deploy/helm.md#sharded-clusters). The other values then describe each shard, and
 # apply to config servers and routers where these have none of their own.
 sharding:
   # The number of shards, RELEASE-shard-0 and so on. 0: a replica set. A running release can't change between the two.
@@ -54,7 +54,7 @@ sharding:
 
 mongod:
   # MongoDB 5.0 or later; 4.4 for an existing set. Upgrade it in a separate step. Empty: mongo:8.0.23 for a new set, and a running
-  # set keeps its image. Argo CD needs a value, and `helm template` gives mongo. See docs/deploy.md#kernels.
+  # set keeps its image. Argo CD needs a value, and `helm template` gives mongo. See docs/deploy/scheduling.md#linux-kernels.
   image: ""
   # Empty: Kubernetes chooses by the tag.
   pullPolicy: ""
@@ -63,7 +63,7 @@ mongod:
   # Whether mongod gets two parameters with which a secondary soon gives up a primary whose machine has died
   # (docs/node-failure.md). A parameter of the same name in `args` wins.
   failoverParameters: true
-  # Whether mongod uses IPv6, too (--ipv6). It must, if the pods' first or only address is IPv6 (docs/networks.md#ipv6).
+  # Whether mongod uses IPv6, too (--ipv6). It must, if the pods' first or only address is IPv6 (docs/deploy/networking.md#ipv6).
   ipv6: false
   # Without a memory limit, mongod uses about half of its node's memory for its cache.
   resources: {}
@@ -135,7 +135,7 @@ tls:
   ca: ca.crt
   # How mongod uses TLS (--tlsMode). A set that runs without TLS gets it in three steps, each after the other one is
   # complete: allowTLS (nobody uses TLS yet), preferTLS (members and sidecars do, clients may), requireTLS (clients
-  # must). The way back has the same steps. `setkeeper tls` takes them by itself (docs/day-two.md).
+  # must). The way back has the same steps. `setkeeper tls` takes them by itself (docs/security/tls.md).
   mode: requireTLS
 
 # The users of applications. KEY gets the Secret RELEASE-KEY with a generated password, and the Secret RELEASE-KEY-connection for
@@ -149,7 +149,7 @@ users: {}
 roles: {}
 
 # What happens to generated keys and passwords where the chart can't read the cluster, as under `helm template` and Argo CD:
-# "refuse", "generate" (other ones each time), or "omit". See docs/deploy.md#generated-secrets.
+# "refuse", "generate" (other ones each time), or "omit". See docs/deploy/helm.md#generated-secrets.
 withoutCluster: refuse
 
 external:
@@ -185,7 +185,7 @@ backup:
   # A proof starts a mongod with a cache of 0.25 GiB. A very large write needs a larger one, and a memory limit of 2.5 GiB or more.
   resources: {}
   workVolume:
-    # The size of a volume for copies, which exists as long as the pod. docs/backup.md#disk-space says what it needs.
+    # The size of a volume for copies, which exists as long as the pod. docs/backup/configure.md#disk-space says what it needs.
     # Empty: the disk of the node.
     size: ""
     # Empty: the cluster's default class.
@@ -213,7 +213,7 @@ zones:
 primaryService: true
 
 # The address families of the Services, such as [IPv4, IPv6]. Empty: the cluster's first family. IPv6 here implies mongod.ipv6. For a
-# set that runs, roll out mongod.ipv6 first (docs/networks.md#ipv6).
+# set that runs, roll out mongod.ipv6 first (docs/deploy/networking.md#ipv6).
 ipFamilies: []
 
 networkPolicy:

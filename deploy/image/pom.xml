@@ -14,7 +14,7 @@
   <description>Builds the container images of the sidecar, the backup process, the stand-in and the GlusterFS volumes, without a Docker daemon.</description>
 
   <properties>
-    <!-- docs/image.md describes these options. -->
+    <!-- docs/deploy/images.md describes these options. -->
     <image.prefix>setkeeper</image.prefix>
     <image.tag>${project.version}</image.tag>
     <image.base />

@@ -1,4 +1,4 @@
-# The rights of the sidecar at the API server. It needs no others. docs/access.md says what fails without each right.
+# The rights of the sidecar at the API server. It needs no others. docs/security/rbac.md says what fails without each right.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,7 +1,7 @@
 # Limits the connections to the pods. Allowed are the pods of this namespace (members, sidecars, clients), and those of
 # namespaces with the label:
 #   kubectl label namespace shop setkeeper.io/client=true --field-manager=flux-client-side-apply
-# The kubelet's probes and hooks always pass. docs/networks.md says how to allow further ports.
+# The kubelet's probes and hooks always pass. docs/deploy/networking.md says how to allow further ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

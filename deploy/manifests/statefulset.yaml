@@ -59,7 +59,7 @@ spec:
         - "--setParameter=oplogFetcherSteadyStateMaxFetcherRestarts=0"
         # For authentication, add --keyFile with a copy of the key that only mongod's user can read. mongod refuses the
         # file of a Secret, because fsGroup lets the group read it. For TLS, add --tlsMode requireTLS,
-        # --tlsCertificateKeyFile and --tlsCAFile. docs/deploy.md says how to print these manifests with both.
+        # --tlsCertificateKeyFile and --tlsCAFile. docs/deploy/kustomize.md says how to print these manifests with both.
         ports:
         - name: mongodb
           containerPort: 27017
@@ -82,7 +82,7 @@ spec:
         # If mongod fails, the kubelet copies the end of its log to the pod's status. The sidecar reads the reason there.
         terminationMessagePolicy: FallbackToLogsOnError
         # What the Pod Security Standard "restricted" demands. 999 is the user in MongoDB's image. It must own the data:
-        # for a set whose mongods ran as root, see docs/deploy.md.
+        # for a set whose mongods ran as root, see docs/deploy/adopt.md#volumes-owned-by-root.
         securityContext:
           runAsUser: 999
           runAsNonRoot: true
@@ -103,7 +103,7 @@ spec:
         - name: KUBERNETES_MONGO_SERVICE_NAME
           value: mongo
         # For authentication, add MONGODB_USERNAME and MONGODB_PASSWORD from a Secret, and SETKEEPER_KEY_FILE. For TLS,
-        # add MONGO_SSL_ENABLED "true", MONGO_TLS_CA and MONGO_TLS_CERT. See docs/access.md for both.
+        # add MONGO_SSL_ENABLED "true", MONGO_TLS_CA and MONGO_TLS_CERT. See docs/security/authentication.md and docs/security/tls.md.
         ports:
         - name: setkeeper
           containerPort: 8427

@@ -1,4 +1,4 @@
-# The alerts for the replica sets that Setkeeper keeps, as Prometheus reads them (rule_files). docs/monitoring.md describes
+# The alerts for the replica sets that Setkeeper keeps, as Prometheus reads them (rule_files). docs/operate/monitoring.md describes
 # each one. The label `statefulset` is the pod's name without its ordinal.
 groups:
 - name: setkeeper
@@ -16,7 +16,7 @@ groups:
       description: >-
         Nobody can write. This command says what the set waits for, and how to continue if most members are lost for good:
         setkeeper explain --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        (docs/monitoring.md, SetkeeperNoPrimary)
+        (docs/operate/monitoring.md, SetkeeperNoPrimary)
 
   # Some sets never have a vote to spare, such as those with two members. So a voter must be away, too.
   - alert: SetkeeperNoVoterToSpare
@@ -36,7 +36,7 @@ groups:
       description: >-
         A voter is away. If one more fails, the set can't acknowledge writes by a majority. This command says which one it is:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        (docs/monitoring.md, SetkeeperNoVoterToSpare)
+        (docs/operate/monitoring.md, SetkeeperNoVoterToSpare)
 
   # A node that restarts is back within minutes. A pod that waits for the node of its volume has no label `member_node`.
   - alert: SetkeeperNodeDead
@@ -60,7 +60,7 @@ groups:
         When the node is back: kubectl taint node {{ . }} node.kubernetes.io/out-of-service-
         {{- end }}
         This command says which applies: setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        (docs/monitoring.md, SetkeeperNodeDead)
+        (docs/operate/monitoring.md, SetkeeperNodeDead)
 
   # A set that grows or shrinks passes through two voters.
   - alert: SetkeeperSinglePointOfFailure
@@ -78,7 +78,7 @@ groups:
         It has {{ $value }} of the votes, and without them the set can't acknowledge writes by a majority. Spread three or more
         voters with data over three {{ $labels.kind }}s. This command says which members are there:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        (docs/monitoring.md, SetkeeperSinglePointOfFailure)
+        (docs/operate/monitoring.md, SetkeeperSinglePointOfFailure)
 
   # A node that the set can never lose has the alert above. The sidecars can't read PodDisruptionBudgets.
   - alert: SetkeeperDrainWouldStopWrites
@@ -101,7 +101,7 @@ groups:
         A voter on another node is away. Bring it back first. This command says which one it is, and whether a
         PodDisruptionBudget holds the drain back:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        (docs/monitoring.md, SetkeeperDrainWouldStopWrites)
+        (docs/operate/monitoring.md, SetkeeperDrainWouldStopWrites)
 
   # A member that a backup locks is behind. It gets as long to catch up as the lock has lasted.
   - alert: SetkeeperMemberLags
@@ -119,7 +119,7 @@ groups:
       description: >-
         It can't take over, and reads from it are old. This command shows the lag of each member:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        (docs/monitoring.md, SetkeeperMemberLags)
+        (docs/operate/monitoring.md, SetkeeperMemberLags)
 
   # An oplog that is not full yet is short, too. A full one loses its oldest entries again and again; a new initial sync
   # replaces them only once.
@@ -142,7 +142,7 @@ groups:
         A member that is away for longer must copy all data again. Give {{ $labels.instance }} and the other mongods a larger
         oplog. This command shows the members, and their lag:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }}
-        (docs/monitoring.md, SetkeeperOplogShort)
+        (docs/operate/monitoring.md, SetkeeperOplogShort)
 
   - alert: SetkeeperOrderPending
     expr: |-
@@ -159,7 +159,7 @@ groups:
         The annotation setkeeper.io/{{ $labels.order }} doesn't fit the state of the set. This command shows both:
         setkeeper explain --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         Correct the order, or remove it if nobody needs it any more.
-        (docs/monitoring.md, SetkeeperOrderPending)
+        (docs/operate/monitoring.md, SetkeeperOrderPending)
 
   # An order that is refused has an alert of its own.
   - alert: SetkeeperNeedsHelp
@@ -178,7 +178,7 @@ groups:
       description: >-
         They change nothing until somebody helps. This command says what is wrong, and what to do:
         setkeeper explain --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        (docs/monitoring.md, SetkeeperNeedsHelp)
+        (docs/operate/monitoring.md, SetkeeperNeedsHelp)
 
   - alert: SetkeeperPodNotReady
     expr: |-
@@ -193,7 +193,7 @@ groups:
       description: >-
         A rollout, an upgrade and a drain go on only when this pod is ready. An Event on the pod says why it is not:
         kubectl describe pod -n {{ $labels.namespace }} {{ $labels.pod }}
-        (docs/monitoring.md, SetkeeperPodNotReady)
+        (docs/operate/monitoring.md, SetkeeperPodNotReady)
 
   # A member that copies its data onto a new volume may take hours.
   - alert: SetkeeperPlanStopped
@@ -209,7 +209,7 @@ groups:
       description: >-
         Until it does, a member has no vote, or the members accept the former key. If the command does not run any more, run it
         again: it goes on where it stopped.
-        (docs/monitoring.md, SetkeeperPlanStopped)
+        (docs/operate/monitoring.md, SetkeeperPlanStopped)
 
   # A failure that is over has no alert: Kubernetes restarts the container. The first failure begins the series at 1, and is
   # no change. So the third one is the second change.
@@ -223,7 +223,7 @@ groups:
       description: >-
         This command has its last words, and what to do:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }}
-        (docs/monitoring.md, SetkeeperMongodFails)
+        (docs/operate/monitoring.md, SetkeeperMongodFails)
 
   - alert: SetkeeperLoginRefused
     expr: |-
@@ -237,7 +237,7 @@ groups:
         Without a login the sidecar changes nothing. Compare the password in the Secret with that of the user. The sidecar reads
         the Secret when its pod starts:
         kubectl describe pod -n {{ $labels.namespace }} {{ $labels.pod }}
-        (docs/monitoring.md, SetkeeperLoginRefused)
+        (docs/operate/monitoring.md, SetkeeperLoginRefused)
 
   - alert: SetkeeperCertificateExpires
     expr: |-
@@ -256,7 +256,7 @@ groups:
         setkeeper rotate certificates -n {{ $labels.namespace }} statefulset/{{ $labels.statefulset }}. If the Secret has a new one
         already, the mongods have not read it, and the sidecars' logs say why. If the Secret is right, restart the pods:
         kubectl rollout restart -n {{ $labels.namespace }} statefulset/{{ $labels.statefulset }} --field-manager=flux-client-side-apply
-        (docs/monitoring.md, SetkeeperCertificateExpires)
+        (docs/operate/monitoring.md, SetkeeperCertificateExpires)
 
   # Only the process that makes the backups has these figures. It may move to another pod.
   - alert: SetkeeperBackupProofFailed
@@ -274,7 +274,7 @@ groups:
       description: >-
         Don't rely on them until a later proof succeeds. This command says which collections differ, or what failed:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        (docs/monitoring.md, SetkeeperBackupProofFailed)
+        (docs/operate/monitoring.md, SetkeeperBackupProofFailed)
 
   # The value is 0 before the first proof. There are gaps while pods are replaced.
   - alert: SetkeeperBackupProofMissing
@@ -291,7 +291,7 @@ groups:
       description: >-
         There has been no proof for two days. This command says what keeps a new copy or its proof from being made:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        (docs/monitoring.md, SetkeeperBackupProofMissing)
+        (docs/operate/monitoring.md, SetkeeperBackupProofMissing)
 
   - alert: SetkeeperBackupArchiveStopped
     expr: |-
@@ -308,7 +308,7 @@ groups:
       description: >-
         The oplog is not archived any more. This command says why:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        (docs/monitoring.md, SetkeeperBackupArchiveStopped)
+        (docs/operate/monitoring.md, SetkeeperBackupArchiveStopped)
 
   # Only the coordinator of a sharded cluster has the following metrics. `max` drops its pod, which changes in a failover.
   - alert: SetkeeperNoRouter
@@ -322,7 +322,7 @@ groups:
       description: >-
         The coordinator reaches none, so clients may not either. This command says why:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
-        (docs/monitoring.md, SetkeeperNoRouter)
+        (docs/operate/monitoring.md, SetkeeperNoRouter)
 
   - alert: SetkeeperRouterDown
     expr: |-
@@ -336,7 +336,7 @@ groups:
       description: >-
         The other routers take its clients. This command says why:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
-        (docs/monitoring.md, SetkeeperRouterDown)
+        (docs/operate/monitoring.md, SetkeeperRouterDown)
 
   # A resize deletes the StatefulSet for a moment.
   - alert: SetkeeperShardMissing
@@ -350,7 +350,7 @@ groups:
       description: >-
         Requests for its data fail without its pods. Keep its volumes, and apply its StatefulSet again. See:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
-        (docs/monitoring.md, SetkeeperShardMissing)
+        (docs/operate/monitoring.md, SetkeeperShardMissing)
 
   - alert: SetkeeperClusterNeedsHelp
     expr: |-
@@ -363,7 +363,7 @@ groups:
       description: >-
         It can't add or drain a shard. Its log or this command says what to do:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
-        (docs/monitoring.md, SetkeeperClusterNeedsHelp)
+        (docs/operate/monitoring.md, SetkeeperClusterNeedsHelp)
 
   - alert: SetkeeperShardNotAdded
     expr: |-
@@ -377,7 +377,7 @@ groups:
       description: >-
         It takes no data yet. This command says what it waits for:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
-        (docs/monitoring.md, SetkeeperShardNotAdded)
+        (docs/operate/monitoring.md, SetkeeperShardNotAdded)
 
   # The balancer may work only at night. It moves a large chunk in pieces, so the count alone shows no progress.
   - alert: SetkeeperDrainStalled
@@ -395,7 +395,7 @@ groups:
       description: >-
         It has as much left as a day ago. This command says what it waits for:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
-        (docs/monitoring.md, SetkeeperDrainStalled)
+        (docs/operate/monitoring.md, SetkeeperDrainStalled)
 
   - alert: SetkeeperBalancerOff
     expr: |-
@@ -409,7 +409,7 @@ groups:
       description: >-
         The shards fill unevenly. Run sh.startBalancer() on a router. This command shows their data:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
-        (docs/monitoring.md, SetkeeperBalancerOff)
+        (docs/operate/monitoring.md, SetkeeperBalancerOff)
 
   - alert: SetkeeperClusterHeld
     expr: |-
@@ -422,4 +422,4 @@ groups:
       description: >-
         Meanwhile no shard is added or drained, and the balancer may be off. This command names the operation:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
-        (docs/monitoring.md, SetkeeperClusterHeld)
+        (docs/operate/monitoring.md, SetkeeperClusterHeld)

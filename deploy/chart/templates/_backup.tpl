@@ -108,7 +108,7 @@ setkeeper
 {{- else if not $keeper -}}
 setkeeper/backup:{{ .Chart.AppVersion }}
 {{- else if eq $beside $keeper -}}
-{{- fail (printf "keeper.image is %s, and the name of the backup's image does not follow from it. Set backup.image to the image that you pushed (docs/image.md#push)" $keeper) -}}
+{{- fail (printf "keeper.image is %s, and the name of the backup's image does not follow from it. Set backup.image to the image that you pushed (docs/deploy/images.md#push-the-images)" $keeper) -}}
 {{- else -}}
 {{/* A digest is that of the sidecar's image. Without a tag before it, the chart's version counts. */}}
 {{- regexReplaceAll "@.*$" (regexReplaceAll "(:[^/@]+)@.*$" $beside "${1}") (printf ":%s" .Chart.AppVersion) }}

@@ -1,4 +1,4 @@
-# Makes backups, and proves every night that they can be restored. Create the Secret mongo-backup first: docs/backup.md says what
+# Makes backups, and proves every night that they can be restored. Create the Secret mongo-backup first: docs/backup/configure.md says what
 # belongs into it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

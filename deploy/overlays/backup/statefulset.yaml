@@ -73,7 +73,7 @@
   value:
   - name: backup-program
     emptyDir: {}
-  # For large data, use a volume of its own: docs/backup.md.
+  # For large data, use a volume of its own: docs/backup/configure.md.
   - name: backup-work
     emptyDir: {}
 # The cluster autoscaler would keep a node for the temporary files of the backups.

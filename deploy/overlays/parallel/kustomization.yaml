@@ -1,5 +1,5 @@
-# Starts all pods at once. An existing StatefulSet does not accept this change: see docs/modernize.md, "A set that
-# runs".
+# Starts all pods at once. An existing StatefulSet does not accept this change: see docs/deploy/modernize.md,
+# "Apply the result to a running set".
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 bases:

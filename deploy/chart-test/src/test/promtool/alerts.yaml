@@ -80,7 +80,7 @@ tests:
           Then: kubectl taint node c node.kubernetes.io/out-of-service=off:NoExecute
           When the node is back: kubectl taint node c node.kubernetes.io/out-of-service-
           This command says which applies: setkeeper status --context CONTEXT -n shop mongo
-          (docs/monitoring.md, SetkeeperNodeDead)
+          (docs/operate/monitoring.md, SetkeeperNodeDead)
 
 - name: a pod that waits for the node of its volume gets no taint
   interval: 1m
@@ -97,7 +97,7 @@ tests:
           The member does not come back without that node, unless you help.
           If its volume is local: setkeeper replace pod/mongo-2 --context CONTEXT -n shop
           This command says which applies: setkeeper status --context CONTEXT -n shop mongo
-          (docs/monitoring.md, SetkeeperNodeDead)
+          (docs/operate/monitoring.md, SetkeeperNodeDead)
 
 - name: a node or a zone that keeps too many votes has one alert, and a set that grows has none
   interval: 1m

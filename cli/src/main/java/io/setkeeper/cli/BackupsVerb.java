@@ -89,7 +89,7 @@ final class BackupsVerb implements Callable<Integer> {
     if (BackupContainer.in(statefulSet).isEmpty()) {
       throw new Refusal(
           "statefulset/%s has no backups".formatted(opened.set().name()),
-          "Add them (docs/backup.md), or name a repository: --from REPOSITORY");
+          "Add them (docs/backup/configure.md), or name a repository: --from REPOSITORY");
     }
     Optional<BackupFolder> folder =
         SetBackups.folder(statefulSet).filter(_ -> opened.place().isLocal());

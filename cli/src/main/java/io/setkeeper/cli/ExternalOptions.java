@@ -41,7 +41,7 @@ final class ExternalOptions {
     try {
       return pattern.map(ExternalAccess::parse);
     } catch (IllegalArgumentException e) {
-      throw new Refusal("--external: " + e.getMessage(), "See docs/external.md");
+      throw new Refusal("--external: " + e.getMessage(), "See docs/deploy/external-access.md");
     }
   }
 

@@ -92,7 +92,8 @@ record ExternalUri(SetOption.Opened opened, String setName, List<OutsideAddress>
             });
     remedies.forEach(err::println);
     if (remedies.isEmpty() && tls.ca().isPresent()) {
-      err.println("Clients need the members' CA: add &tlsCAFile=FILE (docs/external.md#connect)");
+      err.println(
+          "Clients need the members' CA: add &tlsCAFile=FILE (docs/deploy/external-access.md#connect)");
     }
     if (remedies.isEmpty() && tls.certificate().isPresent()) {
       err.println(

@@ -140,7 +140,7 @@ final class FromOption {
                 new Refusal(
                     "The name of the backup's image does not follow from --sidecar-image "
                         + sidecar,
-                    "Name the image that you pushed: --backup-image IMAGE (docs/image.md#push)"));
+                    "Name the image that you pushed: --backup-image IMAGE (docs/deploy/images.md#push-the-images)"));
   }
 
   private void checkPlace(PlaceOption place) {

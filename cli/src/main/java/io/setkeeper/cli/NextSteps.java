@@ -123,13 +123,13 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
     List<String> notes = new ArrayList<>();
     if (!options.imageGiven()) {
       notes.add(
-          "No registry has %s. Push it (docs/image.md#push), and name it:\n  %s --image IMAGE"
+          "No registry has %s. Push it (docs/deploy/images.md#push-the-images), and name it:\n  %s --image IMAGE"
               .formatted(options.image(), modernize));
     }
     if (set.members().image().equals(NewSet.DEFAULT_IMAGE)) {
       notes.add(
           NewSet.DEFAULT_IMAGE
-              + " needs care on nodes with Linux 6.19 or later: docs/deploy.md#kernels");
+              + " needs care on nodes with Linux 6.19 or later: docs/deploy/scheduling.md#linux-kernels");
     }
     if (set.members().replicas() < 3) {
       notes.add("With fewer than three members, writes stop whenever a pod is away.");

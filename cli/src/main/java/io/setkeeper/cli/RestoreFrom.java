@@ -58,7 +58,7 @@ record RestoreFrom(
       "get, create and delete on namespaces; and in the new one get, list and create on"
           + " statefulsets.apps, services, configmaps, secrets, serviceaccounts, roles,"
           + " rolebindings and networkpolicies, delete on secrets, get on pods/log, all that the"
-          + " sidecar may do (docs/access.md), "
+          + " sidecar may do (docs/security/rbac.md), "
           + ClusterRights.TO_READ;
 
   /**

@@ -22,7 +22,8 @@ class RestoreWordingTest {
   @Test
   void theOwnerOfAFormerShardLearnsAboutItsIdentity() {
     assertThat(refusal(RestoreReason.SHARDED_DATA.with()))
-        .hasMessageContainingAll("of a shard", "restic", "docs/backup.md", "shardIdentity");
+        .hasMessageContainingAll(
+            "of a shard", "restic", "docs/concepts/backups.md#shards", "shardIdentity");
   }
 
   @Test

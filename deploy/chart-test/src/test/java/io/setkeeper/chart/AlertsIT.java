@@ -24,7 +24,7 @@ class AlertsIT {
   private static final Path BOARD = Chart.FOLDER.resolve("monitoring/board.json");
   private static final Path TESTS = Path.of("src/test/promtool/alerts.yaml");
   private static final Path DAYS = TESTS.resolveSibling("days.yaml");
-  private static final Path PAGE = Path.of("../../docs/monitoring.md");
+  private static final Path PAGE = Path.of("../../docs/operate/monitoring.md");
 
   private static List<String> alerts() {
     return Documents.tree(RULES).findValuesAsString("alert");

@@ -25,7 +25,7 @@ final class BackupImage {
 
   private static final Pattern RELEASE = Pattern.compile("restic (\\d+)\\.(\\d{1,9})\\S*");
 
-  /** The first minor release of restic that knows every identity in docs/backup.md. */
+  /** The first minor release of restic that knows every identity in docs/backup/configure.md. */
   private static final int CURRENT = 18;
 
   private BackupImage() {}
@@ -43,7 +43,7 @@ final class BackupImage {
     boolean isOld = release.group(1).equals("0") && Integer.parseInt(release.group(2)) < CURRENT;
     String remedy =
         ". It can't use every cloud identity, such as EKS Pod Identity. For those, build with"
-            + " restic 0.%d or later first on the PATH (docs/image.md)".formatted(CURRENT);
+            + " restic 0.%d or later first on the PATH (docs/deploy/images.md)".formatted(CURRENT);
     return "%s, from %s%s".formatted(release.group(), restic, isOld ? remedy : "");
   }
 

@@ -33,7 +33,7 @@ record ForeignMachine(Path folder, String architecture, String javaVendor, Strin
     for (String file : List.of("release", "jmods/java.base.jmod")) {
       if (!Files.exists(folder.resolve(JDK).resolve(file))) {
         throw new Unbuildable(
-            "%s has no %s/%s: put a JDK 25 with its jmods there (docs/image.md#two-architectures)"
+            "%s has no %s/%s: put a JDK 25 with its jmods there (docs/deploy/images.md#multi-architecture-images)"
                 .formatted(folder, JDK, file));
       }
     }

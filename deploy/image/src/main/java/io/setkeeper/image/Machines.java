@@ -42,7 +42,7 @@ final class Machines {
                 new Unbuildable(
                     platform.matches("linux/(amd64|arm64)")
                         ? ("There are no JDK and no C library for %s: name a folder that has them"
-                                + " (docs/image.md#two-architectures)")
+                                + " (docs/deploy/images.md#multi-architecture-images)")
                             .formatted(platform)
                         : "'%s' is no platform of the images: name linux/amd64, linux/arm64 or both"
                             .formatted(platform)));

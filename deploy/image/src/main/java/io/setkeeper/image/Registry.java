@@ -67,7 +67,7 @@ record Registry(String host, boolean insecure, DockerLogin login, Consumer<Strin
     } catch (InsecureRegistryException e) {
       throw new Unbuildable(
           ("%s has no TLS, or a certificate that Java does not trust. Add its CA, or allow that with"
-                  + " --insecure (docs/image.md#push)")
+                  + " --insecure (docs/deploy/images.md#push-the-images)")
               .formatted(host),
           e);
     } catch (RegistryException | IOException e) {

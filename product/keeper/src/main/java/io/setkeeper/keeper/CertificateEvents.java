@@ -54,7 +54,7 @@ final class CertificateEvents {
   void expires(CertificateView served, String why, Instant now) {
     report(
         "certificate-expires",
-        "The certificate of %s is valid until %s, and %s. Renew it: setkeeper rotate certificates; or in its Secret, with the same subject, names and CA (docs/day-two.md, Renew certificates)"
+        "The certificate of %s is valid until %s, and %s. Renew it: setkeeper rotate certificates; or in its Secret, with the same subject, names and CA (docs/security/rotation.md#renew-the-certificate)"
             .formatted(server, served.until(), why),
         now);
   }

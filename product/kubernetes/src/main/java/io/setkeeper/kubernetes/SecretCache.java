@@ -100,7 +100,7 @@ public final class SecretCache implements AutoCloseable {
   /** The usual words would advise a right for all Secrets, and may quote the data of a patch. */
   private static String words(ApiFailure e, String verb, String name) {
     if (e.isForbidden()) {
-      return "the sidecar may not %s Secret %s. Run setkeeper modernize on the manifests and apply them, or add the name to its Role (docs/users.md#rights)"
+      return "the sidecar may not %s Secret %s. Run setkeeper modernize on the manifests and apply them, or add the name to its Role (docs/security/rbac.md#sidecar-permissions)"
           .formatted(verb, name);
     }
     return verb.equals("read")

@@ -32,7 +32,7 @@ class BackupStatusTest {
       String flag, boolean inData) {
     assertThat(sentence(flag, inData))
         .isEqualTo(
-            "rs0 belongs to a sharded cluster, so it can't be restored alone (docs/backup.md, Shards)."
+            "rs0 belongs to a sharded cluster, so it can't be restored alone (docs/concepts/backups.md#shards)."
                 + " It is backed up since today 00:01:00 UTC. No proof yet: it follows the second copy."
                 + " No new copy: the disk is full.");
   }

@@ -79,7 +79,7 @@ class OverlaysIT {
     }
   }
 
-  /** Writes a kustomization like a user's own one in docs/deploy.md. */
+  /** Writes a kustomization like a user's own one in docs/deploy/kustomize.md. */
   private static String inNamespace(String namespace, String overlay, Path folder)
       throws IOException {
     Path own = Files.createDirectory(folder.resolve("own")).toRealPath();

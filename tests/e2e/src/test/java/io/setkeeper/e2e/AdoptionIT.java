@@ -95,7 +95,7 @@ class AdoptionIT {
     }
   }
 
-  /** The steps are those of docs/kubernetes.md, under "Uninstall". */
+  /** The steps are those of docs/deploy/adopt.md, under "Remove Setkeeper". */
   @Test
   void aSetKeepsRunningWithoutItsSidecars(@TempDir Path folder) throws Exception {
     try (TestSet set = Recipe.applied("uninstalled", folder)) {

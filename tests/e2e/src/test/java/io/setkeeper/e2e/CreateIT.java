@@ -56,7 +56,7 @@ class CreateIT {
       Path file = folder.resolve("shop/statefulset.yaml");
       Files.writeString(
           file, Files.readString(file).replace("users: shop-app", "users: shop-app,reports"));
-      type(set, block("docs/create.md", "sh", "secret generic reports"));
+      type(set, block("docs/security/users.md", "sh", "secret generic reports"));
       TestSet.patiently("the second connection Secret")
           .until(
               () ->

@@ -86,7 +86,7 @@ class DeployIT {
     }
   }
 
-  /** Writes the kustomization from docs/deploy.md, in the syntax of kubectl 1.20. */
+  /** Writes the kustomization from docs/deploy/kustomize.md, in the syntax of kubectl 1.20. */
   private static Path kustomization(Target target, Path folder) throws IOException {
     Path own = Files.createDirectory(folder.toRealPath().resolve("own"));
     Path overlay = target.checkout().toRealPath().resolve("deploy").resolve(overlay(target));

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * A set whose pods have no sidecar yet, and the steps that add it, as described in
- * docs/kubernetes.md.
+ * docs/deploy/adopt.md.
  */
 final class Legacy {
   /** The way in which the changed StatefulSet reaches the running pods. */

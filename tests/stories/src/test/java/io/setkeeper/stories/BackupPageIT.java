@@ -25,8 +25,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The commands of docs/backup.md and docs/restore.md. A shell runs them in their order, on a
- * sandbox.
+ * The commands of docs/backup/configure.md and docs/backup/restore.md. A shell runs them in their
+ * order, on a sandbox.
  */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
@@ -52,8 +52,8 @@ class BackupPageIT {
     List<String> blocks =
         BLOCK
             .matcher(
-                Files.readString(Path.of("../../docs/backup.md"))
-                    + Files.readString(Path.of("../../docs/restore.md")))
+                Files.readString(Path.of("../../docs/backup/configure.md"))
+                    + Files.readString(Path.of("../../docs/backup/restore.md")))
             .results()
             .map(it -> it.group(1))
             // restic's own commands are for a shard and for an earlier set. This story has neither.

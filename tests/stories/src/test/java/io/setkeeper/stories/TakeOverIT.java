@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The steps of "Take the old set's place" in docs/restore.md, with the commands for a cluster. */
+/**
+ * The steps of "Restore in place" in docs/backup/disaster-recovery.md, with the commands for a
+ * cluster.
+ */
 @Needs({Need.MONGOD, Need.RESTIC, Need.KUBECTL})
 @Tag("long")
 class TakeOverIT {

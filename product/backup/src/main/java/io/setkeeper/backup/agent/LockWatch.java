@@ -86,7 +86,7 @@ final class LockWatch {
             spent ->
                 ("half of the primary's oplog of %d MB was written during %d s of the lock, and the"
                         + " member must be able to catch up. Give the members a larger oplog, or"
-                        + " use snapshots (docs/backup.md, The lock)")
+                        + " use snapshots (docs/concepts/backups.md#the-lock)")
                     .formatted(
                         spent.capacity() / MEGABYTE, Duration.between(from, now).toSeconds()));
   }

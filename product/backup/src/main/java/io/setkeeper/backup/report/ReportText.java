@@ -61,7 +61,7 @@ public record ReportText(Instant now, ZoneId zone) {
 
   /** The same for a shard or for config servers, which are restored only with their cluster. */
   public String ofSharded(String set, BackupReport report) {
-    return "%s belongs to a sharded cluster, so it can't be restored alone (docs/backup.md, Shards). %s%s"
+    return "%s belongs to a sharded cluster, so it can't be restored alone (docs/concepts/backups.md#shards). %s%s"
         .formatted(
             set,
             report

@@ -51,7 +51,7 @@ record ResticVariables(Map<String, String> all) {
 
     String remedy(String version) {
       return ("%s (%s) needs restic 0.%d.%d or later, and this is restic %s. Install a newer one,"
-              + " or build the image setkeeper/backup with it (docs/image.md)%s")
+              + " or build the image setkeeper/backup with it (docs/deploy/images.md)%s")
           .formatted(
               name,
               variable,

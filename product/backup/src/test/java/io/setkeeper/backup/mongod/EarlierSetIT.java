@@ -61,7 +61,7 @@ class EarlierSetIT {
   /** Runs the command of the manual, whose example has the names of this test. */
   private static void deleteAsDocumented(BackedUpMongod lost) throws Exception {
     String command =
-        Files.readAllLines(Path.of("../../docs/backup.md")).stream()
+        Files.readAllLines(Path.of("../../docs/concepts/backups.md")).stream()
             .filter(line -> line.contains("restic forget"))
             .findFirst()
             .orElseThrow();

@@ -53,7 +53,7 @@ class ResticVariablesTest {
     assertThat(failure(release, address, variable))
         .hasMessageContaining(
             "(%s) needs restic %s or later, and this is restic %s", variable, needed, release)
-        .hasMessageContaining("docs/image.md")
+        .hasMessageContaining("docs/deploy/images.md")
         .hasMessageEndingWith("restic says: Access Denied.");
   }
 

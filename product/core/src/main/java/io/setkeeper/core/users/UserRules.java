@@ -58,7 +58,7 @@ record UserRules(UsersView.Known view) {
       return is(
           wanted,
           State.PROBLEM,
-          "it exists, but Setkeeper has not made it, and leaves it alone. Write another name into Secret %s, or hand it over (docs/users.md#users-that-exist-already)"
+          "it exists, but Setkeeper has not made it, and leaves it alone. Write another name into Secret %s, or hand it over (docs/security/users.md#manage-an-existing-user)"
               .formatted(wanted.secret()));
     }
     String owner = owner(wanted.principal());

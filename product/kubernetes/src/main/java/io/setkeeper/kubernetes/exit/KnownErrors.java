@@ -114,7 +114,7 @@ final class KnownErrors {
                       Kind.OTHER,
                       "because this build of MongoDB refuses the node's Linux kernel",
                       "Use a kernel before 6.19, or one from 7.0.14 on with the newest version of"
-                          + " the release (docs/deploy.md#kernels)")),
+                          + " the release (docs/deploy/scheduling.md#linux-kernels)")),
           known(
               "Address already in use",
               found ->

@@ -32,6 +32,6 @@ final class BackupImageCheck implements Check {
                 + " Docker Hub, where Setkeeper publishes nothing")
             .formatted(program.name(), program.image(), sidecar),
         "Name the image in your registry: with modernize --backup-image, or the chart's"
-            + " backup.image (docs/image.md#push)");
+            + " backup.image (docs/deploy/images.md#push-the-images)");
   }
 }

@@ -32,7 +32,7 @@ final class ExternalCheck implements Check {
               NAME,
               set.item(),
               Annotations.EXTERNAL + ": " + e.getMessage(),
-              "Correct the annotation (docs/external.md)"));
+              "Correct the annotation (docs/deploy/external-access.md)"));
     }
     return access.pattern().isEmpty()
         ? leftOver(set, scope).stream()

@@ -15,7 +15,7 @@ final class Ipv6Check implements Check {
   public Stream<Finding> findings(DeclaredSet set, Scope scope) {
     return new Ipv6Options(set.member())
         .remedy().stream()
-            .map(remedy -> remedy + " (docs/networks.md#ipv6)")
+            .map(remedy -> remedy + " (docs/deploy/networking.md#ipv6)")
             .flatMap(
                 remedy ->
                     ClientAccess.services(set, scope.objects())

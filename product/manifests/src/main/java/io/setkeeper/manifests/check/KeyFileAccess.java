@@ -27,7 +27,7 @@ public record KeyFileAccess(JsonNode pod, Mongod mongod) {
 
   private static final String COPY =
       "Let an init container copy the key to an emptyDir, for mongod's user and with the mode 0400,"
-          + " and point --keyFile at the copy. The Helm chart does that (docs/deploy.md)";
+          + " and point --keyFile at the copy. The Helm chart does that (docs/security/authentication.md#enable-authentication-manually)";
 
   /** Why mongod does not start, and what helps. */
   public record Fault(String problem, String remedy) {}

@@ -97,7 +97,7 @@ final class MeshCheck implements Check {
         set.item(),
         "its pods get the proxy of %s. Unless that is a native sidecar, it stops before a primary has handed over"
             .formatted(proxy.mesh()),
-        "Give the pods the annotation %s: \"true\" (docs/networks.md#service-meshes)"
+        "Give the pods the annotation %s: \"true\" (docs/deploy/networking.md#service-meshes)"
             .formatted(proxy.annotation()));
   }
 }

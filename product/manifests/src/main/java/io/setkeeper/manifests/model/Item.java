@@ -26,7 +26,7 @@ public record Item(String file, int fileIndex, ObjectText text) {
           parsed,
           "this is not a Kubernetes object, but a file of Docker Compose",
           "Name files with Kubernetes objects only. For a new replica set, start from the Helm chart"
-              + " or from deploy/manifests (docs/deploy.md), and move the data with mongodump and"
+              + " or from deploy/manifests (docs/deploy/kustomize.md), and move the data with mongodump and"
               + " mongorestore");
     }
     for (String field : List.of("apiVersion", "kind")) {

@@ -23,9 +23,8 @@ final class Adoption {
 
   /**
    * The warning about members that are named by pod IPs. An old sidecar that does not know the
-   * Service names them so (docs/kubernetes.md, "Adopt"), and replacing it would take these
-   * addresses away. It is unknown which variables {@code envFrom} sets, so there is no warning
-   * then.
+   * Service names them so (docs/deploy/adopt.md), and replacing it would take these addresses away.
+   * It is unknown which variables {@code envFrom} sets, so there is no warning then.
    */
   static Optional<Note> names(DeclaredSet before) {
     return before

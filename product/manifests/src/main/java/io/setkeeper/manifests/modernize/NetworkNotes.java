@@ -40,7 +40,7 @@ final class NetworkNotes {
                     service,
                     "if the set runs already: a mongod with --ipv6 does not reach those without it"
                         + " through a Service of both families. Give the Service only IPv4 until"
-                        + " all pods are replaced (docs/networks.md#ipv6)"));
+                        + " all pods are replaced (docs/deploy/networking.md#ipv6)"));
   }
 
   private static Optional<Note> unchanged(DeclaredSet set, ModernizeOptions options) {

@@ -32,7 +32,7 @@ final class OtherKinds {
             new UnusableManifest(
                 "%s in %s is the resource of an operator, which manages the replica set itself"
                     .formatted(item, item.file()),
-                "To leave the operator, install a new set (docs/deploy.md), and move the data with"
+                "To leave the operator, install a new set (docs/deploy/create.md), and move the data with"
                     + " mongodump and mongorestore"))
         : Optional.empty();
   }

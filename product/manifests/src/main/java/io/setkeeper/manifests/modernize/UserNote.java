@@ -31,7 +31,7 @@ final class UserNote {
       return ("the user of image %s is not known, and mongod must keep the one that owns its files."
               + " kubectl exec %s-0 -c %s%s -- stat -c %%u %s/WiredTiger prints it. Write it as runAsUser"
               + " into the securityContext of container %3$s, and run modernize again. If it is 0,"
-              + " give the files to another user first (docs/deploy.md)")
+              + " give the files to another user first (docs/deploy/adopt.md#volumes-owned-by-root)")
           .formatted(
               set.mongod().image(),
               set.name(),
@@ -43,7 +43,7 @@ final class UserNote {
             || Fields.number(set.mongod().tree(), 0, CONTEXT, "runAsUser") > 0
         ? "mongod keeps the user %s, who owns its files. %s".formatted(user.get(), KEY)
         : ("mongod runs as user %1$s now. It must own its files: if it ran as root before, run"
-                + " chown -R %1$s:%1$s on its volume first (docs/deploy.md). %2$s")
+                + " chown -R %1$s:%1$s on its volume first (docs/deploy/adopt.md#volumes-owned-by-root). %2$s")
             .formatted(user.get(), KEY);
   }
 }

@@ -93,7 +93,7 @@ final class BackupProcess implements Rule.OfSet {
                     ("The sidecar of %s in %s has the image %s, and the name of the backup's image"
                             + " does not follow from it")
                         .formatted(set.item(), set.item().file(), sidecar),
-                    "Name the image that you pushed: --backup-image IMAGE (docs/image.md#push)"));
+                    "Name the image that you pushed: --backup-image IMAGE (docs/deploy/images.md#push-the-images)"));
   }
 
   /** Appends items to a list of the pod, which may not be there yet. */

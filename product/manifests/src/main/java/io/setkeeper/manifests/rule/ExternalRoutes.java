@@ -67,7 +67,7 @@ public final class ExternalRoutes implements Rule.OfSet {
     return new UnusableManifest(
         "--external gives the members of a replica set outside addresses, and %s is a sharded cluster"
             .formatted(cluster),
-        "Omit it. For clients outside, give each router a Service: docs/external.md#sharded-clusters");
+        "Omit it. For clients outside, give each router a Service: docs/deploy/external-access.md#sharded-clusters");
   }
 
   /** The annotation and the pods of a set. */
@@ -124,7 +124,7 @@ public final class ExternalRoutes implements Rule.OfSet {
         throw new UnusableManifest(
             "%s needs the Service %s, whose name is too long"
                 .formatted(place, of(set).name(ordinal)),
-            "Write the annotation and the Services yourself (docs/external.md)");
+            "Write the annotation and the Services yourself (docs/deploy/external-access.md)");
       }
     }
     for (Item service : services(set, bundle)) {

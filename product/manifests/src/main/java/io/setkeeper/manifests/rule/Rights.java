@@ -7,7 +7,9 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.text.Scalars;
 
-/** The permissions that the sidecar needs at the API server. docs/access.md has the reasons. */
+/**
+ * The permissions that the sidecar needs at the API server. docs/security/rbac.md has the reasons.
+ */
 final class Rights {
   static final String RBAC = "rbac.authorization.k8s.io/v1";
 

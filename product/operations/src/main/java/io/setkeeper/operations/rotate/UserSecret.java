@@ -73,7 +73,8 @@ record UserSecret(SetSecret secret, Declaration.User user) {
               .orElseThrow(
                   () ->
                       new UnusableManifest(
-                          "Secret %s does not exist".formatted(name), "Create it (docs/users.md)"));
+                          "Secret %s does not exist".formatted(name),
+                          "Create it (docs/security/users.md)"));
       return new UserSecret(new SetSecret(target.kube(), ref, object), Declarations.user(object));
     } catch (UnusableManifest e) {
       throw new BlockedException(UserPasswordReason.BAD_SECRET.with(e.what(), e.remedy()));

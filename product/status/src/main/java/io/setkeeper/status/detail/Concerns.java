@@ -46,7 +46,7 @@ record Concerns(SetDetail detail) {
   List<ObjectNode> warnings() {
     RemedyStep nodes =
         new RemedyStep(
-            "Spread the voters (docs/deploy.md#single-points-of-failure). See where they run:",
+            "Spread the voters (docs/deploy/scheduling.md#single-points-of-failure). See where they run:",
             detail.kubectl("get pods -o wide"));
     List<ObjectNode> all = new ArrayList<>();
     detail

@@ -118,7 +118,7 @@ public record OutsideAddress(String member, HostPort address) {
     String remedy =
         annotations.external().flatMap(ExternalAccess::pattern).isPresent()
             ? "The sidecar has not set them yet. To see why: setkeeper explain"
-            : "Give it some: setkeeper modernize --external PATTERN (docs/external.md). For this"
+            : "Give it some: setkeeper modernize --external PATTERN (docs/deploy/external-access.md). For this"
                 + " machine alone: setkeeper connect";
     return new Refusal(
         "statefulset/%s has no outside addresses%s"

@@ -29,7 +29,7 @@ public final class HistoryReader {
 
   private static final String WHY =
       "The sidecars may be of an older version, or their log names a missing right:"
-          + " docs/history.md#if-the-history-is-missing";
+          + " docs/operate/history.md#if-the-history-is-missing";
 
   private HistoryReader() {}
 

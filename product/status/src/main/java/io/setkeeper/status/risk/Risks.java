@@ -23,7 +23,7 @@ public record Risks(List<Risk> known, List<String> withoutZone, List<String> ext
   /** No risk is known. */
   public static final Risks NONE = new Risks(List.of(), List.of());
 
-  private static final String PAGE = "docs/deploy.md#single-points-of-failure";
+  private static final String PAGE = "docs/deploy/scheduling.md#single-points-of-failure";
 
   public Risks {
     known = List.copyOf(known);

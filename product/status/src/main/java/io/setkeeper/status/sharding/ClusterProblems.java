@@ -35,7 +35,7 @@ record ClusterProblems(Routing routing) {
       return Stream.of(
           ofCluster(
               "its StatefulSets can't be read: " + unread.get(),
-              "Try again, with the rights in docs/connect.md#permissions"));
+              "Try again, with the rights in docs/security/rbac.md#cli-permissions"));
     }
     List<Problem> parts = ofParts();
     if (!parts.isEmpty()) {
@@ -103,7 +103,7 @@ record ClusterProblems(Routing routing) {
         "shard/" + shard.name(),
         "the cluster lists it, but its StatefulSet is missing; requests for its data fail without its pods",
         apply("its StatefulSet")
-            + ". Keep its claims, which have the data (docs/troubleshooting.md#a-shard-has-no-statefulset)");
+            + ". Keep its claims, which have the data (docs/operate/troubleshooting.md#a-shard-has-no-statefulset)");
   }
 
   private Optional<Problem> ofShard(String name, Catalog.Known catalog) {

@@ -36,7 +36,7 @@ class RisksTest {
     assertThat(risks(budget(OURS, 1), NODE, DRAIN).lines())
         .containsExactly(
             "Warning: The node a has 2 of 3 votes (db-0, db-1): its loss stops all writes",
-            "  What to do: docs/deploy.md#single-points-of-failure");
+            "  What to do: docs/deploy/scheduling.md#single-points-of-failure");
   }
 
   @Test

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two real mongods, of which one requires a login, hand over to each other under writers. The
- * figures of docs/login.md are from here.
+ * figures of tests/benchmarks/README.md are from here.
  */
 @Needs(Need.MONGOD)
 class WriteDrainIT {
