@@ -1,6 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.backup.mongod.ReadOnlyMember;
+import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.operations.restore.RestoreRequest;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
@@ -9,6 +10,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.connect.Connect;
 import io.setkeeper.remote.connect.ConnectReporter;
 import io.setkeeper.remote.connect.Ports;
+import io.setkeeper.server.ClientUri;
 import io.setkeeper.server.ShutdownSignal;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Parameters;
           + " this copy at the end.",
       "The copy of a sharded cluster does not refuse writes. They change only the copy.",
       "Runs until Ctrl-C. With -- COMMAND, it runs that command with the connection string in"
-          + " MONGODB_URI, and exits with it.",
+          + " MONGODB_URI, and exits with it. The string has the credentials from MONGODB_USERNAME and MONGODB_PASSWORD, or else those of the sidecar's user.",
       "The replica set must have backups, as for restore. With --from, it needs only the repository, to which it writes nothing."
     },
     preprocessor = CommandAfterDashes.class,
@@ -50,6 +52,7 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
   @Mixin private RestoreOptions options = new RestoreOptions();
 
   @Mixin private FromOption from = new FromOption();
+  @Mixin private LoginOption login = new LoginOption();
 
   @Option(
       names = "--timeout",
@@ -67,6 +70,7 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
 
   @Override
   public Integer call() throws InterruptedException {
+    login.check();
     if (!command.isEmpty()) {
       ChildProcess.check(command, Environment.ofProcess());
     }
@@ -120,6 +124,9 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
         } else {
           uri = onceReadable(ReadOnlyMember.of(uri));
         }
+        if (copy.demandsLogin()) {
+          uri = withCredentials(uri, origin, words);
+        }
         if (command.isEmpty()) {
           words.println(uri);
           words.println(
@@ -134,6 +141,28 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
     }
+  }
+
+  /**
+   * The default is the sidecar's user: it is the only one that has its current password in the
+   * restored data, and it can read every database.
+   */
+  private String withCredentials(String uri, RestoreOrigin origin, PrintWriter words) {
+    if (!login.appliesTo(command)) {
+      if (command.isEmpty()) {
+        words.println(
+            "Authenticate with a password that was valid at the target time, or add --login for a connection string with credentials.");
+      }
+      return uri;
+    }
+    Optional<Credentials> user =
+        origin.access().get().credentials().filter(it -> !it.isCertificate());
+    if (user.isEmpty()) {
+      words.println(
+          "Warning: the connection string has no credentials, because the sidecar has no password. Set MONGODB_USERNAME and MONGODB_PASSWORD.");
+      words.flush();
+    }
+    return user.map(it -> ClientUri.withLogin(uri, it)).orElse(uri);
   }
 
   private String onceReadable(ReadOnlyMember member) throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
@@ -28,10 +29,10 @@ import picocli.CommandLine.Option;
       "Each proxy is a port on 127.0.0.1. All traffic goes through the API server's port-forward."
           + " Clients follow the set through failovers and scaling.",
       "Runs until Ctrl-C. With -- COMMAND, it runs that command with the connection string in"
-          + " MONGODB_URI, and exits with it.",
+          + " MONGODB_URI, and exits with it. The string has the credentials from MONGODB_USERNAME and MONGODB_PASSWORD, or else those of the first declared user.",
       "Works on the current context's cluster by default. A sandbox has its own proxies: setkeeper"
           + " uri.",
-      "Clients log in as usual. If the mongods require TLS, this command makes the TLS connections."
+      "If the mongods require TLS, this command makes the TLS connections."
           + " It takes the CA from the members' Secret, unless its environment has"
           + " MONGO_SSL_ENABLED, MONGO_TLS_CA and so on."
     },
@@ -68,12 +69,7 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
           "The output format. json: one line when the proxies are open, and one for each change.")
   private OutputFormat format = OutputFormat.text;
 
-  @Option(
-      names = "--login",
-      description =
-          "Adds a login to the command's connection string: that in MONGODB_USERNAME and"
-              + " MONGODB_PASSWORD, or else the set's first declared user.")
-  private boolean login;
+  @Mixin private LoginOption login = new LoginOption();
 
   private List<String> command = List.of();
 
@@ -84,9 +80,10 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
 
   @Override
   public Integer call() throws InterruptedException {
+    login.check();
     if (!command.isEmpty()) {
       ChildProcess.check(command, Environment.ofProcess());
-    } else if (login) {
+    } else if (login.isRequested()) {
       throw new Refusal(
           "--login needs a command",
           "Add -- COMMAND; setkeeper uri --login prints the user and the password");
@@ -139,13 +136,32 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       reporter.ready();
       OpenProxies proxies = new OpenProxies(connect, reporter);
       if (!command.isEmpty()) {
-        return proxies.run(
-            command, login ? ClientLogin.addTo(uri, opened, Optional.empty()) : uri, () -> {});
+        return proxies.run(command, forCommand(uri, opened), () -> {});
       }
       proxies.stay();
       return ExitCode.OK;
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
+    }
+  }
+
+  /** Without {@code --login}, missing credentials are no error: the command may have its own. */
+  private String forCommand(String uri, SetOption.Opened opened) {
+    if (login.isRequested()) {
+      return ClientLogin.addTo(uri, opened, Optional.empty());
+    }
+    if (!opened.set().demandsLogin() || !login.appliesTo(command)) {
+      return uri;
+    }
+    try {
+      return ClientLogin.addTo(uri, opened, Optional.empty());
+    } catch (Refusal | UnusableManifest _) {
+      streams
+          .err()
+          .println(
+              "Warning: MONGODB_URI has no credentials, because no valid Secret of a declared user can be read. Set MONGODB_USERNAME and MONGODB_PASSWORD, or add --no-login.");
+      streams.err().flush();
+      return uri;
     }
   }
 

@@ -134,9 +134,11 @@ class SecuredBackupIT {
     }
     String written = BackedUpSet.thisSecond().toString();
 
-    Process at = asOnACluster("at", written).start();
-    try {
-      assertHasTheOrder(BackedUpSet.awaitLine(at, "mongodb://"));
+    ProcessBuilder withLogin = asOnACluster("at", written);
+    withLogin.command().add("--login");
+    Process at = withLogin.start();
+    try (MongoClient past = MongoClients.create(BackedUpSet.awaitLine(at, "mongodb://"))) {
+      assertThat(BackedUpSet.orders(past).find()).containsExactly(new Document("_id", 7));
     } finally {
       at.destroy();
       at.onExit().join();
