@@ -140,7 +140,8 @@ tls:
 
 # The users of applications. KEY gets the Secret RELEASE-KEY with a generated password, and the Secret RELEASE-KEY-connection for
 # the application. `name` is the user's name, if that is not KEY. `secret` names a Secret of your own instead. false removes a key.
-#   app: {database: shop, roles: [readWrite, read@reports]}
+# `connectionOptions` adds driver options to those for a fast failover, which every new user gets.
+#   app: {database: shop, roles: [readWrite, read@reports], connectionOptions: "appName=shop&maxPoolSize=20"}
 #   billing: {secret: billing-user}
 users: {}
 

@@ -22,6 +22,7 @@ of its Secret except the password, or none if the Secret is not the chart's.
 {{- range $key, $value := get $root.Values $kind | default dict -}}
 {{- if not (kindIs "map" $value) -}}
 {{- else if $value.secret -}}
+{{- if $value.connectionOptions }}{{ fail (printf "users.%s has both secret and connectionOptions. Move connectionOptions into the Secret %s" $key $value.secret) }}{{ end -}}
 {{- $_ := set $declared $value.secret dict -}}
 {{- else -}}
 {{- range list "database" (eq $kind "users" | ternary "roles" "privileges") -}}
@@ -34,11 +35,21 @@ of its Secret except the password, or none if the Secret is not the chart's.
 {{- else if regexMatch "^(auth|tls|ca|backup|role-.*|.*-connection)$" $key -}}
 {{- fail (printf "the Secret of users.%s would have the name of another one of this set. Choose another key, and give it name: %[1]s" $key) -}}
 {{- else -}}
+{{- with $value.connectionOptions }}{{ $_ := set $entries "connectionOptions" (include "setkeeper.withFailoverOptions" .) }}{{ end -}}
 {{- $_ := set $declared (printf "%s-%s" (include "setkeeper.sharedName" $root) $key) (set $entries "username" ($value.name | default $key)) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
 {{- toJson $declared -}}
+{{- end }}
+
+{{/* The given connection options, after those for a fast failover that they do not set. */}}
+{{- define "setkeeper.withFailoverOptions" -}}
+{{- $options := list -}}
+{{- range $name, $value := dict "connectTimeoutMS" 3000 "heartbeatFrequencyMS" 2000 -}}
+{{- if not (regexMatch (printf "(?i)(^|&)%s=" $name) $) }}{{ $options = append $options (printf "%s=%d" $name $value) }}{{ end -}}
+{{- end -}}
+{{- append $options . | compact | join "&" -}}
 {{- end }}
 
 {{/* What a StatefulSet declares, as JSON. The users and roles of a sharded cluster are on its config servers. */}}

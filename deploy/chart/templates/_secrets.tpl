@@ -112,6 +112,9 @@ the pods need, the annotation that is the `mark` of a generated one, and the `va
 {{/*
 A user's Secret. If the values differ from it, a copy with those values replaces it. That keeps the password, and the name
 NAME-alt that a rotation has chosen. The sidecars drop no user whose Secret is missing for a moment.
+
+A new user gets the connection options for a fast failover. An existing user keeps its options, unless the values set them. An
+annotation marks options that come from the values, so that removing the value removes them.
 */}}
 {{- define "setkeeper.generateUser" -}}
 {{- $live := include "setkeeper.liveSecret" (list .root .name) | fromJson -}}
@@ -122,24 +125,31 @@ NAME-alt that a rotation has chosen. The sidecars drop no user whose Secret is m
 {{- range $key, $text := $live.data }}{{ $_ := set $present $key (b64dec $text) }}{{ end -}}
 {{- $entries := deepCopy $present -}}
 {{- if not $present.password }}{{ $_ := merge $entries (include "setkeeper.lostLogin" . | fromJson) }}{{ end -}}
+{{- $mark := "chart.setkeeper.io/options-from-values" -}}
+{{- $liveAnnotations := ($live.metadata).annotations | default dict -}}
+{{- if or (not $entries.password) (hasKey $liveAnnotations $mark) }}{{ $_ := set $entries "connectionOptions" (include "setkeeper.withFailoverOptions" "") }}{{ end -}}
+{{- $annotations := omit $liveAnnotations $mark -}}
+{{- if .entries.connectionOptions }}{{ $_ := set $annotations $mark "true" }}{{ end -}}
 {{- range $key, $text := .entries -}}
 {{- if not (and (eq $key "username") (eq (get $entries $key) (print $text "-alt"))) }}{{ $_ := set $entries $key $text }}{{ end -}}
 {{- end -}}
 {{- $_ := set $entries "password" ($entries.password | default (randAlphaNum 32)) -}}
-{{- if not (deepEqual $entries $present) }}
-{{ include "setkeeper.generated" (dict "root" .root "name" .name "entries" $entries "replaces" $live "labels" ($live.metadata).labels "annotations" ($live.metadata).annotations) }}
+{{- if not (and (deepEqual $entries $present) (deepEqual $annotations $liveAnnotations)) }}
+{{ include "setkeeper.generated" (dict "root" .root "name" .name "entries" $entries "replaces" $live "labels" ($live.metadata).labels "annotations" $annotations) }}
 {{- end -}}
 {{- end }}
 
 {{/*
-The login of a user whose Secret has none, as JSON; an empty object for a new user. The connection Secret has the login that the
-applications use. Takes `root`, and the `name` of the user's Secret.
+The credentials and connection options of a user whose Secret is lost, as JSON; an empty object for a new user. They come from
+the connection Secret. Takes `root`, and the `name` of the user's Secret.
 */}}
 {{- define "setkeeper.lostLogin" -}}
 {{- $login := dict -}}
 {{- if has .name (include "setkeeper.liveDeclared" (list .root "users") | fromJsonArray) -}}
 {{- $connection := include "setkeeper.liveSecret" (list .root (print .name "-connection")) | fromJson -}}
 {{- range $key, $text := pick ($connection.data | default dict) "username" "password" }}{{ $_ := set $login $key (b64dec $text) }}{{ end -}}
+{{- $query := dig "data" "uri" "" $connection | b64dec | regexFind "authSource=.*" -}}
+{{- with regexReplaceAll "^authSource=[^&]*|&tls=true.*" $query "" }}{{ $_ := set $login "connectionOptions" (trimPrefix "&" .) }}{{ end -}}
 {{- /* The StatefulSet's generation stays, so only the revision makes this work once. */ -}}
 {{- $token := print "new-passwords/" .root.Release.Revision -}}
 {{- if and (not $login.password) (ne (.root.Values.confirm | default "") $token) -}}

@@ -5,10 +5,12 @@ import io.setkeeper.cli.view.Colours;
 import io.setkeeper.cli.view.Display;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.Environment;
+import io.setkeeper.status.UserOutput;
 import io.setkeeper.status.sharding.ClusterJson;
 import io.setkeeper.status.sharding.ClusterStatus;
 import io.setkeeper.status.sharding.ClusterStatusReader;
 import java.time.Duration;
+import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code setkeeper status} for a sharded cluster. */
@@ -24,7 +26,12 @@ record StatusOfCluster(StatusVerb.Format format, WaitOption waiting, Streams str
       if (format == StatusVerb.Format.json) {
         streams.println(ClusterJson.of(status).toPrettyString());
       } else {
-        ClusterTable.render(status, Colours.NONE).forEach(streams::println);
+        List<String> advice =
+            UserOutput.advice(
+                status.config().map(it -> it.status().users()).orElse(List.of()),
+                opened.cluster().namespace(),
+                opened.place().kubectlOptions());
+        ClusterTable.render(status, Colours.NONE, advice).forEach(streams::println);
       }
       return status.healthy() ? ExitCode.OK : ExitCode.NOT_HEALTHY;
     }

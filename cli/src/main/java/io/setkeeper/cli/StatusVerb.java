@@ -9,7 +9,9 @@ import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusJson;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.UserOutput;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -89,7 +91,12 @@ final class StatusVerb implements Callable<Integer> {
       } else if (format == Format.json) {
         streams.println(StatusJson.of(snapshot.status()).toPrettyString());
       } else {
-        Table.render(snapshot, Colours.NONE).forEach(streams::println);
+        List<String> advice =
+            UserOutput.advice(
+                snapshot.status().users(),
+                opened.set().namespace(),
+                opened.place().kubectlOptions());
+        Table.render(snapshot, Colours.NONE, advice).forEach(streams::println);
       }
       return snapshot.status().healthy() ? ExitCode.OK : ExitCode.NOT_HEALTHY;
     }

@@ -26,6 +26,11 @@ public final class ClusterTable {
 
   /** The lines, without line ends. */
   public static List<String> render(ClusterStatus status, Colours colours) {
+    return render(status, colours, List.of());
+  }
+
+  /** The lines, with advice below the users. */
+  public static List<String> render(ClusterStatus status, Colours colours, List<String> advice) {
     List<String> lines = new ArrayList<>(tables(status, colours));
     lines.addAll(health(status, colours));
     ProblemText.of(status.problems()).forEach(text -> lines.addAll(text.lines()));
@@ -48,6 +53,7 @@ public final class ClusterTable {
                     List.of(colours.waiting("Warning: " + it.cause()), "  " + it.remedy())));
     Exposure.line(warnings.open()).ifPresent(lines::add);
     status.config().ifPresent(it -> lines.addAll(UserOutput.lines(it.status().users())));
+    lines.addAll(advice);
     status.restorable(ZoneId.systemDefault()).ifPresent(lines::add);
     status
         .snapshot()

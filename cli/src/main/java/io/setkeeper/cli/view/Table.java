@@ -21,6 +21,11 @@ public final class Table {
 
   /** The lines, without line ends. */
   public static List<String> render(StatusSnapshot snapshot, Colours colours) {
+    return render(snapshot, colours, List.of());
+  }
+
+  /** The lines, with advice below the users. */
+  public static List<String> render(StatusSnapshot snapshot, Colours colours, List<String> advice) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NAME", "READY", "STATUS", "RESTARTS", "VOLUME", "MEMBER", "VOTES", "LAG"));
     snapshot.pods().forEach(pod -> rows.add(row(snapshot, pod)));
@@ -41,6 +46,7 @@ public final class Table {
     snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
     Exposure.line(snapshot.status().open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(snapshot.status().users()));
+    lines.addAll(advice);
     snapshot.status().backup().map(BackupStatus::lines).ifPresent(lines::addAll);
     if (!snapshot.status().mongodb().toString().isEmpty()) {
       lines.add(snapshot.status().mongodb().toString());

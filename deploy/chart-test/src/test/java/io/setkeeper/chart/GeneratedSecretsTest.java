@@ -15,6 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The test of the keys and passwords that the chart makes. */
 class GeneratedSecretsTest {
+  private static final String FAILOVER = "connectTimeoutMS=3000&heartbeatFrequencyMS=2000";
+
   private static String[] values(String... more) {
     return Stream.concat(
             Stream.of(
@@ -36,6 +38,32 @@ class GeneratedSecretsTest {
 
   private static String encoded(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+  }
+
+  private static String options(Release release) {
+    String text = secret(release, "mongo-app").at("/data/connectionOptions").asString("");
+    return new String(Base64.getDecoder().decode(text), UTF_8);
+  }
+
+  @Test
+  void aNewUserGetsTheFailoverOptionsAndAnExistingOneKeepsItsConnectionString() {
+    Release release = installed();
+    assertThat(options(release)).isEqualTo(FAILOVER);
+    ObjectNode data = secret(release, "mongo-app").withObject("data");
+
+    data.remove("connectionOptions");
+    assertThat(options(release.upgrade(values("users.app.roles[1]=dbAdmin")))).isEmpty();
+    data.put("connectionOptions", encoded("w=2"));
+    assertThat(options(release.upgrade(values()))).isEqualTo("w=2");
+  }
+
+  @Test
+  void connectionOptionsFromTheValuesApplyUntilTheValueIsRemoved() {
+    Release release =
+        installed().upgrade(values("users.app.connectionOptions=w=2&connectTimeoutMS=9000"));
+
+    assertThat(options(release)).isEqualTo("heartbeatFrequencyMS=2000&w=2&connectTimeoutMS=9000");
+    assertThat(options(release.upgrade(values()))).isEqualTo(FAILOVER);
   }
 
   @Test
@@ -117,7 +145,10 @@ class GeneratedSecretsTest {
         .hasMessageContaining("confirm=new-passwords/2");
     assertThat(release.upgrade(values("confirm=new-passwords/2")).objects())
         .containsKey("Secret mongo-app");
-    secret(release, "mongo-app-connection").set("data", data);
+    String uri =
+        "mongodb://a:b@c/shop?replicaSet=rs0&authSource=shop&%s&tls=true&tlsCAFile=/ca"
+            .formatted(FAILOVER);
+    secret(release, "mongo-app-connection").set("data", data.deepCopy().put("uri", encoded(uri)));
     assertThat(secret(release.upgrade(values()), "mongo-app").path("data")).isEqualTo(data);
   }
 

@@ -70,7 +70,8 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
     declared.missingRoles().forEach(it -> add(json, "missingRoles", it));
     declared.differences().forEach(it -> Json.list(json, "differences").add(it));
     switch (declared.binding()) {
-      case Binding.Current _ -> {}
+      case Binding.Current(Optional<String> options) ->
+          options.ifPresent(it -> json.put("recommendedOptions", it));
       case Binding.Outdated(boolean committed) -> json.put("committed", committed);
       case Binding.Unwritable(String why) -> json.put("unwritable", why);
     }
@@ -142,7 +143,7 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
             ? new Binding.Outdated(Fields.flag(json, "committed"))
             : Fields.optional(json, "unwritable")
                 .<Binding>map(Binding.Unwritable::new)
-                .orElseGet(Binding.Current::new);
+                .orElseGet(() -> new Binding.Current(Fields.optional(json, "recommendedOptions")));
     return new UsersView.Declared(
         Json.text(json, "secret"),
         principal(json),

@@ -30,6 +30,7 @@ class UserReportTest {
             NAMED,
             Stream.of(
                     new Binding.Current(),
+                    new Binding.Current(Optional.of("w=1")),
                     new Binding.Outdated(false),
                     new Binding.Outdated(true),
                     new Binding.Unwritable("why"))

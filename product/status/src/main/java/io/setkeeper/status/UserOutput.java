@@ -1,12 +1,16 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.ShellWord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The declared users and roles in the output of {@code status} and {@code explain}. Pure. */
 public final class UserOutput {
@@ -23,7 +27,36 @@ public final class UserOutput {
             .toList();
   }
 
-  /** The same as JSON. Unknown values are null. */
+  /**
+   * The commands that add the missing failover options, under a heading; no lines if none is
+   * missing.
+   *
+   * @param kubectlOptions the options that select the Kubernetes cluster, with a space before each
+   */
+  public static List<String> advice(
+      List<UserStatus> users, String namespace, String kubectlOptions) {
+    List<String> lines = new ArrayList<>();
+    for (UserStatus user : users) {
+      if (user.recommendedOptions().isPresent()) {
+        ObjectNode patch = Json.object();
+        patch.putObject("stringData").put(ConnectionOptions.KEY, user.recommendedOptions().get());
+        lines.add(
+            "  kubectl patch secret %s -n %s%s --type=merge -p %s"
+                .formatted(
+                    ShellWord.of(user.secret().orElseThrow()),
+                    namespace,
+                    kubectlOptions,
+                    ShellWord.of(patch.toString())));
+      }
+    }
+    if (!lines.isEmpty()) {
+      lines.addFirst(
+          "Note: with default driver options, writes can stall for over 20 s after a node failure. Add these options (also to the Secret's manifest, if it has one), then restart the applications:");
+    }
+    return List.copyOf(lines);
+  }
+
+  /** The users and roles as JSON. Unknown values are null. */
   public static ArrayNode json(List<UserStatus> users) {
     ArrayNode array = Json.array();
     for (UserStatus user : users) {
@@ -34,7 +67,8 @@ public final class UserOutput {
           .put("database", user.principal().map(Principal::database).orElse(null))
           .put("secret", user.secret().orElse(null))
           .put("state", state(user))
-          .put("detail", user.detail());
+          .put("detail", user.detail())
+          .put("recommendedOptions", user.recommendedOptions().orElse(null));
     }
     return array;
   }

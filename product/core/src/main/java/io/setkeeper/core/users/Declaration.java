@@ -25,10 +25,21 @@ public sealed interface Declaration {
       Principal principal,
       List<Principal> roles,
       String password,
-      Optional<String> caFile)
+      Optional<String> caFile,
+      ConnectionOptions options)
       implements Declaration {
     public User {
       roles = List.copyOf(roles);
+    }
+
+    /** A user without connection options. */
+    public User(
+        String secret,
+        Principal principal,
+        List<Principal> roles,
+        String password,
+        Optional<String> caFile) {
+      this(secret, principal, roles, password, caFile, ConnectionOptions.NONE);
     }
 
     /** The user without the password. */

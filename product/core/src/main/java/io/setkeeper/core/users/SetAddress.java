@@ -114,14 +114,16 @@ public record SetAddress(
 
   private String uri(Declaration.User user, List<String> hosts) {
     String database = user.principal().database();
-    return "mongodb://%s:%s@%s/%s?%sauthSource=%s"
+    String options = user.options().text();
+    return "mongodb://%s:%s@%s/%s?%sauthSource=%s%s"
         .formatted(
             encoded(user.principal().name()),
             encoded(user.password()),
             String.join(",", hosts),
             database,
             setName.isEmpty() ? "" : "replicaSet=" + encoded(setName) + "&",
-            database);
+            database,
+            options.isEmpty() ? "" : "&" + options);
   }
 
   /** Drivers disagree on a plus sign and others, so only RFC 3986's unreserved characters stay. */

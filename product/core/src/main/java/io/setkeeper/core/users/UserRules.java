@@ -86,7 +86,8 @@ record UserRules(UsersView.Known view) {
       return due(UserChange.Type.UPDATE, wanted, "Secret %s declares it now".formatted(owner));
     }
     return switch (wanted.binding()) {
-      case Binding.Current _ -> is(wanted, State.READY, ready(wanted));
+      case Binding.Current(Optional<String> options) ->
+          is(wanted, State.READY, ready(wanted)).recommending(options);
       case Binding.Unwritable(String why) -> is(wanted, State.PROBLEM, why);
       case Binding.Outdated(boolean committed) when committed ->
           due(

@@ -8,13 +8,24 @@ import java.util.Optional;
  *
  * @param detail the facts, with the remedy for a problem
  * @param change what the sidecar does next; only a pending one has that
+ * @param recommendedOptions the connection options for a fast failover, if a ready user lacks them
  */
 public record UserStatus(
     Optional<Principal> principal,
     Optional<String> secret,
     State state,
     String detail,
-    Optional<UserChange> change) {
+    Optional<UserChange> change,
+    Optional<String> recommendedOptions) {
+
+  UserStatus(
+      Optional<Principal> principal,
+      Optional<String> secret,
+      State state,
+      String detail,
+      Optional<UserChange> change) {
+    this(principal, secret, state, detail, change, Optional.empty());
+  }
 
   /** How far a declaration is applied. */
   public enum State {
@@ -47,6 +58,10 @@ public record UserStatus(
   static UserStatus named(Principal principal, String secret, State state, String detail) {
     return new UserStatus(
         Optional.of(principal), Optional.of(secret), state, detail, Optional.empty());
+  }
+
+  UserStatus recommending(Optional<String> options) {
+    return new UserStatus(principal, secret, state, detail, change, options);
   }
 
   /** The name and the detail. */

@@ -73,8 +73,17 @@ public sealed interface UsersView {
 
   /** The state of a user's connection Secret. */
   sealed interface Binding {
-    /** It has the declared login and the set's address. A role needs none, and has this state. */
-    record Current() implements Binding {}
+    /**
+     * It has the declared credentials and the set's address. A role needs none, and has this state.
+     *
+     * @param recommendedOptions the connection options that the user's Secret should have; empty if
+     *     it has them
+     */
+    record Current(Optional<String> recommendedOptions) implements Binding {
+      public Current() {
+        this(Optional.empty());
+      }
+    }
 
     /**
      * It has other data, or none.

@@ -3,6 +3,7 @@ package io.setkeeper.keeper.users;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.setkeeper.core.reconcile.Outcome;
+import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.SetAddress;
 import io.setkeeper.core.users.UserAnnotations;
@@ -64,7 +65,7 @@ record ConnectionSecrets(
     SetAddress.KEYS.forEach(
         key -> data.bytes(key).ifPresent(it -> present.put(key, new String(it, UTF_8))));
     return address.isIn(present, user, ca)
-        ? new Binding.Current()
+        ? new Binding.Current(user.options().recommended().map(ConnectionOptions::text))
         : new Binding.Outdated(committed.getAsBoolean());
   }
 

@@ -6,6 +6,7 @@ import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.SetAddress;
@@ -57,6 +58,24 @@ class UserTaskTest {
         .containsEntry(
             "uri",
             "mongodb://a%40b:%2B%20%25%2F%C3%A4@db-0.db.copy.svc.local:1,db-1.db.copy.svc.local:1,db-2.db.copy.svc.local:1/shop?replicaSet=rs0&authSource=shop&tls=true&tlsCAFile=/my%20ca");
+  }
+
+  @Test
+  void theUsersOptionsAreInTheConnectionStringsOfMembersAndRouters() {
+    var user =
+        new Declaration.User(
+            "a",
+            Principal.user("a", "shop"),
+            List.of(),
+            "p",
+            Optional.empty(),
+            ConnectionOptions.FAILOVER);
+    UserTask members = task(3, MemberState.PRIMARY).orElseThrow();
+
+    for (UserTask task : List.of(members, members.through(List.of(HostPort.parse("r-0"))))) {
+      assertThat(task.address().connection(user, Optional.empty()).get("uri"))
+          .endsWith("authSource=shop&connectTimeoutMS=3000&heartbeatFrequencyMS=2000&tls=true");
+    }
   }
 
   @Test

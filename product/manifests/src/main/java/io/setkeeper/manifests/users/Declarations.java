@@ -58,7 +58,8 @@ public final class Declarations {
         user,
         roles(required("roles"), user),
         password(),
-        Optional.of(caFile).filter(it -> !it.isEmpty()));
+        Optional.of(caFile).filter(it -> !it.isEmpty()),
+        new ConnectionOptionsParser(data).parse());
   }
 
   private Declaration.Role role() {

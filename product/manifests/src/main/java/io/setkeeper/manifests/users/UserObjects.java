@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.users;
 
+import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.text.Scalars;
@@ -25,7 +26,7 @@ public record UserObjects(String namespace, String statefulSet) {
   private static final List<String> WRITE = List.of("get", "list", "watch", "patch");
 
   /**
-   * The Secret that declares a user.
+   * The Secret that declares a new user, with the connection options for a fast failover.
    *
    * @param roles as in {@code readWrite, read@other}
    */
@@ -42,7 +43,8 @@ public record UserObjects(String namespace, String statefulSet) {
                 Scalars.text(username),
                 Scalars.text(password),
                 Scalars.text(database),
-                Scalars.text(roles));
+                Scalars.text(roles))
+        + "  %s: %s\n".formatted(ConnectionOptions.KEY, ConnectionOptions.FAILOVER.text());
   }
 
   /** The name of the Role and of the RoleBinding. */

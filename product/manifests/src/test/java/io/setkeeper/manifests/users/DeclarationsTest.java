@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.Privilege;
@@ -43,6 +44,26 @@ class DeclarationsTest {
   }
 
   @Test
+  void connectionOptionsMayBeOnSeveralLinesAndInAnyCase() {
+    String text = "?readpreference=nearest&readPreferenceTags=a:b,c:d\r\nreadPreferenceTags=\r\n";
+
+    assertThat(options(text).text())
+        .isEqualTo("readPreference=nearest&readPreferenceTags=a:b,c:d&readPreferenceTags=");
+  }
+
+  @Test
+  void theRecommendedOptionsKeepTheUsersOwn() {
+    String recommended = options("connecttimeoutms=9000&w=2").recommended().orElseThrow().text();
+
+    assertThat(recommended).isEqualTo("heartbeatFrequencyMS=2000&connectTimeoutMS=9000&w=2");
+    assertThat(options(recommended).recommended()).isEmpty();
+  }
+
+  private static ConnectionOptions options(String text) {
+    return Declarations.user(secret(ConnectionOptions.KEY, text.getBytes(UTF_8))).options();
+  }
+
+  @Test
   void anEmptyCaFileNamesNone() {
     assertThat(Declarations.user(secret("caFile", new byte[0])).caFile()).isEmpty();
   }
@@ -74,6 +95,16 @@ class DeclarationsTest {
           USER | username   | app:sesame | not a valid name
           USER | database   | local | no users
           USER | roles      | ["sesame"] | not a list of roles
+          USER | connectionOptions | mongodb://a:sesame@b/?w=1 | not a list of options
+          USER | connectionOptions | proxyPassword=sesame | unsupported option proxyPassword
+          USER | connectionOptions | connectTimeoutMS=3s | invalid value for connectTimeoutMS
+          USER | connectionOptions | heartbeatFrequencyMS=499 | invalid value for heartbeatFrequencyMS
+          USER | connectionOptions | appName=open sesame | invalid value for appName
+          USER | connectionOptions | TLS=false | which the sidecar sets
+          USER | connectionOptions | w=1&W=2 | sets w twice
+          USER | connectionOptions | w=0&journal=true | combines
+          USER | connectionOptions | maxStalenessSeconds=90 | read preference primary
+          USER | connectionOptions | minPoolSize=101 | above maxPoolSize
           ROLE | privileges | [{sesame | not a list of privileges
           ROLE | privileges | [null] | not a list of privileges
           ROLE | privileges | [{resource: {db: shop}, actions: [find]}] | not a list of privileges
