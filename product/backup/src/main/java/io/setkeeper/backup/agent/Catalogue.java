@@ -1,5 +1,6 @@
 package io.setkeeper.backup.agent;
 
+import io.setkeeper.backup.BackupFailure;
 import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.history.Copy;
 import io.setkeeper.backup.history.Proof;
@@ -9,6 +10,7 @@ import io.setkeeper.mongodb.backup.CopyProgress;
 import io.setkeeper.mongodb.backup.Topology;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,6 +23,7 @@ import java.util.function.UnaryOperator;
 final class Catalogue {
   private final Consumer<Optional<BackupReport>> out;
   private final Optional<Duration> period;
+  private final List<String> discarded = new ArrayList<>();
   private Backups backups = Backups.NONE;
   private Optional<String> current = Optional.empty();
   private String trouble = "";
@@ -89,10 +92,29 @@ final class Catalogue {
     report();
   }
 
-  /** Takes the backups of earlier replica sets from a new list: a person may have deleted some. */
-  synchronized void updateEarlier(Backups read) {
-    backups = current.map(set -> backups.withEarlierOf(read, set)).orElse(backups);
+  /** Removes a base backup that mongod can't open. It stays removed even if its deletion fails. */
+  synchronized void discard(Copy copy) {
+    discarded.add(copy.id());
+    remove(discarded);
+  }
+
+  /**
+   * Replaces the content with a new listing, and keeps what was added while restic ran.
+   *
+   * @param before the content before the listing started
+   * @throws BackupFailure if the listing is implausible
+   */
+  synchronized void refresh(Backups before, Backups listed) {
+    checkPlausible(before, listed);
+    backups = listed.without(discarded).union(backups.without(before.ids()));
     report();
+  }
+
+  /** restic takes a REST server's status 404 for an empty repository, and prints no warning. */
+  static void checkPlausible(Backups before, Backups listed) {
+    if (listed.ids().isEmpty() && !before.ids().isEmpty()) {
+      throw new BackupFailure("the repository lists no snapshots, although it had some before");
+    }
   }
 
   /** Notes what keeps the next copy from being made; empty if nothing does any more. */

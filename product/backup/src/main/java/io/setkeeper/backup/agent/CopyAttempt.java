@@ -170,7 +170,7 @@ record CopyAttempt(
 
   /** Deletes a saved copy that mongod can't open, and returns the failure of this attempt. */
   BackupFailure discard(Copy copy, RuntimeException why) throws InterruptedException {
-    catalogue.remove(List.of(copy.id()));
+    catalogue.discard(copy);
     repository.delete(List.of(copy.id()), false);
     return new BackupFailure("the copy can't be used: " + why.getMessage(), why);
   }

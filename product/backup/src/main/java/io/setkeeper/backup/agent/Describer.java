@@ -18,6 +18,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -127,13 +128,25 @@ final class Describer {
       return;
     }
     tidied = Instant.now();
-    List<String> ids = known.get().dispensable(backups.get().only(set).windows());
+    Descriptions all = known.get();
     // The next look reads the repository again, and finds out if a person has deleted one.
     known = Optional.empty();
     try {
-      repository.delete(ids, false);
+      deleteUnused(all, set);
     } catch (BackupFailure e) {
       LOG.info("Old descriptions are deleted later: {}", e.getMessage());
+    }
+  }
+
+  /** As in {@link Tidying}, the catalog and a new listing must agree. */
+  private void deleteUnused(Descriptions all, String set) throws InterruptedException {
+    Backups before = backups.get();
+    List<String> unused = new ArrayList<>(all.dispensable(before.only(set).windows()));
+    if (!unused.isEmpty()) {
+      Backups listed = repository.withStrictListings().list();
+      Catalogue.checkPlausible(before, listed);
+      unused.retainAll(all.dispensable(listed.only(set).windows()));
+      repository.delete(unused, false);
     }
   }
 

@@ -35,7 +35,8 @@ final class Fetched implements LaterEntries {
     T of(Stretch stretch) throws InterruptedException;
   }
 
-  private record Parts(Stretch stretch, List<List<Contents.Item>> files) {}
+  private record Parts(
+      Stretch stretch, List<List<Contents.Item>> files, boolean continuesAfterLimit) {}
 
   private final Repository repository;
   private final Plan plan;
@@ -109,7 +110,11 @@ final class Fetched implements LaterEntries {
                       current.equals(planned.stretch()) ? planned : parts(current, reader.last()),
                       reader));
     }
-    return reader.last();
+    try {
+      return reader.finish();
+    } catch (BackupFailure e) {
+      throw new GivenUp(e);
+    }
   }
 
   private OpTime read(Parts parts, ArchivedOplog.Reader reader) throws InterruptedException {
@@ -123,12 +128,18 @@ final class Fetched implements LaterEntries {
         var _ = DataFiles.empty(folder);
       }
     }
+    if (parts.continuesAfterLimit()) {
+      reader.skipFilesAfterLimit();
+    }
     return reader.last();
   }
 
   private Parts parts(Stretch stretch, OpTime after) throws InterruptedException {
     List<Contents.Item> files = repository.contents().files(stretch.id());
-    return new Parts(stretch, StretchParts.of(files, after, plan.limit()));
+    return new Parts(
+        stretch,
+        StretchParts.of(files, after, plan.limit()),
+        StretchParts.continuesAfter(files, plan.limit()));
   }
 
   /**

@@ -2,14 +2,14 @@ package io.setkeeper.backup.agent;
 
 import com.mongodb.MongoException;
 import io.setkeeper.backup.BackupFailure;
-import io.setkeeper.backup.history.Copy;
+import io.setkeeper.backup.history.Backups;
 import io.setkeeper.backup.repository.Repository;
 import io.setkeeper.core.backup.Retention;
-import io.setkeeper.core.state.OpTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +17,12 @@ import org.slf4j.LoggerFactory;
 /**
  * The deletion of what a {@link Retention} does not keep. No backup fails with it: the next attempt
  * follows in an hour.
+ *
+ * <p>A listing can be incomplete. The oplog of an unlisted base backup would look unused, and so
+ * would the base backup of an unlisted oplog segment. So nothing is deleted if restic reports a
+ * skipped snapshot, and a snapshot is deleted only if both the catalog and a new listing show that
+ * it has expired. The listing then replaces the catalog, so a snapshot that reappears is kept
+ * again.
  */
 final class Tidying {
   private static final Logger LOG = LoggerFactory.getLogger(Tidying.class);
@@ -46,7 +52,7 @@ final class Tidying {
       BooleanSupplier isSharded) {
     this.kept = kept;
     this.zone = zone;
-    this.repository = repository;
+    this.repository = repository.withStrictListings();
     this.catalogue = catalogue;
     this.isUnfinished = isUnfinished;
     this.isSharded = isSharded;
@@ -68,21 +74,25 @@ final class Tidying {
   private void tidy(String set, Instant now, boolean prune) throws InterruptedException {
     try {
       boolean sharded = isSharded.getAsBoolean();
-      if (!catalogue.backups().dispensable(set, now, kept, zone, sharded).isEmpty()) {
-        dropMissingCopies(set);
+      Backups known = catalogue.backups();
+      Set<String> expired = Set.copyOf(known.dispensable(set, now, kept, zone, sharded));
+      if (expired.isEmpty() && known.earlier(set).isEmpty() && !isUnfinished.getAsBoolean()) {
+        return;
       }
-      List<String> ids = catalogue.backups().dispensable(set, now, kept, zone, sharded);
+      refresh();
+      List<String> ids =
+          catalogue.backups().dispensable(set, now, kept, zone, sharded).stream()
+              .filter(expired::contains)
+              .toList();
       try {
         repository.delete(ids, prune);
       } catch (BackupFailure e) {
         // restic forgets them before it frees their space.
-        dropMissingCopies(set);
+        refresh();
         throw e;
       }
       catalogue.remove(ids);
-      if (!catalogue.backups().earlier(set).isEmpty()) {
-        catalogue.updateEarlier(repository.list());
-      }
+
       if (isUnfinished.getAsBoolean()) {
         // The repository may have had no room for the last copy.
         repository.prune();
@@ -92,13 +102,8 @@ final class Tidying {
     }
   }
 
-  /** A copy that is gone must neither be offered, nor make the one before it dispensable. */
-  private void dropMissingCopies(String set) throws InterruptedException {
-    List<OpTime> there = repository.list().only(set).copies().stream().map(Copy::at).toList();
-    catalogue.remove(
-        catalogue.backups().only(set).copies().stream()
-            .filter(copy -> !there.contains(copy.at()))
-            .map(Copy::id)
-            .toList());
+  private void refresh() throws InterruptedException {
+    Backups before = catalogue.backups();
+    catalogue.refresh(before, repository.list());
   }
 }

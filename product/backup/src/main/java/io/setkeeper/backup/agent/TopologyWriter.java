@@ -63,7 +63,7 @@ final class TopologyWriter {
       Path folder) {
     this.settings = settings;
     this.mongod = mongod;
-    this.inventory = new Inventory(repository);
+    this.inventory = new Inventory(repository.withStrictListings());
     this.catalogue = catalogue;
     this.folder = folder;
   }
@@ -122,7 +122,7 @@ final class TopologyWriter {
 
   private Topology load() throws IOException, InterruptedException {
     String name = clusterName();
-    saved = inventory.topology(own(inventory.list()));
+    saved = inventory.topology(own(list()));
     due = Instant.MIN;
     return new Topology(
         name,
@@ -132,7 +132,7 @@ final class TopologyWriter {
 
   private void save(String set, Topology seen) throws InterruptedException {
     due = Instant.now().plus(MINUTE);
-    List<StoredSet> all = inventory.list();
+    List<StoredSet> all = list();
     Topology next = new TopologyUpdate(seen).saved(ClusterBackups.of(own(all), seen, all).sets());
     note(next);
     if (!saved.equals(Optional.of(next))) {
@@ -148,6 +148,14 @@ final class TopologyWriter {
           .repository()
           .delete(own(all).topologies().reversed().stream().skip(KEPT).toList(), false);
     }
+  }
+
+  /** A topology built on an incomplete listing would replace the history of the shards. */
+  private List<StoredSet> list() throws InterruptedException {
+    Backups before = catalogue.backups();
+    List<StoredSet> all = inventory.list();
+    Catalogue.checkPlausible(before, own(all).backups());
+    return all;
   }
 
   private StoredSet own(List<StoredSet> all) {

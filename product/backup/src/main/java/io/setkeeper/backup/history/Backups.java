@@ -95,14 +95,23 @@ public record Backups(List<Copy> copies, List<Stretch> stretches, List<Proof> pr
         proofs.stream().filter(proof -> wanted.test(proof.set())).toList());
   }
 
-  /** These backups of the current replica set, and those of all others as they were just read. */
-  public Backups withEarlierOf(Backups read, String current) {
-    Backups own = only(current);
-    Backups others = read.ofSets(set -> !set.equals(current));
+  /** These backups and those of the others that they lack. */
+  public Backups union(Backups others) {
     return new Backups(
-        Stream.concat(others.copies.stream(), own.copies.stream()).toList(),
-        Stream.concat(others.stretches.stream(), own.stretches.stream()).toList(),
-        Stream.concat(others.proofs.stream(), own.proofs.stream()).toList());
+        Stream.concat(copies.stream(), others.copies.stream()).distinct().toList(),
+        Stream.concat(stretches.stream(), others.stretches.stream()).distinct().toList(),
+        Stream.concat(proofs.stream(), others.proofs.stream()).distinct().toList());
+  }
+
+  /** The IDs of all snapshots. The result of a restore test that was not saved has none. */
+  public List<String> ids() {
+    return Stream.of(
+            copies.stream().map(Copy::id),
+            stretches.stream().map(Stretch::id),
+            proofs.stream().map(Proof::id))
+        .flatMap(Function.identity())
+        .filter(id -> !id.isEmpty())
+        .toList();
   }
 
   /** All replica sets of which a second can be restored, the oldest first. */

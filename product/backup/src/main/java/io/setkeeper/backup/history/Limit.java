@@ -28,7 +28,7 @@ public record Limit(long second, long increment) {
   }
 
   /** Whether an oplog that ends with this entry has everything up to the limit. */
-  boolean isReachedBy(OpTime last) {
+  public boolean isReachedBy(OpTime last) {
     return last.seconds() > second || (last.seconds() == second && last.increment() >= increment);
   }
 }

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -46,7 +47,7 @@ public record ArchivedOplog(List<Path> folders, Limit limit) implements LaterEnt
       reader.beginStretch();
       reader.read(folder);
     }
-    return reader.last;
+    return reader.finish();
   }
 
   /** The reader of stretches whose files may come in several folders. */
@@ -55,6 +56,7 @@ public record ArchivedOplog(List<Path> folders, Limit limit) implements LaterEnt
     private final Consumer<RawBsonDocument> to;
     private OpTime last;
     private boolean connected;
+    private boolean hasPassedLimit;
 
     /** A reader of the entries after a position. */
     public Reader(OpTime after, Limit limit, Consumer<RawBsonDocument> to) {
@@ -65,6 +67,26 @@ public record ArchivedOplog(List<Path> folders, Limit limit) implements LaterEnt
 
     /** The last entry that was read, or else the position. */
     public OpTime last() {
+      return last;
+    }
+
+    /** Notes that the segment's next file starts after the limit, so that it need not be read. */
+    public void skipFilesAfterLimit() {
+      hasPassedLimit |= connected;
+    }
+
+    /**
+     * Returns the last entry that was read. The end of the files is not the end of a second: only a
+     * later entry shows that nothing is missing.
+     *
+     * @throws BackupFailure if entries up to the limit may be missing
+     */
+    public OpTime finish() {
+      if (!hasPassedLimit && !limit.isReachedBy(last)) {
+        throw new BackupFailure(
+            "the archived oplog ends at %s, before the target time %s is complete"
+                .formatted(last.words(), Instant.ofEpochSecond(limit.second())));
+      }
       return last;
     }
 
@@ -86,6 +108,7 @@ public record ArchivedOplog(List<Path> folders, Limit limit) implements LaterEnt
               throw new BackupFailure("the archived oplog lacks the entry of " + last.words());
             }
             if (!limit.includes(at)) {
+              hasPassedLimit = true;
               return;
             }
             if (at.compareTo(last) > 0) {

@@ -42,6 +42,11 @@ public final class StretchParts {
     return parts;
   }
 
+  /** Whether one of a segment's files starts after the limit. */
+  public static boolean continuesAfter(List<Contents.Item> files, Limit limit) {
+    return files.stream().anyMatch(file -> !limit.includes(first(file)));
+  }
+
   /** The size of files. */
   public static long bytes(List<Contents.Item> files) {
     return files.stream().mapToLong(Contents.Item::bytes).sum();

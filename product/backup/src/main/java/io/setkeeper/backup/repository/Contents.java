@@ -53,7 +53,7 @@ public final class Contents {
           JsonObjects.read(
               in,
               snapshot -> {
-                String id = snapshot.getString("short_id").getValue();
+                String id = snapshot.getString("id").getValue();
                 snapshot.getArray("tags", new BsonArray()).stream()
                     .map(tag -> tag.asString().getValue())
                     .filter(tag -> ids.contains(id) && tag.matches(BYTES + "[0-9]{1,18}"))
@@ -65,22 +65,28 @@ public final class Contents {
 
   /** The files of a snapshot, in the order of their names. */
   public List<Item> files(String id) throws InterruptedException {
-    return restic.read(
-        home,
-        List.of("ls", "--json", id),
-        in -> {
-          List<Item> items = new ArrayList<>();
-          JsonObjects.read(
-              in,
-              node -> {
-                if (new BsonString("file").equals(node.get("type"))) {
-                  long bytes = node.getNumber("size", new BsonInt32(0)).longValue();
-                  items.add(new Item(node.getString("name").getValue(), bytes));
-                }
-              });
-          items.sort(Comparator.comparing(Item::name));
-          return items;
-        });
+    List<Item> files =
+        restic.read(
+            home,
+            List.of("ls", "--json", id),
+            in -> {
+              List<Item> items = new ArrayList<>();
+              JsonObjects.read(
+                  in,
+                  node -> {
+                    if (new BsonString("file").equals(node.get("type"))) {
+                      long bytes = node.getNumber("size", new BsonInt32(0)).longValue();
+                      items.add(new Item(node.getString("name").getValue(), bytes));
+                    }
+                  });
+              items.sort(Comparator.comparing(Item::name));
+              return items;
+            });
+    if (files.isEmpty()) {
+      // restic 0.14 exits with code 0 for a missing snapshot, and no snapshot is saved empty.
+      throw new BackupFailure("the snapshot is missing or unreadable");
+    }
+    return files;
   }
 
   /** Writes some files of a stretch into a folder, which is created. */

@@ -122,8 +122,7 @@ public record Inventory(Repository repository) {
                       tag(snapshot, TOPOLOGY)
                           .ifPresent(
                               time ->
-                                  its.topologies()
-                                      .put(time, snapshot.getString("short_id").getValue()));
+                                  its.topologies().put(time, snapshot.getString("id").getValue()));
                     }));
     return found.entrySet().stream()
         .map(
@@ -146,7 +145,7 @@ public record Inventory(Repository repository) {
         .map(
             parts ->
                 new Description(
-                    snapshot.getString("short_id").getValue(),
+                    snapshot.getString("id").getValue(),
                     tag(snapshot, "set=").orElse(""),
                     Long.parseLong(parts.group(1)),
                     Long.parseLong(parts.group(2)),

@@ -31,8 +31,7 @@ public final class Repository {
   /** With {@code true} in this variable, a read takes no lock, and so writes nothing. */
   public static final String READ_ONLY = "SETKEEPER_REPOSITORY_READ_ONLY";
 
-  /** The length of the names in restic's list. Newer versions say the whole name here. */
-  private static final int SHORT_ID = 8;
+  private static final int ID_LENGTH = 64;
 
   private static final String SUMMARY = "\"message_type\":\"summary\"";
 
@@ -75,6 +74,14 @@ public final class Repository {
   /** The same repository, whose progress and delays go to a listener instead of the log. */
   public Repository telling(Listener listener) {
     return new Repository(restic.telling(listener), of, folder);
+  }
+
+  /**
+   * The same repository, but a listing fails if restic skips a snapshot. Every listing that can
+   * lead to a deletion must come from here. A restore uses whatever is still readable.
+   */
+  public Repository withStrictListings() {
+    return new Repository(restic.withStrictListings(), of, folder);
   }
 
   /** The StatefulSet, as {@code namespace/name}. */
@@ -149,13 +156,23 @@ public final class Repository {
     String tags = Snapshots.tags(of, set, what) + "," + Contents.tag(files);
     String output =
         restic.run(files, List.of("backup", "--json", "--host", of, "--tag", tags, "."), wait);
-    return output
-        .lines()
-        .filter(line -> line.contains(SUMMARY))
-        .map(line -> BsonDocument.parse(line).getString("snapshot_id").getValue())
-        .map(id -> id.substring(0, Math.min(id.length(), SHORT_ID)))
+    String id =
+        output
+            .lines()
+            .filter(line -> line.contains(SUMMARY))
+            .map(line -> BsonDocument.parse(line).getString("snapshot_id").getValue())
+            .findFirst()
+            .orElseThrow(
+                () -> new BackupFailure("restic did not report the ID of the new snapshot"));
+    return id.length() == ID_LENGTH ? id : fullId(id, tags);
+  }
+
+  /** restic 0.14 reports only the first eight digits, which another snapshot can have too. */
+  private String fullId(String prefix, String tags) throws InterruptedException {
+    return read(List.of("snapshots", "--json", "--no-lock", "--tag", tags), Snapshots::ids).stream()
+        .filter(id -> id.startsWith(prefix))
         .findFirst()
-        .orElseThrow(() -> new BackupFailure("restic does not say what it has saved"));
+        .orElseThrow(() -> new BackupFailure("restic does not list the new snapshot " + prefix));
   }
 
   /** The sizes and the single files of its snapshots. */

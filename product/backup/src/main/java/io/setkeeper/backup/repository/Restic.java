@@ -27,13 +27,15 @@ import org.bson.json.JsonParseException;
  * @param seesAll whether every process that uses the repository runs on this machine, as in a
  *     sandbox
  * @param patience the limits of a run, by its arguments
+ * @param hasStrictListings whether a listing fails if restic skips a snapshot
  */
 record Restic(
     List<String> program,
     Map<String, String> environment,
     boolean seesAll,
     Listener listener,
-    Function<List<String>, Patience> patience) {
+    Function<List<String>, Patience> patience,
+    boolean hasStrictListings) {
   private static final String LOCKED = "already locked";
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
@@ -67,7 +69,7 @@ record Restic(
   }
 
   Restic(List<String> program, Map<String, String> environment, boolean seesAll) {
-    this(program, environment, seesAll, Listener.LOGGING, Patience::with);
+    this(program, environment, seesAll, Listener.LOGGING, Patience::with, false);
   }
 
   Restic {
@@ -93,7 +95,11 @@ record Restic(
 
   /** The same program with another listener. */
   Restic telling(Listener other) {
-    return new Restic(program, environment, seesAll, other, patience);
+    return new Restic(program, environment, seesAll, other, patience, hasStrictListings);
+  }
+
+  Restic withStrictListings() {
+    return new Restic(program, environment, seesAll, listener, patience, true);
   }
 
   /**
@@ -109,7 +115,20 @@ record Restic(
 
   /** Runs a command that only reads, and whose output can have any size. */
   <T> T read(Path folder, List<String> arguments, Output<T> reader) throws InterruptedException {
-    return readWith(folder, arguments, run -> run.stream(reader));
+    return readWith(folder, arguments, run -> checkSkipped(run.stream(reader)));
+  }
+
+  /** restic exits with code 0 even if it can't load a snapshot, or the list of snapshots. */
+  private <T> Result<T> checkSkipped(Result<T> result) {
+    Optional<String> skipped =
+        result.output().flatMap(_ -> ResticErrors.skippedSnapshot(result.errors()));
+    if (skipped.isPresent() && hasStrictListings) {
+      return new Result<>(
+          1, Optional.empty(), "the list of snapshots is incomplete: " + skipped.get());
+    }
+    skipped.ifPresent(
+        why -> listener.progress().accept("Warning: restic skipped a snapshot: " + why));
+    return result;
   }
 
   private <T> T readWith(Path folder, List<String> arguments, Reading<T> reading)

@@ -44,7 +44,19 @@ final class ResticErrors {
   private static final String ONLY_KEYS = "already contains keys";
   private static final String UNKNOWN_CA = "certificate signed by unknown authority";
 
+  private static final Pattern SKIPPED = Pattern.compile("could not load snapshot|Ignoring \"");
+
   private ResticErrors() {}
+
+  /** The first warning that restic could not load a snapshot, or the list of snapshots. */
+  static Optional<String> skippedSnapshot(String errors) {
+    return errors
+        .lines()
+        .map(ResticErrors::plain)
+        .filter(SKIPPED.asPredicate())
+        .findFirst()
+        .map(line -> reason(line, 0));
+  }
 
   /** The cause of a request's failure, if this line says that restic repeats the request. */
   static Optional<String> retried(String line) {

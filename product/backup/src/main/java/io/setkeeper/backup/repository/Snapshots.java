@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -65,9 +66,16 @@ final class Snapshots {
     return listing.backups();
   }
 
+  /** Reads only the IDs in restic's list of snapshots. */
+  static List<String> ids(InputStream json) throws IOException {
+    List<String> ids = new ArrayList<>();
+    JsonObjects.read(json, snapshot -> ids.add(snapshot.getString("id").getValue()));
+    return ids;
+  }
+
   /** Adds one of restic's snapshots, if it is a copy, a stretch or a proof. */
   static void add(BsonDocument snapshot, Listing to) {
-    String id = snapshot.getString("short_id").getValue();
+    String id = snapshot.getString("id").getValue();
     List<String> tags =
         snapshot.getArray("tags", new BsonArray()).stream()
             .map(tag -> tag.asString().getValue())

@@ -68,13 +68,27 @@ class CatalogueTest {
     catalogue.add(new Copy("new-copy", "new", at(100)));
     catalogue.add(new Stretch("new-oplog", "new", at(100), at(160)));
 
-    catalogue.updateEarlier(archivedTo(60));
+    catalogue.refresh(catalogue.backups(), catalogue.backups());
     assertThat(reported.orElseThrow().earlier()).containsExactly(new EarlierSet(SET, earlier));
     assertThat(reported.orElseThrow().windows()).containsExactly(earlier, present);
 
-    catalogue.updateEarlier(Backups.NONE);
+    catalogue.refresh(catalogue.backups(), catalogue.backups().only("new"));
     assertThat(reported.orElseThrow().earlier()).isEmpty();
     assertThat(reported.orElseThrow().windows()).containsExactly(present);
+  }
+
+  @Test
+  void aListingNeitherDropsANewSegmentNorBringsBackAnUnusableBackup() {
+    Backups before = archivedTo(60);
+    Copy unusable = new Copy("unusable", SET, at(30));
+    Stretch added = new Stretch("added", SET, at(60), at(70));
+    catalogue.begin(before, Optional.of(SET));
+    catalogue.discard(unusable);
+    catalogue.add(added);
+
+    catalogue.refresh(before, before.plus(unusable));
+
+    assertThat(catalogue.backups()).isEqualTo(before.plus(added));
   }
 
   @Test

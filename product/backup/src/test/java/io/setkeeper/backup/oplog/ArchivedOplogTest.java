@@ -43,6 +43,16 @@ class ArchivedOplogTest {
   }
 
   @Test
+  void anOplogThatEndsBeforeTheTargetTimeIsAnError() throws IOException {
+    List<Path> segments = List.of(stretch("a", 1, 5));
+
+    for (Limit limit : List.of(Limit.at(at(6)), Limit.endOf(at(5).seconds()))) {
+      assertThatThrownBy(() -> read(new ArchivedOplog(segments, limit), 3))
+          .hasMessageContaining("before the target time");
+    }
+  }
+
+  @Test
   void aFileThatWasCutOffIsAnError() throws IOException {
     Path stretch = stretch("a", 1, 5);
     try (var files = Files.list(stretch)) {

@@ -20,7 +20,7 @@ class InventoryTest {
       new Description("d1", "rs", 100, 120, "ab12", MongoVersion.parse("8.0"));
 
   private static String snapshot(String id, String tags) {
-    return "{\"short_id\": \"%s\", \"tags\": [\"%s\"]}".formatted(id, tags.replace(",", "\",\""));
+    return "{\"id\": \"%s\", \"tags\": [\"%s\"]}".formatted(id, tags.replace(",", "\",\""));
   }
 
   private static InputStream list(String... snapshots) {

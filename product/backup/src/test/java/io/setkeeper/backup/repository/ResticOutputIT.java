@@ -94,8 +94,8 @@ class ResticOutputIT {
     String script =
         """
         printf '['
-        seq 60000 | awk '{ printf "{\\"short_id\\":\\"%08d\\",\\"tree\\":\\"%0250d\\",\\"tags\\":[\\"set=rs\\",\\"oplog=1.%d.1-1.%d.2\\"]},", $1, 0, $1 - $1 % 60, $1 }'
-        echo '{"short_id":"last"}]'
+        seq 60000 | awk '{ printf "{\\"id\\":\\"%08d\\",\\"tree\\":\\"%0250d\\",\\"tags\\":[\\"set=rs\\",\\"oplog=1.%d.1-1.%d.2\\"]},", $1, 0, $1 - $1 % 60, $1 }'
+        echo '{"id":"last"}]'
         """;
 
     assertThat(result("snapshots", script)).isEqualTo("60000");

@@ -34,7 +34,8 @@ class ResticRunTest {
         Map.of("PATH", System.getenv("PATH")),
         false,
         new Listener(progress::add, delays::add),
-        _ -> patience);
+        _ -> patience,
+        false);
   }
 
   @Test
