@@ -3,6 +3,11 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
+# Each stage, test class and test appends a line to this file: its seconds, its kind and its name.
+export SETKEEPER_TIMES=$PWD/target/times.tsv
+mkdir -p target
+: >"$SETKEEPER_TIMES"
+
 logs=$(mktemp -d)
 declare -A beside=()
 trap 'for job in "${beside[@]}"; do kill -- "-$job" 2>/dev/null || true; done; rm -rf "$logs"' EXIT
@@ -13,6 +18,7 @@ stage() {
   printf '\n=== %s\n' "$*"
   "$@" || code=$?
   printf '=== %d s, exit code %d: %s\n' $((SECONDS - start)) "$code" "$*"
+  printf '%d\tstage\t%s\n' $((SECONDS - start)) "$*" >>"$SETKEEPER_TIMES"
   [ "$code" -eq 0 ] || exit "$code"
 }
 

@@ -145,7 +145,8 @@
                 <configuration>
                   <executable>java</executable>
                   <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <!-- No TieredStopAtLevel=1: only the optimizing compiler uses the processor's SHA instructions. -->
+                    <argument>-XX:+UseSerialGC</argument>
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
                     <argument>--enable-native-access=ALL-UNNAMED</argument>
                     <argument>-classpath</argument>

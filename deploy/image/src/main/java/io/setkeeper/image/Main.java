@@ -1,10 +1,14 @@
 package io.setkeeper.image;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
 
 /** The program that builds the images. The Maven profile {@code image} runs it. */
 public final class Main {
@@ -65,7 +69,18 @@ public final class Main {
     }
   }
 
+  /** Compressing a mongod keeps one core busy for long, so the other images are built meanwhile. */
   private static void build(Order order) throws IOException {
+    try (var threads = Executors.newCachedThreadPool()) {
+      var releases = CompletableFuture.runAsync(() -> buildReleases(order), threads);
+      buildPrograms(order);
+      releases.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof Unbuildable unbuildable ? unbuildable : e;
+    }
+  }
+
+  private static void buildPrograms(Order order) throws IOException {
     Root sidecar = Root.layOut(order, Program.KEEPER);
     Root standin = Root.layOut(order, Program.STANDIN);
     if (order.aot()) {
@@ -90,9 +105,16 @@ public final class Main {
       var _ = GivenMongod.release(order.mongod().get(), "image.mongod");
       pack(order, GivenMongod.layOut(order, order.mongod().get()));
     }
-    for (Path mongod : order.releases()) {
-      Order release = order.forRelease(GivenMongod.release(mongod, "image.releases"));
-      pack(release, GivenMongod.layOut(release, mongod));
+  }
+
+  private static void buildReleases(Order order) {
+    try {
+      for (Path mongod : order.releases()) {
+        Order release = order.forRelease(GivenMongod.release(mongod, "image.releases"));
+        pack(release, GivenMongod.layOut(release, mongod));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

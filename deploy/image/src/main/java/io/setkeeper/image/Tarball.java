@@ -1,6 +1,7 @@
 package io.setkeeper.image;
 
 import io.setkeeper.system.AtomicFile;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +46,8 @@ final class Tarball {
   private static void copy(Path file, Path fresh, JsonNode index, JsonNode forDocker)
       throws IOException {
     try (TarArchiveInputStream from = new TarArchiveInputStream(Files.newInputStream(file));
-        TarArchiveOutputStream to = new TarArchiveOutputStream(Files.newOutputStream(fresh))) {
+        TarArchiveOutputStream to =
+            new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(fresh)))) {
       for (TarArchiveEntry entry = from.getNextEntry();
           entry != null;
           entry = from.getNextEntry()) {

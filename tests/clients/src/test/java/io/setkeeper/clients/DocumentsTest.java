@@ -42,7 +42,7 @@ class DocumentsTest {
   void theReadmesTestCommandIsTheOneThatTheBuildRuns() throws IOException {
     assertThat(Readme.named("README.md").commands()).contains("mvn verify");
     assertThat(Files.readAllLines(Setkeeper.checkout().resolve(".ci/run")))
-        .contains("SETKEEPER_CHECKS=yes stage mvn -B verify");
+        .contains("stage mvn -B verify", "start checks when_idle .ci/check");
   }
 
   @Test

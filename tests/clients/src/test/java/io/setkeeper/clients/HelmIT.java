@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.Release;
 import io.setkeeper.testkit.Checkout;
-import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The Helm chart: install, upgrade and uninstall with Helm. */
@@ -18,7 +18,8 @@ class HelmIT {
 
   @Test
   void aReleaseIsInstalledScaledAndUninstalledButKeepsItsVolumes() {
-    try (var setkeeper = Setkeeper.up()) {
+    try (var setkeeper = Setkeeper.inANewFolder()) {
+      setkeeper.run("up", "--detach", "--replicas=1").succeeded();
       Path kubeconfig = Path.of(setkeeper.run("kubeconfig").succeeded().out().strip());
       Release installed =
           new Helm(CHART)
@@ -44,6 +45,7 @@ class HelmIT {
       Helm.uninstall("orders").withKubeConfig(kubeconfig).withNamespace("shop").call();
       await("the pods gone")
           .atMost(Duration.ofMinutes(2))
+          .pollInterval(Duration.ofSeconds(1))
           .until(() -> names(setkeeper, "pods").isEmpty());
       assertThat(names(setkeeper, "persistentvolumeclaims").lines()).hasSize(3);
       assertThat(names(setkeeper, "configmaps")).contains("orders-setkeeper");
@@ -51,17 +53,13 @@ class HelmIT {
   }
 
   private static void awaitMembers(Setkeeper setkeeper, int members) {
-    await(members + " healthy members of the release")
-        .atMost(Duration.ofMinutes(4))
-        .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () -> setkeeper.run("status", "-o", "json", "-n", "shop"),
-            status -> isHealthy(status, members));
+    setkeeper
+        .cli()
+        .awaitStatus(line -> isHealthy(JsonMapper.shared().readTree(line), members), "-n", "shop");
   }
 
-  private static boolean isHealthy(Run status, int members) {
-    return status.exitCode() == 0
-        && JsonMapper.shared().readTree(status.out()).path("members").size() == members;
+  private static boolean isHealthy(JsonNode status, int members) {
+    return status.path("healthy").asBoolean() && status.path("members").size() == members;
   }
 
   private static String names(Setkeeper setkeeper, String resource) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +39,11 @@ class KubectlDrainIT {
             .until(() -> get("pods", "{..message}").contains("were unschedulable"));
         assertThat(get("pods", "{.items[*].status.phase}").split(" ", -1))
             .containsExactlyInAnyOrder("Running", "Running", "Pending");
-        assertThat(setkeeper.run("status").all()).contains("kubectl uncordon");
+        String remedy = Printed.command(setkeeper.run("status").all(), "kubectl uncordon");
         awaitAllowedDisruptions("0");
         writer.awaitMore(20);
 
-        setkeeper.kubectl("uncordon", node).succeeded();
+        Shell.of(setkeeper.cli()).ok(remedy.replace("NODE", node));
 
         awaitAllowedDisruptions("1");
         acknowledged = writer.acknowledged();

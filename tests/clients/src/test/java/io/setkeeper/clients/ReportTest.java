@@ -32,7 +32,11 @@ class ReportTest {
     Path list = Files.writeString(folder.resolve("allowed"), allowed);
     return Run.of(
         Checkout.ROOT,
-        Map.of("SETKEEPER_ALLOWED_SKIPS", list.toString()),
+        Map.of(
+            "SETKEEPER_ALLOWED_SKIPS",
+            list.toString(),
+            "SETKEEPER_TIMES",
+            folder.resolve("times").toString()),
         List.of(".ci/report", folder.toString()));
   }
 
@@ -52,6 +56,14 @@ class ReportTest {
     assertThat(report(SKIPPED, "a.SetIT.itRestores  no restic here\n").exitCode()).isZero();
     assertThat(report(SKIPPED, "a.SetIT\n").exitCode()).isEqualTo(1);
     assertThat(report(SKIPPED, "a.SetIT.itForms  another test\n").exitCode()).isEqualTo(1);
+  }
+
+  @Test
+  void theTimeOfEachClassAndTestIsRecorded() throws IOException {
+    report(PASSED, "").succeeded();
+
+    assertThat(folder.resolve("times"))
+        .hasContent("61.5\tclass\ta.SetIT\n1.0\ttest\ta.SetIT.itForms");
   }
 
   @Test

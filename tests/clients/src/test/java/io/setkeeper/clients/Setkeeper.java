@@ -60,11 +60,14 @@ record Setkeeper(Path folder) implements AutoCloseable {
 
   /** Runs {@code ./setkeeper VERB ARGUMENT... --state ...}. */
   Run run(String... verbAndArguments) {
+    return cli().run(verbAndArguments);
+  }
+
+  Cli cli() {
     return new Cli(
-            () -> Run.builder(Checkout.ROOT, Map.of(), List.of("./setkeeper")),
-            List.of("--state", folder.resolve("state").toString()),
-            Run.SHORT)
-        .run(verbAndArguments);
+        () -> Run.builder(Checkout.ROOT, Map.of(), List.of("./setkeeper")),
+        List.of("--state", folder.resolve("state").toString()),
+        Run.SHORT);
   }
 
   /** Runs kubectl in the checkout with this sandbox's kubeconfig. */
@@ -84,7 +87,7 @@ record Setkeeper(Path folder) implements AutoCloseable {
   Map<String, String> environment() {
     return Map.of(
         "HOME", folder.resolve("home").toString(),
-        "KUBECONFIG", run("kubeconfig").succeeded().out().strip());
+        "KUBECONFIG", cli().kubeconfig().toString());
   }
 
   /** The connection string for clients outside the cluster. */

@@ -101,6 +101,23 @@ class BadInputIT {
   }
 
   @Test
+  void aRestoreAsksForTheBackupImageBeforeItReadsAnything() {
+    String sidecar = "registry.example/db/helper:1";
+    Run refused =
+        setkeeper
+            .bare()
+            .run(
+                "restore",
+                "--from=" + folder,
+                "--to=latest",
+                "--kubeconfig=" + folder.resolve("none"),
+                "--sidecar-image=" + sidecar);
+
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.out()).contains(sidecar, "--backup-image IMAGE");
+  }
+
+  @Test
   void noSandbox() {
     isRefused("No sandbox is running", "status");
   }

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.TempFolder;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -38,7 +37,7 @@ public final class RecipeSandbox implements BeforeAllCallback, AfterAllCallback 
   /** A new client of the sandbox's API server. */
   public KubernetesClient client() {
     return new KubernetesClientBuilder()
-        .withConfig(Config.fromKubeconfig(Path.of(setkeeper.ok("kubeconfig")).toFile()))
+        .withConfig(Config.fromKubeconfig(setkeeper.kubeconfig().toFile()))
         .build();
   }
 

@@ -9,14 +9,18 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Shell;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
@@ -29,13 +33,13 @@ import tools.jackson.databind.JsonNode;
  * survivor is unreachable.
  */
 @Tag("releases")
+@Needs(Need.KUBECTL)
 class RecoveryIT {
   /** Longer than two election timeouts of a real mongod. */
   private static final Duration TWO_ELECTIONS = Duration.ofSeconds(25);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final Pattern ORDER =
-      Pattern.compile("setkeeper.io/recover-from='(mongo-0@[^']+)'");
+  private static final String SIDECAR = "mongo-sidecar";
 
   @RegisterExtension private static final RecipeSandbox sandbox = new RecipeSandbox();
   private static final Cli setkeeper = sandbox.setkeeper();
@@ -44,7 +48,7 @@ class RecoveryIT {
   void aMajorityThatWasGivenUpDoesNotElectASecondPrimary() throws Exception {
     write(1);
     loseTheMajority();
-    sandbox.annotate("setkeeper.io/recover-from", printedOrder());
+    runThePrintedRecovery();
     JsonNode alone = Status.await(setkeeper, s -> s.path("primary").asString().equals("mongo-0"));
     write(2);
 
@@ -77,22 +81,23 @@ class RecoveryIT {
                 .allMatch(pod -> Status.process(s, pod, "mongo").isEmpty()));
   }
 
-  /** The recovery order that the survivor's sidecar prints. */
-  private static String printedOrder() {
-    return await()
-        .atMost(TIMEOUT)
-        .until(
-            () -> ORDER.matcher(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")),
-            Matcher::find)
-        .group(1);
+  private static void runThePrintedRecovery() {
+    String request = "setkeeper.io/recover-from='mongo-0@";
+    awaitInLog("mongo-0", request);
+    Shell.of(setkeeper.with(Map.of("KUBECONFIG", setkeeper.kubeconfig().toString())))
+        .follow(setkeeper.ok("logs", "mongo-0", "-c", SIDECAR), "kubectl annotate", request);
   }
 
   private static void awaitHeld(String pod) {
+    awaitInLog(pod, "Preventing an election among");
+  }
+
+  private static void awaitInLog(String pod, String text) {
+    Path log = setkeeper.state().resolve("pods/default", pod, SIDECAR, "log");
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> setkeeper.run("logs", pod, "-c", "mongo-sidecar").out(),
-            log -> log.contains("Preventing an election among"));
+        .ignoreException(UncheckedIOException.class)
+        .untilAsserted(() -> assertThat(log).content().contains(text));
   }
 
   /** The address of a pod's mongod, once the pod has one. */

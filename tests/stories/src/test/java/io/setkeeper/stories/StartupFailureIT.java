@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +51,6 @@ class StartupFailureIT {
               - {name: MONGO_SIDECAR_POD_LABELS, value: app=tea}
               - {name: KUBERNETES_MONGO_SERVICE_NAME, value: tea}
       """;
-  private static final Pattern LOGS = Pattern.compile("setkeeper (logs .*)");
 
   @TempDir private Path folder = Path.of("");
   private Cli setkeeper = Cli.sandbox(folder, folder);
@@ -78,14 +76,8 @@ class StartupFailureIT {
 
     assertThat(result.exitCode()).as(result.out()).isEqualTo(2);
     assertThat(result.out()).contains("mongod ends again and again", "'--nosuchflag'");
-    assertThat(asPrinted(result.out())).contains("unrecognised option '--nosuchflag'");
-  }
-
-  /** Runs the printed command as it is, though the sandbox has stopped. */
-  private String asPrinted(String said) {
-    Matcher command = LOGS.matcher(said);
-    assertThat(command.find()).as(said).isTrue();
-    return setkeeper.bare().run(command.group(1).split(" ", 0)).out();
+    assertThat(Shell.of(setkeeper).follow(result.out(), "setkeeper logs"))
+        .contains("unrecognised option '--nosuchflag'");
   }
 
   @Test

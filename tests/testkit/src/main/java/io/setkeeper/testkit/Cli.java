@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The command {@code setkeeper}, run as a process.
@@ -29,6 +30,7 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
   public static final String MONGOD = Need.MONGOD.find().map(Path::toString).orElse("standin");
 
   private static final Duration LINE_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration STATUS_TIMEOUT = Duration.ofMinutes(4);
 
   /** The script {@code ./setkeeper}, as a user runs it. */
   public static Cli launcher() {
@@ -117,6 +119,11 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
     return Path.of(place.get(place.indexOf("--state") + 1));
   }
 
+  /** The kubeconfig of that sandbox. */
+  public Path kubeconfig() {
+    return state().resolve("kubeconfig");
+  }
+
   /** A builder for a call, which the test starts and ends by itself. */
   public ProcessBuilder builder(List<String> words) {
     ProcessBuilder builder = program.get();
@@ -156,6 +163,29 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
   public String status() {
     Run status = run("status", "-o", "json");
     return (status.exitCode() == 1 ? status : status.succeeded()).out();
+  }
+
+  /**
+   * Returns the first JSON status that meets a condition. A single process watches the set, because
+   * one process for each status would use most of a small machine.
+   */
+  public String awaitStatus(Predicate<String> wanted, String... options) {
+    String[] watch =
+        Stream.concat(Stream.of("status", "--watch", "-o", "json"), Stream.of(options))
+            .toArray(String[]::new);
+    // A line that is not a status says why there is none. Then the next process tries again.
+    Predicate<String> isWanted = line -> line.startsWith("{") && wanted.test(line);
+    String last = "";
+    long deadline = System.nanoTime() + STATUS_TIMEOUT.toNanos();
+    while (deadline - System.nanoTime() > 0) {
+      List<String> lines =
+          linesUntil(isWanted, Duration.ofNanos(deadline - System.nanoTime()), watch);
+      last = lines.isEmpty() ? last : lines.getLast();
+      if (isWanted.test(last)) {
+        return last;
+      }
+    }
+    throw new AssertionError("No status met the condition. The last one: " + last);
   }
 
   /** Kills a call as soon as it prints a line with this text. Fails if no such line comes. */
