@@ -1,139 +1,123 @@
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.TolerationBuilder;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.util.ArrayList;
-import java.util.List;
+import com.mongodb.ConnectionString;
+import com.mongodb.MongoClientSettings;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoDatabase;
+import io.setkeeper.core.users.ConnectionOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.bson.Document;
 
 /**
- * A benchmark for the loss of a machine: the primary's node is switched off while a client writes.
+ * A benchmark for what applications see when the primary's node loses power.
  *
- * <p>Run it like {@link OnCluster}: {@code e2e/cluster enter java -cp 'cli/target/dist/lib/*'
- * tests/benchmarks/DeadNode.java [--runs N] [--version IMAGES' TAG] [--mongod-image IMAGE]}, after
- * {@code e2e/cluster workers up}.
+ * <p>PyMongo, Node.js and Java write to a {@link ReferenceSet} at the same time, with the
+ * connection Secret as it is, and without its failover options. Java also runs with both documented
+ * remedies. Each round starts new clients, and powers the node off for 35 s.
  *
- * <p>It measures three sets, each with one member on each worker: the one that {@code modernize}
- * writes, the same with an election timeout of 3 s after a rolling restart, and one with MongoDB's
- * default settings and parameters, whose sidecars are paused. Each set loses its primary's node
- * {@code N} times (3 by default), for a minute. The client makes one majority write after the
- * other, with a pause of 40 ms, and has the timeouts that docs/node-failure.md recommends.
+ * <p>Its options are {@code --runs N} (3 by default) and {@code --mongod-image IMAGE}. README.md
+ * has the commands.
  */
 public final class DeadNode {
-  private static final long ASK_MILLIS = 500;
-  private static final long WRITE_PAUSE_MILLIS = 40;
-  private static final String TIMEOUTS = "&connectTimeoutMS=2000&socketTimeoutMS=2000";
-  private static final String WORKER = "e2e.setkeeper/worker";
-  private static final String ELECTION_TIMEOUT = "setkeeper.io/election-timeout";
+  private static final long ASK_MILLIS = 2000;
+  private static final int WARM_UP_WRITES = 50;
+  private static final int OUTAGE_SECONDS = 35;
 
-  /** A change to a set that runs. */
-  private interface Change {
-    void to(ClusterSet set) throws Exception;
+  private final Harness harness;
+  private final ReferenceSet set;
+  private final Path secret;
+  private final Map<String, DriverClient> clients = new LinkedHashMap<>();
+
+  private DeadNode(Harness harness, ReferenceSet set, Path secret) {
+    this.harness = harness;
+    this.set = set;
+    this.secret = secret;
   }
-
-  private DeadNode() {}
 
   public static void main(String[] args) throws Exception {
-    Harness ours = measure(args, "figures-node", it -> {}, it -> {});
-    measure(
-        args, "figures-node-3s", it -> annotate(it, ELECTION_TIMEOUT, "3s"), ClusterSet::restart);
-    Harness mongodb = measure(args, "figures-node-mongodb", DeadNode::useDefaults, DeadNode::pause);
-    ours.printBeside("MongoDB's defaults", mongodb);
-  }
-
-  /**
-   * @param atFirst changes the StatefulSet before it is created
-   * @param whenFormed what is done when the set has formed
-   */
-  private static Harness measure(
-      String[] args, String namespace, Consumer<StatefulSet> atFirst, Change whenFormed)
-      throws Exception {
     int runs = Integer.parseInt(Harness.option(args, "--runs", "3"));
     Harness harness = new Harness(ASK_MILLIS);
-    try (ClusterSet set = new ClusterSet(harness, args)) {
-      set.inNamespace(
-          namespace,
+    Path directory = Files.createTempDirectory("setkeeper-figures-");
+    try (ClusterSet cluster = new ClusterSet(harness, args);
+        S3Bucket bucket = new S3Bucket(directory.resolve("s3"))) {
+      ReferenceSet set = new ReferenceSet(harness, cluster, directory.resolve("set"));
+      cluster.inNamespace(
+          "figures-drivers",
           () -> {
-            set.create(set.recipe(it -> changed(it, atFirst.andThen(DeadNode::place))));
-            set.mongods().awaitWhole(3);
-            whenFormed.to(set);
-            set.mongods().awaitWhole(3);
-            try (Writer writer = new Writer(set.uri() + TIMEOUTS, WRITE_PAUSE_MILLIS)) {
-              for (int run = 1; run <= runs; run++) {
-                losePrimary(harness, set, writer);
-              }
-              harness.note("acknowledged writes that are not there", writer.end().size());
+            set.create(bucket, Harness.option(args, "--mongod-image", "setkeeper/mongod:8.0"));
+            Path secret = set.mountSecret();
+            for (int run = 1; run <= runs; run++) {
+              set.awaitHealthy();
+              new DeadNode(harness, set, secret).measure();
             }
           });
-    }
-    System.out.printf("%n%s, %d rounds:%n", namespace, runs);
-    harness.print();
-    return harness;
-  }
-
-  private static void losePrimary(Harness harness, ClusterSet set, Writer writer) throws Exception {
-    TimeUnit.SECONDS.sleep(5); // the effects of the previous steps are over by then
-    int before = writer.done();
-    TimeUnit.SECONDS.sleep(10);
-    harness.note("writes a minute before", (writer.done() - before) * 6);
-
-    var pod =
-        set.kubernetes().pods().inNamespace(set.namespace()).withName(set.mongods().primary());
-    String node = pod.get().getSpec().getNodeName();
-    int failures = writer.failures();
-    long since = System.nanoTime();
-    workers("off", node);
-    try {
-      before = writer.done();
-      TimeUnit.SECONDS.sleep(60);
-      harness.note("writes in the first minute", writer.done() - before);
-      int done = writer.done();
-      harness.await("another write", () -> writer.done() > done);
-      harness.note("longest stall (s)", writer.stall(since).length());
-      harness.note("failed writes", writer.failures() - failures);
     } finally {
-      workers("on", node);
+      Harness.delete(directory);
     }
-    set.mongods().awaitWhole(3);
+    harness.print();
   }
 
-  private static StatefulSet changed(StatefulSet set, Consumer<StatefulSet> change) {
-    change.accept(set);
-    return set;
-  }
-
-  /** The anti-affinity that {@code modernize} writes gives each pod its own worker. */
-  private static void place(StatefulSet set) {
-    PodSpec pod = set.getSpec().getTemplate().getSpec();
-    pod.setNodeSelector(Map.of(WORKER, "true"));
-    pod.setTolerations(
-        List.of(new TolerationBuilder().withKey(WORKER).withOperator("Exists").build()));
-  }
-
-  private static void useDefaults(StatefulSet set) {
-    annotate(set, ELECTION_TIMEOUT, "10s");
-    Container mongod = set.getSpec().getTemplate().getSpec().getContainers().getFirst();
-    List<String> command = new ArrayList<>(mongod.getCommand());
-    if (!command.removeIf(word -> word.startsWith("--setParameter=oplog"))) {
-      throw new IllegalStateException("no parameters in " + command);
+  private void measure() throws Exception {
+    try (MongoClient observer = MongoClients.create(FailoverSettings.from(secret).build())) {
+      startClients();
+      harness.await(
+          "every client writes",
+          () -> clients.values().stream().allMatch(it -> it.acknowledged() >= WARM_UP_WRITES));
+      losePrimary(observer.getDatabase(ReferenceSet.NAME));
+    } finally {
+      clients.values().forEach(DriverClient::stop);
     }
-    mongod.setCommand(command);
   }
 
-  private static void pause(ClusterSet set) {
-    set.statefulSet().edit(it -> changed(it, _ -> annotate(it, "setkeeper.io/paused", "true")));
+  private void startClients() throws Exception {
+    String uri = Files.readString(secret.resolve("uri"));
+    String withoutOptions = uri.replace("&" + ConnectionOptions.FAILOVER.text(), "");
+    if (withoutOptions.equals(uri)) {
+      throw new IllegalStateException("the Secret has no failover options: load current images");
+    }
+    startDrivers("", uri);
+    startDrivers(" without the options", withoutOptions);
+    clients.put("Java with socketTimeoutMS=5000", java(uri + "&socketTimeoutMS=5000"));
+    clients.put(
+        "Java with FailoverSettings",
+        DriverClient.java(FailoverSettings.from(secret).build(), ReferenceSet.NAME));
   }
 
-  private static void annotate(StatefulSet set, String key, String value) {
-    set.getMetadata().getAnnotations().put(key, value);
+  private void startDrivers(String variant, String uri) throws Exception {
+    clients.put("PyMongo" + variant, DriverClient.script("python-current", "write.py", uri));
+    clients.put("Node.js" + variant, DriverClient.script("node", "write.js", uri));
+    clients.put("Java" + variant, java(uri));
   }
 
-  private static void workers(String verb, String node) throws Exception {
-    Process process = new ProcessBuilder("e2e/cluster", "workers", verb, node).inheritIO().start();
-    if (process.waitFor() != 0) {
-      throw new IllegalStateException("e2e/cluster workers %s %s failed".formatted(verb, node));
+  private DriverClient java(String uri) throws Exception {
+    SSLContext tls = FailoverSettings.trusting(secret.resolve("ca.crt"));
+    return DriverClient.java(
+        MongoClientSettings.builder()
+            .applyConnectionString(new ConnectionString(uri))
+            .applyToSslSettings(ssl -> ssl.context(tls))
+            .build(),
+        ReferenceSet.NAME);
+  }
+
+  private void losePrimary(MongoDatabase database) throws Exception {
+    String node = set.nodeOf(database.runCommand(new Document("hello", 1)).getString("primary"));
+    long since = System.nanoTime();
+    try {
+      ElectionTimeouts.workers("off", node);
+      TimeUnit.SECONDS.sleep(OUTAGE_SECONDS);
+      clients.forEach(
+          (name, client) -> {
+            harness.note(name + ": longest stall (s)", client.longestStall(since));
+            client.stop();
+            harness.note(name + ": failed writes", client.failures());
+            harness.note(name + ": lost writes", client.lost(database));
+          });
+    } finally {
+      ElectionTimeouts.workers("on", node);
     }
   }
 }

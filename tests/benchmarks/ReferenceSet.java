@@ -1,0 +1,104 @@
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The replica set from {@code create --backup}, unchanged except for images and scheduling. */
+record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
+  /** The name of the set, and of the application's database. */
+  static final String NAME = "mongo";
+
+  /** Creates the set on the workers, and waits for its first base backup. */
+  void create(S3Bucket bucket, String mongodImage) throws Exception {
+    setkeeper(
+        "create",
+        NAME,
+        "--backup=" + S3Bucket.REPOSITORY,
+        "--mongodb=" + mongodImage,
+        "--cpu=50m",
+        "--output=" + directory);
+    for (String file : List.of("private/secrets", "access", "network", "statefulset")) {
+      try (InputStream in = Files.newInputStream(directory.resolve(file + ".yaml"))) {
+        List<HasMetadata> objects = cluster.kubernetes().load(in).items();
+        for (HasMetadata object : objects) {
+          if (object instanceof StatefulSet set) {
+            ElectionTimeouts.place(set);
+          } else if (object instanceof Secret secret
+              && secret.getMetadata().getName().equals(NAME + "-backup")) {
+            secret.getStringData().putAll(bucket.credentials());
+          }
+        }
+        cluster.create(objects);
+      }
+    }
+    cluster.awaitRollout();
+    harness.await(
+        "the first base backup", () -> awaitHealthy().at("/backup/restorable/from").isNumber());
+  }
+
+  /** Waits until the set is healthy, and returns its status. */
+  JsonNode awaitHealthy() throws Exception {
+    return JsonMapper.shared()
+        .readTree(
+            setkeeper(
+                "status",
+                "--wait",
+                "--output=json",
+                "--kubeconfig=" + System.getenv("KUBECONFIG")));
+  }
+
+  /**
+   * Writes the connection Secret into a directory. Only the path of the CA changes, to match it.
+   */
+  Path mountSecret() throws Exception {
+    Path mount = Files.createDirectory(directory.resolve("connection"));
+    Map<String, String> data =
+        cluster
+            .kubernetes()
+            .secrets()
+            .inNamespace(cluster.namespace())
+            .withName(NAME + "-app-connection")
+            .get()
+            .getData();
+    for (var entry : data.entrySet()) {
+      Files.write(mount.resolve(entry.getKey()), Base64.getDecoder().decode(entry.getValue()));
+    }
+    Path uri = mount.resolve("uri");
+    Files.writeString(uri, Files.readString(uri).replace("/bindings/mongodb", mount.toString()));
+    return mount;
+  }
+
+  /** The node of the member with this host name. */
+  String nodeOf(String member) {
+    String pod = member.substring(0, member.indexOf('.'));
+    return cluster
+        .kubernetes()
+        .pods()
+        .inNamespace(cluster.namespace())
+        .withName(pod)
+        .get()
+        .getSpec()
+        .getNodeName();
+  }
+
+  private String setkeeper(String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of(arguments));
+    command.addFirst("./setkeeper");
+    command.add("--namespace=" + cluster.namespace());
+    Process process =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    String output = process.inputReader().readAllAsString();
+    if (process.waitFor() != 0) {
+      throw new IllegalStateException(command + " failed: " + output);
+    }
+    return output;
+  }
+}
