@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Declared users and roles on a set without a login, with the mistakes that people make. */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @Tag("long")
+@Needs(Need.KUBECTL)
 class UsersIT {
   private static final String PASSWORD = "sesame";
 
@@ -48,6 +53,7 @@ class UsersIT {
     List<Document> foreign = foreign();
 
     eachMistakeGetsItsMessage();
+    theCommandFromStatusAddsTheFailoverOptions();
     changesByHandAreUndoneAlsoByTheNextPrimary();
     anOrderDropsOnce();
 
@@ -85,6 +91,27 @@ class UsersIT {
     role("typo", "find");
     TestSet.patiently("the corrected role")
         .until(() -> declared.stored("system.roles").containsKey("admin.typo"));
+  }
+
+  private void theCommandFromStatusAddsTheFailoverOptions() {
+    Cli setkeeper = Setkeeper.of(set);
+    String before = declared.connection("ops", "uri");
+    assertThat(before).endsWith("authSource=admin");
+    String status =
+        TestSet.patiently("the advice")
+            .until(() -> setkeeper.run("status").out(), it -> it.contains("kubectl patch"));
+
+    Shell.of(setkeeper).follow(status, "kubectl patch secret ops");
+
+    TestSet.patiently("the options, and no more advice")
+        .untilAsserted(
+            () -> {
+              assertThat(declared.connection("ops", "uri"))
+                  .isEqualTo(before + "&connectTimeoutMS=3000&heartbeatFrequencyMS=2000");
+              assertThat(setkeeper.run("status").out())
+                  .contains("connection Secret ops-connection")
+                  .doesNotContain("kubectl patch");
+            });
   }
 
   private void changesByHandAreUndoneAlsoByTheNextPrimary() {
