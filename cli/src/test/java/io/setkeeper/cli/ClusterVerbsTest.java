@@ -190,7 +190,7 @@ class ClusterVerbsTest {
     isRefused(
         atCluster(verb),
         "Not allowed: User ann cannot list resource statefulsets in namespace shop",
-        "This verb needs",
+        "This command needs",
         "statefulsets.apps");
   }
 

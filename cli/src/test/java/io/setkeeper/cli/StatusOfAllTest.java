@@ -111,7 +111,7 @@ class StatusOfAllTest {
             "shop|db|3/3|unknown|-|passed 3h ago|its mongods require TLS",
             "till|db|3/3|unknown|-|FAILED 3h ago|its mongods require TLS");
     assertThat(err.toString())
-        .contains("This verb needs get and list on")
+        .contains("This command needs get and list on")
         .containsOnlyOnce("MONGO_TLS_CA");
     assertThat(api.requests()).allMatch(request -> request.startsWith("GET"));
   }

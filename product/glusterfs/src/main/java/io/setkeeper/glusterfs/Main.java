@@ -31,7 +31,7 @@ public final class Main {
                      SETKEEPER_PROVISIONERS: the provisioner names of the StorageClasses that it
                      serves, with commas between them (default: kubernetes.io/glusterfs)
         node         mounts volumes on the node whose name is in NODE_NAME
-                     KUBELET_FOLDER: the kubelet's folder (default: /var/lib/kubelet)
+                     KUBELET_FOLDER: the kubelet's directory (default: /var/lib/kubelet)
       """;
 
   private Main() {}
@@ -46,7 +46,7 @@ public final class Main {
         default -> refuse(USAGE);
       }
     } catch (InterruptedException _) {
-      LOG.info("Ended by a signal");
+      LOG.info("Terminated by a signal");
     }
   }
 

@@ -62,8 +62,7 @@ final class ApiFailure extends Exception {
     }
     return switch (e.getCode()) {
       case HttpURLConnection.HTTP_FORBIDDEN -> forbidden(verb, kind, namespace, object, e);
-      case HttpURLConnection.HTTP_UNAUTHORIZED ->
-          "the API server does not accept this account's credentials (401)";
+      case HttpURLConnection.HTTP_UNAUTHORIZED -> "the API server rejected the credentials (401)";
       default ->
           "the API server refused to %s %s%s: %d %s"
               .formatted(verb, object, place(kind, namespace), e.getCode(), reason(e));
@@ -98,8 +97,8 @@ final class ApiFailure extends Exception {
   private static String who(KubernetesClientException e) {
     Matcher user = USER.matcher(reason(e));
     return user.find()
-        ? "service account %s of namespace %s".formatted(user.group(2), user.group(1))
-        : "the service account";
+        ? "ServiceAccount %s of namespace %s".formatted(user.group(2), user.group(1))
+        : "the ServiceAccount";
   }
 
   private static String reason(KubernetesClientException e) {

@@ -62,7 +62,7 @@ public final class InCluster {
     try {
       return Files.readString(file).strip();
     } catch (IOException e) {
-      throw new UncheckedIOException("the service account's token can't be read: " + file, e);
+      throw new UncheckedIOException("the ServiceAccount's token can't be read: " + file, e);
     }
   }
 }

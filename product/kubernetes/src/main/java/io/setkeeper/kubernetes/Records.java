@@ -127,7 +127,7 @@ final class Records {
 
   private static SetRecord broken(JsonNode configMap, String what) {
     return new SetRecord.Unknown(
-        "ConfigMap %s, the set's record, is broken: %s; repair it, or delete it if the set was never"
+        "the state ConfigMap %s is invalid: %s; repair it, or delete it if the set was never"
                 .formatted(Json.name(configMap), what)
             + " initiated");
   }
@@ -186,7 +186,7 @@ final class Records {
   }
 
   private static IllegalArgumentException notARecord(SetRecord record) {
-    return new IllegalArgumentException("a record that can't be written: " + record);
+    return new IllegalArgumentException("a state that can't be stored: " + record);
   }
 
   private static String data(JsonNode configMap, String key) {

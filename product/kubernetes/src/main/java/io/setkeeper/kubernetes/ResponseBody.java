@@ -126,7 +126,7 @@ final class ResponseBody extends InputStream {
         case Bytes(List<ByteBuffer> buffers) -> unread.addAll(buffers);
         case End _ -> ended = true;
         case Failure(Throwable cause) -> throw new IOException(cause);
-        case null -> throw new SocketTimeoutException("the answer stopped halfway");
+        case null -> throw new SocketTimeoutException("the response is incomplete");
       }
     } catch (InterruptedException e) {
       throw interrupted();

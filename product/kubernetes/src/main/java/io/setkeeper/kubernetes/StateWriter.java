@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The writer of a replica set's record and Lease. */
 public final class StateWriter {
-  private static final String UNWRITTEN = "the record can't be written: ";
+  private static final String UNWRITTEN = "the state ConfigMap can't be written: ";
 
   private final NamespacedApi api;
   private final SetScope scope;
@@ -43,8 +43,7 @@ public final class StateWriter {
   public Outcome record(SetRecord from, SetRecord to) {
     if (to instanceof SetRecord.Initiated set && set.replicaSetId().isEmpty()) {
       return new Outcome.Refused(
-          "the set's config has no settings.replicaSetId, which the record needs: the set was"
-              + " initiated before MongoDB 3.2, and Setkeeper can't manage it");
+          "the set's config has no settings.replicaSetId, which the state ConfigMap needs: the set was initiated before MongoDB 3.2, and Setkeeper can't manage it");
     }
     try {
       ObjectNode written =

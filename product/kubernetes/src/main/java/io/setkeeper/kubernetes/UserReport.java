@@ -181,7 +181,6 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
         .map(UserReport::view)
         .orElse(
             new UsersView.Pending(
-                "the primary's sidecar has not reported them yet; if that lasts, give it a current"
-                    + " image"));
+                "the primary's sidecar has not reported them yet; if this persists, update the sidecar's image"));
   }
 }

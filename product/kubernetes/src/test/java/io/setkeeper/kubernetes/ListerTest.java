@@ -42,7 +42,7 @@ class ListerTest {
             () ->
                 assertUnknown(
                     claims(CrowdedApi.Lists.FALLING_SILENT, Duration.ofSeconds(1)),
-                    "stopped halfway"));
+                    "is incomplete"));
   }
 
   private static void assertUnknown(List<Claim> claims, String why) {

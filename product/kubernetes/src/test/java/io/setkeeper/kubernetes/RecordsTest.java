@@ -163,7 +163,7 @@ class RecordsTest {
     assertThat(Records.read(broken))
         .isEqualTo(
             new SetRecord.Unknown(
-                "ConfigMap mongo-setkeeper, the set's record, is broken: "
+                "the state ConfigMap mongo-setkeeper is invalid: "
                     + what
                     + "; repair it, or delete it if the set was never initiated"));
   }

@@ -37,9 +37,7 @@ class RightsTest {
   private static final SetRecord.Initiating BEGUN =
       new SetRecord.Initiating("1", "mongo-0", "uid-0", List.of());
   private static final String NOT_LISTED =
-      "service account mongo of namespace default may not list persistentvolumeclaims in namespace"
-          + " default: give it a Role with the rule {apiGroups: [\"\"], resources:"
-          + " [persistentvolumeclaims], verbs: [list]}";
+      "ServiceAccount mongo of namespace default may not list persistentvolumeclaims in namespace default: give it a Role with the rule {apiGroups: [\"\"], resources: [persistentvolumeclaims], verbs: [list]}";
 
   private final FakeApi api =
       new FakeApi()
@@ -229,7 +227,8 @@ class RightsTest {
   void withoutTheRightToUpdateTheRecordNoSetIsInitiated() {
     api.forbids("update configmaps");
     assertThat(written(writes -> writes.initiate(BEGUN, Outcome.Done::new)))
-        .contains("the record can't be written", "may not update configmaps mongo-setkeeper");
+        .contains(
+            "the state ConfigMap can't be written", "may not update configmaps mongo-setkeeper");
   }
 
   @Test

@@ -147,7 +147,8 @@ class VolumeSnapshotsTest {
 
     assertThat(take("CUT a class"))
         .isEqualTo(
-            SnapshotAnswer.troubled("the storage has not cut the snapshot: too many snapshots"));
+            SnapshotAnswer.troubled(
+                "the storage system has not taken the snapshot: too many snapshots"));
     api.close();
     assertThat(take("REMOVE a").state()).isEqualTo(State.TROUBLED);
   }

@@ -53,7 +53,7 @@ public final class MemberCertificate {
 
   private static Optional<String> time(X509Certificate own, Instant now) {
     if (now.isAfter(own.getNotAfter().toInstant())) {
-      return Optional.of("the certificate has expired on " + own.getNotAfter().toInstant());
+      return Optional.of("the certificate expired on " + own.getNotAfter().toInstant());
     }
     return now.isBefore(own.getNotBefore().toInstant())
         ? Optional.of("the certificate is not valid before " + own.getNotBefore().toInstant())

@@ -34,8 +34,7 @@ final class MongodProbe {
    * with the key file.
    */
   private static final String LOCKED_ARBITER =
-      "it is an arbiter of a set that requires a login; it holds no users, so nobody can log in and"
-          + " read its config; the primary's sidecar manages the set";
+      "it is an arbiter of a set that requires authentication; an arbiter stores no users, so its config can't be read; the primary's sidecar manages the set";
 
   private final Commands commands;
   private final VolumeContents stored;

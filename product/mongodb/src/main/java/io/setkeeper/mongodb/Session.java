@@ -92,7 +92,7 @@ final class Session implements AutoCloseable {
     try {
       BsonDocument ignored = begun.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      throw new MongoTimeoutException("it has not answered the login yet");
+      throw new MongoTimeoutException("it has not responded to the authentication request yet");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new MongoTimeoutException("interrupted");

@@ -10,7 +10,7 @@ import org.bson.BsonDocument;
  */
 final class SetNameProbe {
   private static final String NEEDS_LOGIN =
-      "it reports its options only after a login, and no login is possible yet: write --replSet NAME into mongod's command line in the StatefulSet, or give the sidecar the mongods' key file (SETKEEPER_KEY_FILE)";
+      "it reports its options only to an authenticated client, and the sidecar can't authenticate yet: write --replSet NAME into mongod's command line in the StatefulSet, or give the sidecar the mongods' key file (SETKEEPER_KEY_FILE)";
 
   private SetNameProbe() {}
 

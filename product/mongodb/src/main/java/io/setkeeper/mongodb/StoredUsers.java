@@ -176,7 +176,7 @@ public final class StoredUsers {
       return holders.isEmpty()
           ? send(principal, UserDocuments.command("drop", principal), "")
           : new Outcome.Refused(
-              "it is still granted to %s. Revoke it there, or remove the order"
+              "it is still granted to %s. Revoke it there, or remove the annotation that drops it"
                   .formatted(String.join(", ", holders)));
     } catch (MongoException e) {
       return new Outcome.Unknown(Failures.words(e));

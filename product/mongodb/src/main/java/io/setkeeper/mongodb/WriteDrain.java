@@ -77,8 +77,7 @@ public final class WriteDrain {
       // No tickets are what a sidecar has left that died during a drain.
       tickets = found > 0 ? (int) found : DEFAULT_TICKETS;
     } catch (MongoException e) {
-      String why =
-          "mongod can't hold new writes back, which needs MongoDB 8.0: " + Failures.words(e);
+      String why = "mongod can't block new writes, which needs MongoDB 8.0: " + Failures.words(e);
       return new Result(ReplSetCommands.stepDown(mongod), Optional.of(why));
     }
     try {
@@ -102,7 +101,7 @@ public final class WriteDrain {
         quiet = left == 0 ? quiet + 1 : 0;
         if (left > 0 && System.nanoTime() - end >= 0) {
           return Optional.of(
-              "writes or transactions have not ended within %d s: %d"
+              "writes or transactions have not finished within %d s: %d"
                   .formatted(longest.toSeconds(), left));
         }
         blocked = isBlocked(writes) ? blocked + 1 : 0;
@@ -115,7 +114,8 @@ public final class WriteDrain {
       }
       return Optional.empty();
     } catch (MongoException e) {
-      return Optional.of("mongod has not shown that its writes have ended: " + Failures.words(e));
+      return Optional.of(
+          "mongod has not confirmed that its writes have finished: " + Failures.words(e));
     }
   }
 

@@ -228,7 +228,7 @@ class LoginTest {
   void anArbiterHoldsNoUsersAndGetsNone() {
     try (FakeMongod mongod = FakeMongod.start(new KeyfileMongod(true).arbiter());
         Mongods mongods = mongods("keeper", PASSWORD)) {
-      assertWhyUnknown(mongod, mongods).contains("it is an arbiter", "holds no users");
+      assertWhyUnknown(mongod, mongods).contains("it is an arbiter", "stores no users");
       assertThat(mongods.isArbiter(mongod.address())).isTrue();
       assertThat(mongods.lacksUser(mongod.address())).isFalse();
     }

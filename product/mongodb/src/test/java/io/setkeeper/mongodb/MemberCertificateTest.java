@@ -84,7 +84,7 @@ class MemberCertificateTest {
     assertThat(faults(OURS.issue("mongo", ALL, expiry)))
         .singleElement()
         .asString()
-        .contains("has expired");
+        .contains("expired on");
   }
 
   @Test

@@ -51,7 +51,7 @@ class WriteDrainTest {
         "{type: 'idleSession', session: 1}, {type: 'op', queue: 'ingress', session: 2}"
       })
   void aWriteThatOutlastsTheWaitIsReported(String writes) {
-    assertThat(stepDown(writes).risk().orElseThrow()).contains("have not ended");
+    assertThat(stepDown(writes).risk().orElseThrow()).contains("have not finished");
     assertThat(changes()).containsExactly("admit 0", "replSetStepDown", "admit 500");
   }
 

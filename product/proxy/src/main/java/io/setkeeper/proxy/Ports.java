@@ -56,6 +56,6 @@ final class Ports {
             + LAST
             + " is free on "
             + ADDRESS
-            + ": stop a program that listens there");
+            + ": stop a process that listens there");
   }
 }

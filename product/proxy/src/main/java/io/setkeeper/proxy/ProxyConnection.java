@@ -47,7 +47,7 @@ record ProxyConnection(
     } catch (ProtocolException e) {
       LOG.warn("Proxy for {}: closed a connection, the {} sent {}", to, sender, e.getMessage());
     } catch (IOException e) {
-      LOG.debug("Proxy for {}: the {}'s connection ended: {}", to, sender, e.getMessage());
+      LOG.debug("Proxy for {}: the {}'s connection closed: {}", to, sender, e.getMessage());
     } finally {
       if (!ended) {
         close();

@@ -56,9 +56,9 @@ public record Environment(Map<String, String> variables) {
         .orElseThrow(
             () ->
                 new Refusal(
-                    "Neither %s nor HOME is set, so there is no folder for files"
+                    "Neither %s nor HOME is set, so Setkeeper has no directory for its files"
                         .formatted(variable),
-                    "Set HOME, or name a folder with --state DIR"))
+                    "Set HOME, or specify a directory with --state DIR"))
         .resolve("setkeeper");
   }
 

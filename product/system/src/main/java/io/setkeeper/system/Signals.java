@@ -20,7 +20,7 @@ public final class Signals {
           .start()
           .waitFor();
     } catch (IOException e) {
-      throw new UncheckedIOException("the program kill is missing on this machine", e);
+      throw new UncheckedIOException("the kill binary is missing on this machine", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -38,7 +38,7 @@ public final class Subprocess {
     private static final long serialVersionUID = 1;
 
     private TimedOut(String program, Duration timeout) {
-      super("%s did not end within %d s".formatted(program, timeout.toSeconds()));
+      super("%s did not finish within %d s".formatted(program, timeout.toSeconds()));
     }
   }
 

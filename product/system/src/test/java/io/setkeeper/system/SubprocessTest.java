@@ -65,7 +65,7 @@ class SubprocessTest {
 
     assertThatThrownBy(run::run)
         .isInstanceOf(Subprocess.TimedOut.class)
-        .hasMessage("/bin/sh did not end within 3 s");
+        .hasMessage("/bin/sh did not finish within 3 s");
     long child = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
     // A zombie has no command.
     await().until(() -> ProcessHandle.of(child).flatMap(it -> it.info().command()).isEmpty());

@@ -109,7 +109,7 @@ class ConnectIT {
   }
 
   private static String primaryIsAway(JsonNode ready) {
-    return ready.path("primary").asString() + " is away";
+    return ready.path("primary").asString() + " is unavailable";
   }
 
   private static Connection connect() {

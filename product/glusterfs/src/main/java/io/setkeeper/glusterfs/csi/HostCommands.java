@@ -40,7 +40,7 @@ record HostCommands(CommandRunner local, long process) implements CommandRunner 
       fi
       for root in $roots; do
         [ -L "$root" ] || [ ! -e "$root/cgroup.procs" ] || echo $$ >"$root/cgroup.procs" || {
-          echo "can't leave the container's cgroup for $root: the mount would end with the pod"
+          echo "can't leave the container's cgroup for $root: the volume would be unmounted when the pod stops"
           exit 1
         }
       done

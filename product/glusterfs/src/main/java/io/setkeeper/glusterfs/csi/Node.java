@@ -75,7 +75,9 @@ record Node(CommandRunner host, Path process, MountProbe probe) {
       Files.deleteIfExists(onHost(target));
     } catch (DirectoryNotEmptyException e) {
       throw new IOException(
-          "%s has files that are not the volume's: move them away".formatted(target), e);
+          "%s contains files that do not belong to the volume: move them elsewhere"
+              .formatted(target),
+          e);
     }
   }
 
@@ -101,7 +103,7 @@ record Node(CommandRunner host, Path process, MountProbe probe) {
     }
     if (!result.succeeded()) {
       throw new IOException(
-          "%s ended with code %d: %s"
+          "%s exited with code %d: %s"
               .formatted(
                   String.join(" ", command),
                   result.exitCode(),

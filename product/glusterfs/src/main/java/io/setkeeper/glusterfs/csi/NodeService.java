@@ -97,7 +97,7 @@ final class NodeService extends NodeGrpc.NodeImplBase {
   private void alone(String target, Work work) throws IOException {
     if (!busy.add(target)) {
       throw Status.ABORTED
-          .withDescription("another call for %s is under way".formatted(target))
+          .withDescription("another call for %s is in progress".formatted(target))
           .asRuntimeException();
     }
     try {

@@ -43,12 +43,12 @@ record PublishRequest(
   static PublishRequest of(NodePublishVolumeRequest request) throws InvalidRequest {
     if (request.getVolumeCapability().hasBlock()) {
       throw new InvalidRequest(
-          "GlusterFS has no block devices: set volumeMode of the claim to Filesystem");
+          "GlusterFS has no block devices: set the PVC's volumeMode to Filesystem");
     }
     String volume = request.getVolumeContextOrDefault(VOLUME, "");
     if (!NAME.matcher(volume).matches()) {
       throw new InvalidRequest(
-          "The PersistentVolume's csi.volumeAttributes.%s is no name of a GlusterFS volume: '%s'"
+          "The PersistentVolume's csi.volumeAttributes.%s is not a valid GlusterFS volume name: '%s'"
               .formatted(VOLUME, volume));
     }
     List<String> servers = List.of(request.getVolumeContextOrDefault(SERVERS, "").split(",", -1));
@@ -101,7 +101,8 @@ record PublishRequest(
    */
   static String target(String path) throws InvalidRequest {
     if (!PATH.matcher(path).matches() || !Path.of(path).normalize().toString().equals(path)) {
-      throw new InvalidRequest("target_path is no plain absolute path: '%s'".formatted(path));
+      throw new InvalidRequest(
+          "target_path is not a normalized absolute path: '%s'".formatted(path));
     }
     return path;
   }

@@ -34,7 +34,7 @@ public final class FolderTree {
   public static void empty(Path folder) throws IOException {
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder)) {
       if (!(stream instanceof SecureDirectoryStream<Path> secure)) {
-        throw new IOException("This system has no safe way to delete the folder " + folder);
+        throw new IOException("This system has no safe way to delete the directory " + folder);
       }
       empty(secure);
     }

@@ -127,7 +127,7 @@ public final class MountedVolume implements AutoCloseable {
     try {
       unmount(folder);
     } catch (GlusterFailure | IOException e) {
-      LOG.warn("The folder {} can't be unmounted: {}", folder, e.getMessage());
+      LOG.warn("The directory {} can't be unmounted: {}", folder, e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -30,7 +30,7 @@ final class Program {
       return new Subprocess(command).separateErrors().timeout(LIMIT).run();
     } catch (Subprocess.TimedOut e) {
       throw new GlusterFailure(
-          "%s did not end within %d minutes".formatted(command, LIMIT.toMinutes()), e);
+          "%s did not finish within %d minutes".formatted(command, LIMIT.toMinutes()), e);
     } catch (IOException e) {
       throw new GlusterFailure(
           "%s can't be run: install GlusterFS on this machine (Debian: glusterfs-server)"

@@ -87,7 +87,7 @@ record ClassParameters(
       // The message below fits.
     }
     throw new VolumeFailure(
-        "resturl is no URL: '%s'. Write the address of the volume service there, such as"
+        "resturl is not a URL: '%s'. Write the address of the volume service there, such as"
                 .formatted(text)
             + " http://10.0.0.5:8080");
   }

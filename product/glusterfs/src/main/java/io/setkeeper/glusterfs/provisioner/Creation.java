@@ -113,15 +113,14 @@ final class Creation {
   /** Checks what the claim asks for, and returns the size. */
   private static int check(PersistentVolumeClaim claim) throws VolumeFailure {
     if (claim.getSpec().getSelector() != null) {
-      throw new VolumeFailure("a new volume has no labels to select: remove the claim's selector");
+      throw new VolumeFailure("a new volume has no labels to select: remove the PVC's selector");
     }
     if ("Block".equals(claim.getSpec().getVolumeMode())) {
       throw new VolumeFailure(
-          "GlusterFS has no block devices: set the claim's volumeMode to Filesystem");
+          "GlusterFS has no block devices: set the PVC's volumeMode to Filesystem");
     }
     if (claim.getSpec().getDataSource() != null || claim.getSpec().getDataSourceRef() != null) {
-      throw new VolumeFailure(
-          "a volume can't be made from another one: remove the claim's dataSource");
+      throw new VolumeFailure("cloning a volume is not supported: remove the PVC's dataSource");
     }
     for (String mode : accessModes(claim)) {
       if (!ACCESS_MODES.contains(mode)) {
@@ -133,7 +132,7 @@ final class Creation {
         .flatMap(resources -> Sizes.storage(resources.getRequests()).stream())
         .findFirst()
         .orElseThrow(
-            () -> new VolumeFailure("the claim asks for no storage: set resources.requests"));
+            () -> new VolumeFailure("the PVC requests no storage: set resources.requests"));
   }
 
   private static List<String> accessModes(PersistentVolumeClaim claim) {

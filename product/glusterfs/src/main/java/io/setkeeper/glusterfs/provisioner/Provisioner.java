@@ -154,7 +154,7 @@ public final class Provisioner implements AutoCloseable {
   private boolean hasPlugin() {
     VersionInfo version = client.getKubernetesVersion();
     if (version.getMajor() == null || version.getMinor() == null) {
-      throw new IllegalStateException("the API server does not say which version it has");
+      throw new IllegalStateException("the API server does not report its version");
     }
     return FormerPlugin.isIn(version.getMajor(), version.getMinor());
   }

@@ -7,9 +7,9 @@ sealed interface Task {
   /** What the task is about: there is at most one task for it at a time. */
   default String subject() {
     return switch (this) {
-      case Create task -> "claim " + task.claim();
-      case Expand task -> "claim " + task.claim();
-      case Refuse task -> "claim " + task.claim();
+      case Create task -> "PVC " + task.claim();
+      case Expand task -> "PVC " + task.claim();
+      case Refuse task -> "PVC " + task.claim();
       case Delete task -> "volume " + task.volume();
       case Keep task -> "volume " + task.volume();
     };

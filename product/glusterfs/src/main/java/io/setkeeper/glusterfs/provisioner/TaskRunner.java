@@ -113,7 +113,7 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
     }
     service(task.service()).delete(task.handle());
     var _ = client.persistentVolumes().withName(task.volume()).delete();
-    LOG.info("Deleted volume {}, whose claim {} is gone", task.volume(), owner.getName());
+    LOG.info("Deleted volume {}, because its PVC {} was deleted", task.volume(), owner.getName());
   }
 
   private VolumeServiceClient service(Task.ServiceAccess access) throws VolumeFailure {

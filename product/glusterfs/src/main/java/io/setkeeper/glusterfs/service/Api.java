@@ -153,7 +153,7 @@ record Api(
     if (!done) {
       throw new RefusedRequest(
           HttpURLConnection.HTTP_INTERNAL_ERROR,
-          operation + " was cut short by a restart of the service: make the request again");
+          operation + " was interrupted by a restart of the service: repeat the request");
     }
     return operation instanceof Operation.Delete
         ? Reply.noContent()

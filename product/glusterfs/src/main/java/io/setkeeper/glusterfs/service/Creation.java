@@ -118,7 +118,7 @@ record Creation(
     } catch (GlusterFailure e) {
       if (e.reason().contains(MISSING)) {
         throw new GlusterFailure(
-            "The folder %s does not exist on %s: create it on every machine of the pool"
+            "The directory %s does not exist on %s: create it on every machine of the pool"
                 .formatted(settings.bricks(), hosts(bricks)),
             e);
       }

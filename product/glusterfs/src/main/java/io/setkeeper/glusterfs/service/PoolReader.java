@@ -25,8 +25,7 @@ record PoolReader(Gluster gluster, InetAddress address, Path bricks) {
 
   private static void warn(VolumeInfo volume) {
     LOG.warn(
-        "The volume {} has lost the options user.setkeeper.*, as after gluster volume reset. It is"
-            + " left alone, and not deleted with its claim",
+        "The volume {} has lost the options user.setkeeper.*, as after gluster volume reset. The service no longer manages it, and will not delete it with its PVC",
         volume.name());
   }
 

@@ -67,9 +67,9 @@ record Removal(Gluster gluster, PoolReader reader, ServiceSettings settings) {
       throws GlusterFailure, IOException, InterruptedException {
     if (!pool.away().isEmpty()) {
       throw new GlusterFailure(
-          "Gluster deletes no volume while a machine of the pool is away: start glusterd on %s, or"
+          "Gluster can't delete a volume while a machine of the pool is unavailable: start glusterd on %s, or"
                   .formatted(pool.away().stream().map(Peer::host).collect(joining(", ")))
-              + " remove a machine that is lost for good (gluster peer detach MACHINE force)");
+              + " remove a machine that is permanently lost (gluster peer detach MACHINE force)");
     }
     gluster.set(info.name(), VolumeLabels.deleting(id));
     if (info.status() != VolumeInfo.Status.CREATED) {

@@ -78,7 +78,7 @@ public final class VolumeService implements AutoCloseable {
     }
     if (!Files.isDirectory(settings.bricks())) {
       throw new UnusableSettings(
-          "The folder for the volumes, %s, does not exist".formatted(settings.bricks()),
+          "The directory for the volumes, %s, does not exist".formatted(settings.bricks()),
           "Create it on every machine of the pool, on the disk for the volumes");
     }
   }

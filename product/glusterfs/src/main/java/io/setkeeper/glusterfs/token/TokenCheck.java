@@ -56,7 +56,7 @@ public final class TokenCheck {
       return Optional.of("the restuser of the StorageClass must be " + USER);
     }
     if (issued == null || expires == null) {
-      return Optional.of("the token has no times");
+      return Optional.of("the token lacks its issue or expiry time");
     }
     if (issued.toInstant().isAfter(now.plus(SKEW))
         || expires.toInstant().isBefore(now.minus(SKEW))) {

@@ -43,9 +43,9 @@ public sealed interface Placement {
             .toList();
     if (peers.size() < request.copies()) {
       return new Refused(
-          "%d copies need %d machines, and the pool has %d for volumes (%s): add one (gluster peer"
+          "%d replicas need %d machines, and the pool has %d for volumes (%s): add one (gluster peer"
                   .formatted(request.copies(), request.copies(), peers.size(), hosts(peers))
-              + " probe), or ask for fewer copies (volumetype)");
+              + " probe), or request fewer replicas (volumetype)");
     }
     List<Peer> chosen =
         peers.stream().sorted(order(request, peers, volumes)).limit(request.copies()).toList();

@@ -31,7 +31,7 @@ public record VolumeRequest(
       throw new IllegalArgumentException("A volume's gid is 0 or more, not " + gid);
     }
     if (copies < 1) {
-      throw new IllegalArgumentException("A volume has 1 copy or more, not " + copies);
+      throw new IllegalArgumentException("A volume needs at least 1 replica, not " + copies);
     }
     if (name.isPresent() && !NAME.matcher(name.get()).matches()) {
       throw new IllegalArgumentException(

@@ -159,7 +159,7 @@ class NodeDriverTest {
   void filesBelowAMountAreNeverDeleted() throws IOException {
     publish("data");
     Path file = Files.writeString(host.process().resolve("root" + TARGET + "/file"), "precious");
-    assertRefused(this::unpublish, Status.Code.UNAVAILABLE, "has files that are not");
+    assertRefused(this::unpublish, Status.Code.UNAVAILABLE, "contains files that do not belong");
     assertThat(file).hasContent("precious");
   }
 

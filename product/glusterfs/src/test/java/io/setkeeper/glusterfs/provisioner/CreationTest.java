@@ -106,7 +106,7 @@ class CreationTest {
     assertRefused(
         Recipe.claim(),
         Recipe.storageClass("http://<heketi-rest-url>"),
-        "StorageClass fast: resturl is no URL: 'http://<heketi-rest-url>'. Write the address");
+        "StorageClass fast: resturl is not a URL: 'http://<heketi-rest-url>'. Write the address");
   }
 
   @Test

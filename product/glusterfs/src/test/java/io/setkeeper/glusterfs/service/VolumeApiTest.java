@@ -142,7 +142,7 @@ class VolumeApiTest {
     for (String cut : List.of("create-" + UNKNOWN, "delete-" + ID, "expand-" + ID + "-6")) {
       HttpResponse<String> answer = client.send("GET", "/queue/" + cut, "");
       assertThat(answer.statusCode()).as(cut).isEqualTo(500);
-      assertThat(answer.body()).contains("make the request again");
+      assertThat(answer.body()).contains("repeat the request");
     }
   }
 

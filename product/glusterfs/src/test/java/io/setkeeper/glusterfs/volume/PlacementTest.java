@@ -84,7 +84,7 @@ class PlacementTest {
             Placement.Refused.class,
             refused ->
                 assertThat(refused.reason())
-                    .contains("3 copies need 3 machines", "10.0.0.0, 10.0.0.1"));
+                    .contains("3 replicas need 3 machines", "10.0.0.0, 10.0.0.1"));
   }
 
   @Test

@@ -40,7 +40,7 @@ final class DataVersions {
                     found ->
                         reason(
                             "because its data is older than this MongoDB can read",
-                            found.part(1) + ", and upgrade one release at a time")))
+                            found.part(1) + ", and upgrade one major version at a time")))
         .or(
             () ->
                 log.find(
@@ -64,7 +64,7 @@ final class DataVersions {
     MongoVersion next = data.upgradePathTo(program).getFirst();
     return reason(
         how,
-        "Run MongoDB %1$s, set the version with db.adminCommand({setFeatureCompatibilityVersion: \"%1$s\"%2$s}), and upgrade one release at a time"
+        "Run MongoDB %1$s, set the version with db.adminCommand({setFeatureCompatibilityVersion: \"%1$s\"%2$s}), and upgrade one major version at a time"
             .formatted(next, next.isSince(7, 0) ? ", confirm: true" : ""));
   }
 

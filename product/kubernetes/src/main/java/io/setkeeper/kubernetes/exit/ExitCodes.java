@@ -70,7 +70,7 @@ final class ExitCodes {
       case NEEDS_UPGRADE, NEEDS_DOWNGRADE ->
           reason(
               Kind.DATA_VERSION,
-              "because another version of MongoDB has written its data than that of the image "
+              "because its data was written by a MongoDB version other than that of the image "
                   + end.container().image(),
               error,
               "Run the version that ran before");

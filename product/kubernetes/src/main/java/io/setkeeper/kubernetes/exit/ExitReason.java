@@ -41,6 +41,6 @@ public record ExitReason(Kind kind, String how, String remedy) {
   /** The whole sentence, and the remedy. */
   @Override
   public String toString() {
-    return "mongod ended %s. %s".formatted(how, remedy);
+    return "mongod exited %s. %s".formatted(how, remedy);
   }
 }

@@ -14,17 +14,14 @@ import java.util.regex.Pattern;
 final class KnownErrors {
   static final String OPTIONS = "Correct them in the StatefulSet, or in mongod's config file";
   static final String PORT =
-      "End the other process, or give mongod another --port. With hostNetwork, the pods of a node"
-          + " share its ports";
+      "Stop the other process, or give mongod another --port. With hostNetwork, the pods of a node share its ports";
   static final String DISK =
-      "Check the volume and its node. If the volume is lost and the other members are healthy,"
-          + " delete the pod's claim and the pod: the new member copies the data from them";
+      "Check the volume and its node. If the volume is lost and the other members are healthy, delete the pod and its PVC: the new member gets its data by initial sync";
 
   private static final String KEY =
       "Mount the key where --keyFile says. It has 6 to 1024 characters of base64";
   private static final String ANEW =
-      "If the other members are healthy, delete the pod's claim and the pod: the new member copies"
-          + " the data from them";
+      "If the other members are healthy, delete the pod and its PVC: the new member gets its data by initial sync";
   private static final String OWNER =
       "Let mongod's user own the volume: set fsGroup in the pod's securityContext, or change the"
           + " owner with chown";
@@ -38,8 +35,7 @@ final class KnownErrors {
               "(No space left on device|Disk quota exceeded)",
               Kind.DISK_FULL,
               "because its volume is full (%s)",
-              "Give the pod's claim more storage, if its StorageClass allows that, or free"
-                  + " space on the volume"),
+              "Expand the pod's PVC, if its StorageClass allows that, or free space on the volume"),
           known(
               "(Input/output error|Read-only file system|Stale file handle"
                   + "|Transport endpoint is not connected)",
@@ -50,13 +46,12 @@ final class KnownErrors {
               "permissions on (\\S+) are too open",
               Kind.KEY_FILE,
               "because others can read its key file %s",
-              "Give mongod a copy of the key that only its user can read. The file of a"
-                  + " Secret is no such copy in a pod with fsGroup"),
+              "Give mongod a copy of the key that only its user can read. In a pod with fsGroup, the group can always read a mounted Secret"),
           known(
               // The line goes on with the key itself.
               "invalid char in key file ([^:\\s]+)",
               Kind.KEY_FILE,
-              "because its key file %s has a character that base64 lacks",
+              "because its key file %s contains a character that is not base64",
               KEY),
           known(
               "Read security file failed|Error reading file /|error opening file: /"
@@ -85,7 +80,7 @@ final class KnownErrors {
           known(
               "read-only directory: ([^\\s\"]+)",
               Kind.DATA_FOLDER,
-              "because its user may not write its data folder %s",
+              "because its user may not write its data directory %s",
               OWNER),
           known(
               "handle-open: open.*(Permission denied|Operation not permitted)",
@@ -100,12 +95,12 @@ final class KnownErrors {
           known(
               "Another mongod instance is already running on the (\\S+) directory",
               Kind.DATA_FOLDER,
-              "because another mongod uses its data folder %s",
+              "because another mongod uses its data directory %s",
               "Give each pod a volume of its own, with volumeClaimTemplates"),
           known(
               "Data directory (\\S+) not found",
               Kind.DATA_FOLDER,
-              "because its data folder %s does not exist",
+              "because its data directory %s does not exist",
               "Mount the volume there, or correct --dbpath"),
           known(
               "cannot start: Linux kernel version",
@@ -113,8 +108,7 @@ final class KnownErrors {
                   new ExitReason(
                       Kind.OTHER,
                       "because this build of MongoDB refuses the node's Linux kernel",
-                      "Use a kernel before 6.19, or one from 7.0.14 on with the newest version of"
-                          + " the release (docs/deploy/scheduling.md#linux-kernels)")),
+                      "Use a kernel before 6.19, or one from 7.0.14 on with the latest patch version of MongoDB (docs/deploy/scheduling.md#linux-kernels)")),
           known(
               "Address already in use",
               found ->

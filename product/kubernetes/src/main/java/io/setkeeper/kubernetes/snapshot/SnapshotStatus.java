@@ -23,7 +23,7 @@ final class SnapshotStatus {
   static SnapshotAnswer cut(JsonNode snapshot) {
     return Json.has(snapshot, "status", "creationTime")
         ? SnapshotAnswer.DONE
-        : pending(snapshot, "the storage has not cut the snapshot");
+        : pending(snapshot, "the storage system has not taken the snapshot");
   }
 
   static SnapshotAnswer ready(JsonNode snapshot) {
@@ -58,7 +58,8 @@ final class SnapshotStatus {
       return SnapshotAnswer.DONE;
     }
     return failure(pod)
-        .orElseGet(() -> SnapshotAnswer.waiting(named(pod) + " saves and proves the copy"));
+        .orElseGet(
+            () -> SnapshotAnswer.waiting(named(pod) + " uploads and verifies the base backup"));
   }
 
   /** The name of the container that saves the copy. */
@@ -97,7 +98,7 @@ final class SnapshotStatus {
     return Optional.of(
         code == FAILED && !last.isEmpty()
             ? last
-            : "container %s ended with exit code %d (%s)"
+            : "container %s terminated with exit code %d (%s)"
                 .formatted(Json.text(status, "name"), code, Json.text(end, "reason")));
   }
 

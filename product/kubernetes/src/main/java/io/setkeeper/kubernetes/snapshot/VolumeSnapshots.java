@@ -151,7 +151,7 @@ public final class VolumeSnapshots {
     }
     if (code == HttpURLConnection.HTTP_NOT_FOUND) {
       return SnapshotAnswer.failed(
-          "the cluster has no VolumeSnapshots of %s/v1: install their CRDs and the snapshot controller"
+          "the Kubernetes cluster has no VolumeSnapshots of %s/v1: install their CRDs and the snapshot controller"
               .formatted(SnapshotObjects.GROUP));
     }
     boolean mayPass =

@@ -52,8 +52,7 @@ class ExitReasonTest {
                 try 'mongod --help' for more information
                 """))
         .hasToString(
-            "mongod ended because it does not accept its options: unrecognised option"
-                + " '--smallfiles'. Correct them in the StatefulSet, or in mongod's config file");
+            "mongod exited because it does not accept its options: unrecognised option '--smallfiles'. Correct them in the StatefulSet, or in mongod's config file");
   }
 
   @Test
@@ -120,8 +119,7 @@ class ExitReasonTest {
                 """
                     + SHUTDOWN))
         .hasToString(
-            "mongod ended because its data has the featureCompatibilityVersion 7.0, and it is"
-                + " MongoDB 4.4. Run MongoDB 7.0 again");
+            "mongod exited because its data has the featureCompatibilityVersion 7.0, and it is MongoDB 4.4. Run MongoDB 7.0 again");
   }
 
   /** The kubelet keeps the last bytes of the log, so the first line may lack its beginning. */
@@ -135,10 +133,7 @@ class ExitReasonTest {
                 """
                     + SHUTDOWN))
         .hasToString(
-            "mongod ended because its data has the featureCompatibilityVersion 4.2, and it is"
-                + " MongoDB 5.0. Run MongoDB 4.4, set the version with"
-                + " db.adminCommand({setFeatureCompatibilityVersion: \"4.4\"}), and upgrade one"
-                + " release at a time");
+            "mongod exited because its data has the featureCompatibilityVersion 4.2, and it is MongoDB 5.0. Run MongoDB 4.4, set the version with db.adminCommand({setFeatureCompatibilityVersion: \"4.4\"}), and upgrade one major version at a time");
   }
 
   @Test
@@ -177,8 +172,7 @@ class ExitReasonTest {
                 {"t":{"$date":"2026-12-20T23:20:42.595+00:00"},"s":"F",  "c":"CONTROL",  "id":20575,   "ctx":"main","msg":"Error creating service context","attr":{"error":"Location5579201: Unable to acquire security key[s]"}}
                 """))
         .hasToString(
-            "mongod ended because its key file /etc/key has a character that base64 lacks. Mount"
-                + " the key where --keyFile says. It has 6 to 1024 characters of base64");
+            "mongod exited because its key file /etc/key contains a character that is not base64. Mount the key where --keyFile says. It has 6 to 1024 characters of base64");
   }
 
   @Test

@@ -13,7 +13,7 @@ public final class AccessVariables {
   static final Variable<String> USER =
       variable(
           Values.TEXT,
-          "the user to log in with; the sidecar creates it if the set has no user",
+          "the user that the sidecar authenticates as; the sidecar creates it if the set has no user",
           "MONGODB_USERNAME",
           "MONGO_USERNAME");
 
@@ -38,7 +38,7 @@ public final class AccessVariables {
   static final Variable<Path> KEY_FILE =
       variable(
           Values.FILE,
-          "the mongods' `--keyFile`; the sidecar logs in with it where its user does not exist yet",
+          "the mongods' `--keyFile`; the sidecar authenticates with it where its user does not exist yet",
           "SETKEEPER_KEY_FILE");
 
   static final Variable<Boolean> TLS =

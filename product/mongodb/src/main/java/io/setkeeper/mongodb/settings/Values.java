@@ -49,7 +49,7 @@ public record Values<T>(String words, boolean secret, Function<String, Optional<
 
   /** A folder, which is checked later. */
   public static final Values<Path> FOLDER =
-      new Values<>("a folder", false, t -> Optional.of(Path.of(t)));
+      new Values<>("a directory", false, t -> Optional.of(Path.of(t)));
 
   /** Labels that must all match. Blanks are ignored. */
   public static final Values<Map<String, String>> LABELS =

@@ -31,7 +31,7 @@ public final class Access {
       return AccessSettings.read(environment.variables());
     } catch (UnusableSettings e) {
       throw new Refusal(
-          "The login and TLS settings can't be used: " + e.getMessage(),
+          "The authentication and TLS settings are invalid: " + e.getMessage(),
           "They are the sidecar's variables, read from this command's environment");
     }
   }
@@ -39,7 +39,7 @@ public final class Access {
   /** The refusal for a file that a variable names and that is not valid. */
   public static Refusal unusable(IllegalArgumentException e) {
     return new Refusal(
-        "The login and TLS settings can't be used: " + e.getMessage(),
+        "The authentication and TLS settings are invalid: " + e.getMessage(),
         "One of the sidecar's variables in this command's environment names the file");
   }
 }

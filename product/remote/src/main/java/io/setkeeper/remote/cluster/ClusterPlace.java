@@ -28,7 +28,7 @@ public record ClusterPlace(KubeContext context, Optional<SidecarSecrets> secrets
               "Test them: kubectl get pods");
       // The message names the account, the verb, the resource and the namespace.
       case HttpURLConnection.HTTP_FORBIDDEN ->
-          new Refusal("Not allowed: " + e.getMessage(), "This verb needs " + rights);
+          new Refusal("Not allowed: " + e.getMessage(), "This command needs " + rights);
       default ->
           new Refusal(
               "The API server refused: %d %s".formatted(e.code(), e.getMessage()), target());

@@ -67,7 +67,7 @@ final class ConnectText {
         .forEach(
             (pod, why) -> {
               if (!before.away().containsKey(pod)) {
-                lines.add("%s is away: %s".formatted(pod, why));
+                lines.add("%s is unavailable: %s".formatted(pod, why));
               }
             });
     before

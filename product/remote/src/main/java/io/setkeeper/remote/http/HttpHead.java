@@ -18,7 +18,7 @@ record HttpHead(String text) {
     while (matched < END.length()) {
       int next = in.read();
       if (next < 0 || bytes.size() == LIMIT) {
-        throw new EOFException("no complete HTTP message came");
+        throw new EOFException("the HTTP message is incomplete");
       }
       bytes.write(next);
       matched = next == END.charAt(matched) ? matched + 1 : next == '\r' ? 1 : 0;

@@ -48,7 +48,9 @@ public record ProxyAddress(Kind kind, HostPort host, Optional<String> login) {
             case "http" -> Kind.HTTP;
             case "https" -> Kind.HTTPS;
             case "socks5", "socks5h" -> Kind.SOCKS5;
-            default -> throw new IllegalArgumentException("a proxy speaks http, https or socks5");
+            default ->
+                throw new IllegalArgumentException(
+                    "the proxy's scheme must be http, https or socks5");
           };
       Optional<String> login = Optional.ofNullable(uri.getUserInfo());
       if (uri.getHost() == null) {

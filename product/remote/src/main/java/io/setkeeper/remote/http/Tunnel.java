@@ -114,7 +114,7 @@ public final class Tunnel implements AutoCloseable {
       failure = Optional.empty();
       return upstream;
     } catch (IOException e) {
-      String way = proxy.map(p -> "the proxy " + p + " does not lead there: ").orElse("");
+      String way = proxy.map(p -> "the proxy " + p + " can't reach the server: ").orElse("");
       failure = Optional.of(way + e.getMessage());
       answer(client, "502 Bad Gateway");
       throw e;

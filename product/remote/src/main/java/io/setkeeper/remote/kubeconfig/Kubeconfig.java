@@ -131,7 +131,7 @@ public final class Kubeconfig {
       // as without a host
     }
     throw new Refusal(
-        "The server of context %s is no address: %s"
+        "The server of context %s is not a valid URL: %s"
             .formatted(context.name(), context.cluster().text("server").orElse("")),
         "Correct it in " + context.cluster().file());
   }

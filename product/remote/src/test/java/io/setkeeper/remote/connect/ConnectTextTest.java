@@ -57,7 +57,7 @@ class ConnectTextTest {
     ProxiesSnapshot again = view(Optional.of(1), Map.of(), 0, 1, 2);
 
     assertThat(ConnectText.between(THREE, lost))
-        .containsExactly("mongo-0 is away: it is not there", "There is no primary");
+        .containsExactly("mongo-0 is unavailable: it is not there", "There is no primary");
     assertThat(ConnectText.between(lost, again))
         .containsExactly("mongo-0 is back", "The primary is mongo-1");
   }

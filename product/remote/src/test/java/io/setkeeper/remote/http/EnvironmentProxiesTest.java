@@ -66,6 +66,6 @@ class EnvironmentProxiesTest {
   @Test
   void aValueThatIsNoProxyIsNamed() {
     assertThatThrownBy(() -> proxy(Map.of("HTTPS_PROXY", "ftp://x"), "https://api.example"))
-        .hasMessage("HTTPS_PROXY: a proxy speaks http, https or socks5");
+        .hasMessage("HTTPS_PROXY: the proxy's scheme must be http, https or socks5");
   }
 }
