@@ -20,7 +20,7 @@ import org.bson.BsonValue;
  * @param chunks an entry for each collection on each shard
  */
 record Placement(Map<String, String> primaries, List<Chunks> chunks) {
-  private static final String BUCKETS = "\\.system\\.buckets\\.";
+  static final String BUCKETS = "\\.system\\.buckets\\.";
 
   /**
    * The chunks of one collection on one shard.

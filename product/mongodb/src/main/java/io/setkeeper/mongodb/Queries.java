@@ -61,6 +61,15 @@ record Queries(Commands server, long most) {
     return found;
   }
 
+  /** The result of a pipeline, with the server's default read concern. */
+  List<BsonDocument> aggregate(String database, String collection, String pipeline) {
+    return all(
+        database,
+        new BsonDocument("aggregate", new BsonString(collection))
+            .append("pipeline", BsonArray.parse(pipeline))
+            .append("cursor", oneBatch()));
+  }
+
   /** The name and the type of each collection and view of a database. */
   List<BsonDocument> collections(String database) {
     return listed(database, "{listCollections: 1, nameOnly: true}");

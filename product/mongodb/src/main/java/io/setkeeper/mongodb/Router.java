@@ -5,6 +5,7 @@ import io.setkeeper.core.reconcile.Outcome;
 import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterAction;
+import io.setkeeper.core.sharding.CollectionSize;
 import io.setkeeper.core.state.HostPort;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import org.bson.BsonDateTime;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
+import org.bson.BsonInvalidOperationException;
 import org.bson.BsonString;
 import org.bson.types.ObjectId;
 
@@ -31,6 +33,15 @@ public final class Router {
       return new Catalog.Unknown(Failures.words(e));
     } catch (RuntimeException e) {
       return new Catalog.Unknown("its answer has an unknown format: " + e);
+    }
+  }
+
+  /** Reads the sizes of the collections with data on these shards; empty if one is unknown. */
+  public Optional<List<CollectionSize>> collectionsOn(List<String> shards) {
+    try {
+      return Optional.of(new CollectionSizeProbe(new Queries(mongos)).on(shards));
+    } catch (MongoException | BsonInvalidOperationException e) {
+      return Optional.empty();
     }
   }
 

@@ -6,6 +6,8 @@ import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterReconciler;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.core.sharding.CollectionSize;
+import io.setkeeper.core.sharding.DrainSpace;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.sharding.ShardDrain;
 import io.setkeeper.core.state.Plural;
@@ -129,41 +131,36 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
     return cluster.known().orElseThrow().features().isSince(8, 0) ? List.of() : shard().databases();
   }
 
+  /** This shard and the others that are being drained, or that have a request for it. */
+  public List<Shard> leaving() {
+    return cluster.known().orElseThrow().shards().stream()
+        .filter(
+            shard ->
+                shard.draining()
+                    || cluster
+                        .layout()
+                        .partOf(shard)
+                        .filter(it -> it.orders().drain() || it.name().equals(statefulSet))
+                        .isPresent())
+        .toList();
+  }
+
   /**
    * The free bytes that each remaining shard needs, by StatefulSet; empty if a size is unknown.
    *
-   * <p>The balancer fills the smallest shards first, and does not look at their volumes. Other
-   * drains count, too. A fifth is added for the indexes' builds and for growth.
+   * @param collections those with data on a {@link #leaving} shard
    */
-  public Optional<Map<String, Long>> neededRoom() {
-    Map<String, Long> staying = new TreeMap<>();
-    long leaving = 0;
-    for (Shard shard : cluster.known().orElseThrow().shards()) {
+  public Optional<Map<String, Long>> neededRoom(List<CollectionSize> collections) {
+    DrainSpace space =
+        new DrainSpace(cluster.layout(), cluster.known().orElseThrow(), leaving(), collections);
+    Map<String, Long> needed = new TreeMap<>();
+    for (Shard shard : space.staying()) {
       Optional<ClusterPart> part = cluster.layout().partOf(shard);
       if (shard.bytes().isEmpty() || part.isEmpty()) {
         return Optional.empty();
       }
-      if (shard.draining()
-          || part.get().orders().drain()
-          || part.get().name().equals(statefulSet)) {
-        leaving += shard.bytes().getAsLong();
-      } else {
-        staying.put(part.get().name(), shard.bytes().getAsLong());
-      }
+      needed.put(part.get().name(), space.neededOn(shard));
     }
-    long level = level(staying.values().stream().sorted().toList(), leaving);
-    staying.replaceAll((_, size) -> Math.max(0, level - size) * 6 / 5);
-    return Optional.of(staying);
-  }
-
-  /** The size that the smallest shards reach when they share these bytes. */
-  private static long level(List<Long> ascending, long added) {
-    long level = Long.MAX_VALUE;
-    long sum = added;
-    for (int i = 0; i < ascending.size(); i++) {
-      sum += ascending.get(i);
-      level = Math.min(level, sum / (i + 1));
-    }
-    return level;
+    return Optional.of(needed);
   }
 }

@@ -5,15 +5,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The shards that can take the data of one that leaves. */
 record Recipients(Catalog.Known catalog, List<Shard> shards) {
   /** A shard without a StatefulSet is none of them, because its orders are unknown. */
-  static Recipients of(ClusterLayout layout, Catalog.Known catalog, Shard leaving) {
+  static Recipients of(ClusterLayout layout, Catalog.Known catalog, List<Shard> leaving) {
     return new Recipients(
         catalog,
         catalog.shards().stream()
-            .filter(it -> !it.draining() && !it.name().equals(leaving.name()))
+            .filter(it -> !it.draining() && !leaving.contains(it))
             .filter(it -> layout.partOf(it).filter(ClusterPart::takesData).isPresent())
             .toList());
   }
@@ -27,14 +28,21 @@ record Recipients(Catalog.Known catalog, List<Shard> shards) {
    * smallest. Transactions and lookups among them then stay on one shard.
    */
   String forDatabase(String database) {
-    Set<String> homes = catalog.homes().getOrDefault(database, Set.of());
     return Collections.min(
-            shards,
-            Comparator.comparing((Shard it) -> !it.databases().contains(database))
-                .thenComparing(it -> !homes.contains(it.name()))
-                .thenComparingLong(it -> it.bytes().orElse(0))
-                .thenComparing(Shard::name))
+            candidatesFor(database),
+            Comparator.comparingLong((Shard it) -> it.bytes().orElse(0)).thenComparing(Shard::name))
         .name();
+  }
+
+  /** The database's primary shard, or else the shards with a part of it, or else all. */
+  List<Shard> candidatesFor(String database) {
+    Set<String> homes = catalog.homes().getOrDefault(database, Set.of());
+    return Stream.of(
+            shards.stream().filter(it -> it.databases().contains(database)).toList(),
+            shards.stream().filter(it -> homes.contains(it.name())).toList())
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .orElse(shards);
   }
 
   /** A zone with ranges that none of them is in. */

@@ -2,6 +2,7 @@ package io.setkeeper.core.sharding;
 
 import io.setkeeper.core.reconcile.Reason;
 import io.setkeeper.core.state.Plural;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -198,7 +199,7 @@ public record ShardDrain(
   }
 
   private Recipients recipients() {
-    return Recipients.of(layout, catalog, shard);
+    return Recipients.of(layout, catalog, List.of(shard));
   }
 
   private ClusterDecision act(ClusterAction action, String rule, String what, String why) {

@@ -3,27 +3,35 @@ package io.setkeeper.operations.drain;
 import io.setkeeper.core.plan.Drain;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterPart;
+import io.setkeeper.core.sharding.CollectionSize;
+import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.status.SizeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * The checks before a drain that a user can waive.
  *
+ * @param collections asks a router for the collections on some shards
  * @param freeBytes asks a pod of a StatefulSet for the room on its volume
  */
-record DrainChecks(DrainRequest request, BiFunction<String, Pod, Optional<Long>> freeBytes) {
+record DrainChecks(
+    DrainRequest request,
+    Function<List<String>, Optional<List<CollectionSize>>> collections,
+    BiFunction<String, Pod, Optional<Long>> freeBytes) {
   List<StepReason> obstacles(Drain drain) {
     List<StepReason> found = new ArrayList<>();
     if (!request.allowsBlockedWrites() && !drain.blockedDatabases().isEmpty()) {
       found.add(DrainReason.BLOCKS_WRITES.with(drain.blockedDatabases()));
     }
     if (!request.ignoresRoom()) {
-      drain
-          .neededRoom()
+      collections
+          .apply(drain.leaving().stream().map(Shard::name).toList())
+          .flatMap(drain::neededRoom)
           .ifPresentOrElse(
               all ->
                   all.forEach(

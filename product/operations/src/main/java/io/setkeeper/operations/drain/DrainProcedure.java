@@ -150,7 +150,11 @@ public final class DrainProcedure implements Procedure {
   }
 
   private List<StepReason> obstacles(Drain drain) {
-    return new DrainChecks(request, this::freeBytes).obstacles(drain);
+    return new DrainChecks(
+            request,
+            shards -> reader.send((mongods, at) -> mongods.router(at).collectionsOn(shards)),
+            this::freeBytes)
+        .obstacles(drain);
   }
 
   /** An arbiter gets no data. */

@@ -14,6 +14,7 @@ import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.core.sharding.CollectionSize;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
@@ -28,11 +29,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The drain of the shard {@code a}, which has 300 bytes. */
 class DrainTest {
+  private static final long GB = 1L << 30;
   private static final DrainRequest CHECKED = new DrainRequest(false, false);
 
   private final Map<String, Map<String, String>> annotations = new HashMap<>();
@@ -40,6 +44,9 @@ class DrainTest {
       new HashMap<>(Map.of("a", 300L, "b", 0L, "c", 100L, "d", 900L));
   private final Map<String, Candidate> candidates = new HashMap<>();
   private MongoVersion features = new MongoVersion(8, 0);
+  private Optional<List<CollectionSize>> collections =
+      Optional.of(List.of(unsharded("orders", 100)));
+  private Map<String, Set<String>> homes = Map.of();
   private long jumboChunks;
   private long chunks = 2;
   private boolean hasSizes = true;
@@ -96,7 +103,7 @@ class DrainTest {
             new Balancer(true, false, Optional.empty()),
             Set.of(),
             moves,
-            Map.of());
+            homes);
     return new Drain(
         new ClusterSnapshot(ClusterLayout.of("shop", parts), catalog, candidates), "a");
   }
@@ -106,15 +113,80 @@ class DrainTest {
   }
 
   private List<String> obstacles(DrainRequest request, Optional<Long> free) {
-    return new DrainChecks(request, (_, _) -> free)
+    return new DrainChecks(request, _ -> collections, (_, _) -> free)
         .obstacles(drain()).stream().map(it -> it.code().name()).distinct().toList();
   }
 
+  private static CollectionSize unsharded(String database, long bytes) {
+    return new CollectionSize(
+        database, false, false, Map.of("a", new CollectionSize.Part(3 * bytes, bytes)));
+  }
+
+  /** A collection with the same size on disk on each of these shards. */
+  private static CollectionSize sharded(boolean zoned, long bytes, String... shards) {
+    return new CollectionSize(
+        "orders",
+        true,
+        zoned,
+        Stream.of(shards)
+            .collect(Collectors.toMap(it -> it, _ -> new CollectionSize.Part(3 * bytes, bytes))));
+  }
+
+  private Map<String, Long> needed(long unit, CollectionSize... all) {
+    Map<String, Long> needed = new HashMap<>(drain().neededRoom(List.of(all)).orElseThrow());
+    needed.replaceAll((_, bytes) -> bytes / unit);
+    return needed;
+  }
+
   @Test
-  void theSmallestShardsNeedTheRoomAlsoForOtherDrains() {
-    assertThat(drain().neededRoom()).contains(Map.of("b", 240L, "c", 120L, "d", 0L));
+  void theFullestShardNeedsSpaceForItsShareOfEachShardedCollection() {
+    sizes.putAll(Map.of("a", 100 * GB, "b", 100 * GB, "c", 100 * GB, "d", 600 * GB));
+    CollectionSize even = sharded(false, 100 * GB, "a", "b", "c", "d");
+
+    assertThat(needed(GB, even)).isEqualTo(Map.of("b", 40L, "c", 40L, "d", 40L));
+    assertThat(needed(GB, sharded(false, 100 * GB, "a", "b", "c")))
+        .isEqualTo(Map.of("b", 0L, "c", 0L, "d", 120L));
     order("c");
-    assertThat(drain().neededRoom()).contains(Map.of("b", 480L, "d", 0L));
+    assertThat(needed(GB, even)).isEqualTo(Map.of("b", 120L, "d", 120L));
+  }
+
+  @Test
+  void aZoneOrASingleRangeCanSendEverythingToOneShard() {
+    assertThat(needed(GB, sharded(true, 100 * GB, "a", "b")).values()).containsOnly(120L);
+    assertThat(needed(1, sharded(false, 100, "a")).values()).containsOnly(120L);
+  }
+
+  @Test
+  void aDatabaseGoesToOneSmallShardAndMoveCollectionNeedsTwiceItsCollection() {
+    CollectionSize[] database = {unsharded("logs", 200), unsharded("logs", 100)};
+
+    assertThat(needed(1, database)).isEqualTo(Map.of("b", 600L, "c", 600L, "d", 0L));
+    features = new MongoVersion(7, 0);
+    assertThat(needed(1, database)).isEqualTo(Map.of("b", 360L, "c", 360L, "d", 0L));
+  }
+
+  @Test
+  void manySmallDatabasesAreSpreadOverTheSmallShards() {
+    CollectionSize[] all =
+        IntStream.range(0, 30)
+            .mapToObj(i -> unsharded("db" + i, 10))
+            .toArray(CollectionSize[]::new);
+
+    assertThat(needed(1, all)).isEqualTo(Map.of("b", 264L, "c", 144L, "d", 0L));
+  }
+
+  @Test
+  void aCollectionFollowsItsDatabaseEvenToTheFullestShard() {
+    homes = Map.of("logs", Set.of("d"));
+
+    assertThat(needed(1, unsharded("logs", 100))).isEqualTo(Map.of("b", 0L, "c", 0L, "d", 240L));
+  }
+
+  @Test
+  void unknownCollectionSizesPreventTheDrain() {
+    collections = Optional.empty();
+
+    assertThat(obstacles(CHECKED, Optional.of(GB))).containsExactly("SIZES_UNKNOWN");
   }
 
   @Test
