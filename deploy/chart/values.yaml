@@ -150,7 +150,7 @@ users: {}
 roles: {}
 
 # What happens to generated keys and passwords where the chart can't read the cluster, as under `helm template` and Argo CD:
-# "refuse", "generate" (other ones each time), or "omit". See docs/deploy/helm.md#generated-secrets.
+# "refuse", "generate" (other ones each time), or "omit". See docs/deploy/gitops.md#generated-secrets.
 withoutCluster: refuse
 
 external:

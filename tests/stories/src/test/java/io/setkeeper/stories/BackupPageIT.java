@@ -6,6 +6,7 @@ import com.mongodb.client.MongoClient;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Skips;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
@@ -24,14 +24,10 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The commands of docs/backup/configure.md and docs/backup/restore.md. A shell runs them in their
- * order, on a sandbox.
- */
+/** The commands of the pages on backups, which a shell runs on a sandbox. */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Tag("long")
 class BackupPageIT {
-  private static final Pattern BLOCK = Pattern.compile("(?s)```sh\\n(.*?)```");
   private static final DateTimeFormatter IN_A_NAME =
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneId.systemDefault());
 
@@ -49,31 +45,39 @@ class BackupPageIT {
 
   @Test
   void theCommandsOfThePagesBringBackADroppedCollection() throws IOException {
+    String configure = page("backup/configure.md");
+    String restore = page("backup/restore.md");
     List<String> blocks =
-        BLOCK
-            .matcher(
-                Files.readString(Path.of("../../docs/backup/configure.md"))
-                    + Files.readString(Path.of("../../docs/backup/restore.md")))
-            .results()
-            .map(it -> it.group(1))
-            // restic's own commands are for a shard and for an earlier set. This story has neither.
-            .filter(block -> !block.startsWith("restic snapshots"))
-            .toList();
+        List.of(
+            Printed.block(configure, "create secret"),
+            Printed.block(configure, "setkeeper backups"),
+            Printed.block(configure, "backup now"),
+            Printed.block(page("operate/troubleshooting.md"), "-c backup")
+                .replace("shop-2", "mongo-2"),
+            "RESTIC_REPOSITORY=~/backups/shop RESTIC_PASSWORD_FILE=~/backups/shop/password "
+                + Printed.block(page("concepts/backups.md"), "restic check"),
+            Printed.block(restore, "mongorestore"),
+            Printed.block(restore, "setkeeper restore"),
+            Printed.block(restore, "setkeeper status"),
+            Printed.block(restore, "delete namespace"),
+            Printed.block(page("backup/disaster-recovery.md"), "backups --from"));
     BackedUpSet set = BackedUpSet.in(home);
     try {
-      type(set, blocks.getFirst());
+      type(set, Printed.block(configure, "setkeeper up"));
       set.awaitArchived(Instant.EPOCH);
       Instant second = set.order("lost");
       try (MongoClient client = set.client()) {
         BackedUpSet.orders(client).drop();
         type(set, "kubectl create namespace shop");
 
-        for (String block : blocks.subList(1, blocks.size())) {
+        for (String block : blocks) {
           type(
               set,
               block
                   .replace("2026-12-17 14:03:07", second.toString())
-                  .replace("20261217-140307", IN_A_NAME.format(second))
+                  .replaceAll("( -n shop)? --context prod", "")
+                  .replace("=orders.archive", "=" + home.resolve("orders.archive"))
+                  .replace("shop-20261217-140307", "mongo-" + IN_A_NAME.format(second))
                   .replace(
                       "--from s3:https://s3.example.org/shop",
                       "--from " + home.resolve("backups/shop"))
@@ -88,13 +92,18 @@ class BackupPageIT {
     }
   }
 
+  private static String page(String name) throws IOException {
+    return Files.readString(Path.of("../../docs", name));
+  }
+
   /** In this shell, {@code setkeeper} and {@code kubectl} know only the test's sandbox. */
   private static void type(BackedUpSet set, String commands) {
     ProcessBuilder shell = set.setkeeper().bare().builder();
     Path state = set.setkeeper().state();
     String function =
         ("setkeeper() { local words=1; [ $1 != backup ] || words=2;"
-                + " '%s' \"${@:1:words}\" --state '%s' \"${@:words+1}\"; }\n")
+                + " local place=(--state '%2$s'); [ $1 != connect ] || place=();"
+                + " '%1$s' \"${@:1:words}\" \"${place[@]}\" \"${@:words+1}\"; }\n")
             .formatted(String.join("' '", shell.command()), state);
     shell.environment().put("KUBECONFIG", state.resolve("kubeconfig").toString());
     shell.environment().put("SETKEEPER_MONGOD", Cli.MONGOD);

@@ -58,13 +58,14 @@ class EarlierSetIT {
     }
   }
 
-  /** Runs the command of the manual, whose example has the names of this test. */
+  /** Runs the command of the manual, whose example has the replica set ID of this test. */
   private static void deleteAsDocumented(BackedUpMongod lost) throws Exception {
     String command =
         Files.readAllLines(Path.of("../../docs/concepts/backups.md")).stream()
             .filter(line -> line.contains("restic forget"))
             .findFirst()
-            .orElseThrow();
+            .orElseThrow()
+            .replace("shop/shop", BackedUpMongod.OF);
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true);
     shell.environment().clear();
     shell.environment().putAll(lost.environment());
