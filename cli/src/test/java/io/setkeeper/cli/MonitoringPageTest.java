@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -17,9 +17,12 @@ class MonitoringPageTest {
   @Test
   void thePodMonitorAndItsPolicySelectTheSidecarsOfANewSet(@TempDir Path directory)
       throws IOException {
-    PrintWriter ignored = new PrintWriter(Writer.nullWriter());
-    String[] create = {"create", "shop", "-n", "shop", "-o", directory.toString()};
-    assertThat(Main.run(create, ignored, ignored)).isZero();
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
+    String[] create = {
+      "create", "shop", "-n", "shop", "--image=example.org/keeper:1", "-o", directory.toString()
+    };
+    assertThat(Main.run(create, out, out)).as("%s", output).isZero();
     JsonNode pod =
         spec("StatefulSet", Files.readString(directory.resolve("statefulset.yaml")))
             .path("template");
