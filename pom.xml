@@ -814,7 +814,7 @@
         <executions>
           <execution>
             <!-- Maven prints this id if the goal fails. Its own message names no remedy. -->
-            <id>setkeeper needs a JDK 25: README.md says where Maven looks for it</id>
+            <id>setkeeper needs a JDK 25: docs/start/install.md says where Maven looks for it</id>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>

@@ -14,7 +14,7 @@
   <description>Builds the archives and packages that install the setkeeper command.</description>
 
   <properties>
-    <!-- docs/install.md describes these options. -->
+    <!-- docs/start/install.md describes these options. -->
     <release.url>https://example.org/setkeeper</release.url>
     <release.archives>yes</release.archives>
   </properties>
@@ -65,7 +65,7 @@
 
   <profiles>
     <profile>
-      <!-- Builds the archives and packages (docs/install.md). -->
+      <!-- Builds the archives and packages (docs/start/install.md). -->
       <id>release</id>
       <build>
         <plugins>

@@ -8,9 +8,10 @@ import java.util.stream.Stream;
 /**
  * A benchmark for how long it takes from an archive to a healthy set of three.
  *
- * <p>Build the archives first (docs/install.md). Then run it from the checkout with JDK 25 and
- * nothing else running: {@code java -cp 'cli/target/dist/lib/*' tests/benchmarks/Installation.java
- * [--runs N] [--mongod PATH]}. It prints the size of each archive, too.
+ * <p>Build the archives first (docs/start/install.md). Then run it from the checkout with JDK 25
+ * and nothing else running: {@code java -cp 'cli/target/dist/lib/*'
+ * tests/benchmarks/Installation.java [--runs N] [--mongod PATH]}. It prints the size of each
+ * archive, too.
  */
 public final class Installation {
   private static final Path ARCHIVES = Path.of("deploy/release/target");

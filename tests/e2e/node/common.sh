@@ -76,7 +76,7 @@ fail() { say "$*"; exit 1; }
 refuse() { say "$*"; exit 2; }
 # Ends the script because this machine can't run containers, or can't give them a network. No argument changes that.
 unable() { say "$*, $else_where"; exit 3; }
-else_where='or use a cluster that you have: -Dkubeconfig=FILE (docs/e2e.md)'
+else_where='or use a cluster that you have: -Dkubeconfig=FILE (docs/contributing/e2e.md)'
 
 # At the end of a script, in any case: removes its temporary folders, names the step that failed, and runs `at_end`.
 temporary=()

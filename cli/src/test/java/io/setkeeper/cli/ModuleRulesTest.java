@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The dependencies between the modules, as docs/architecture.md draws them. No others are allowed.
+ * The dependencies between the modules, as docs/contributing/architecture.md draws them. No others
+ * are allowed.
  */
 class ModuleRulesTest {
   private static final String BASE = "io.setkeeper.";

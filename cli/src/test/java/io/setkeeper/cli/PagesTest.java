@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pages' references to tests. Every test that a page names has to exist. */
+/** The contributor pages' references to tests. Every test that a page names has to exist. */
 class PagesTest {
   private static final Path CHECKOUT = Path.of("..");
 
@@ -29,22 +29,11 @@ class PagesTest {
   private static final Pattern FAILURE = Pattern.compile("(?m)^\\| (\\d+) \\|.*$");
 
   private static String page(String name) {
-    return text(CHECKOUT.resolve("docs").resolve(name));
+    return text(CHECKOUT.resolve("docs/contributing").resolve(name));
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "access.md",
-        "architecture.md",
-        "comparison.md",
-        "deploy.md",
-        "e2e.md",
-        "how-it-works.md",
-        "pod-termination.md",
-        "reference.md",
-        "simulator.md"
-      })
+  @ValueSource(strings = {"architecture.md", "e2e.md", "regressions.md", "simulator.md"})
   void everyTestThatAPageNamesExists(String name) throws IOException {
     Map<String, List<Path>> classes = testClasses();
 
@@ -63,7 +52,7 @@ class PagesTest {
   void eachFailureOfTheOldSidecarHasARowWithATestAgainstIt() {
     Map<Integer, String> rows =
         FAILURE
-            .matcher(page("comparison.md"))
+            .matcher(page("regressions.md"))
             .results()
             .collect(
                 toMap(row -> Integer.valueOf(row.group(1)), MatchResult::group, String::concat));

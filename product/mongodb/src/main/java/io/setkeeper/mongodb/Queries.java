@@ -55,7 +55,7 @@ record Queries(Commands server, long most) {
                 .append("cursor", oneBatch()));
     if (found.size() > most) {
       throw new MongoException(
-          "config.%s is too large for this heap; raise -Xmx in _JAVA_OPTIONS (docs/sharding.md#the-coordinators-rules)"
+          "config.%s is too large for this heap; raise -Xmx in _JAVA_OPTIONS (docs/sharding/operate.md#memory-for-large-clusters)"
               .formatted(collection));
     }
     return found;

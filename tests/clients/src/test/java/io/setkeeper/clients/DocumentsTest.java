@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests for the links to the documentation pages, from other pages and from the sources, and for
@@ -28,15 +27,14 @@ class DocumentsTest {
   /** A link without a scheme: its file, which is empty for the same page, and its anchor. */
   private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]+))?\\)");
 
-  /** A page that a message or a comment names. A section or an alert may follow after a comma. */
+  /** A page that a source file names, optionally with a section, an alert or an anchor. */
   private static final Pattern MENTION =
-      Pattern.compile("(docs/[\\w/-]+\\.md)(?:, \"?([A-Z][\\w -]*\\w))?");
+      Pattern.compile("(docs/[\\w/-]+\\.md)(?:, \"?([A-Z][\\w -]*\\w)|#([\\w-]+))?");
 
   private static final Pattern SOURCE =
-      Pattern.compile(".*\\.(java|properties|yaml|tpl|txt|json|xml|sh)");
+      Pattern.compile(".*\\.(java|properties|yaml|tpl|txt|js|json|xml|sh)");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-  private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
 
   @Test
   void theReadmesTestCommandIsTheOneThatTheBuildRuns() throws IOException {
@@ -76,6 +74,9 @@ class DocumentsTest {
             mention -> {
               Path page = Setkeeper.checkout().resolve(mention.group(1));
               assertThat(page).exists();
+              if (mention.group(3) != null) {
+                assertThat(anchors(page)).as(mention.group()).contains(mention.group(3));
+              }
               String section = mention.group(2);
               if (section != null) {
                 assertThat(text(page))
@@ -85,56 +86,27 @@ class DocumentsTest {
             });
   }
 
-  /** These were sections of the page in a released version, so links from outside lead to them. */
   @Test
-  void theSidecarsIndexKeepsTheAnchorsOfItsFormerSections() {
-    assertThat(anchors(Setkeeper.checkout().resolve("docs/keeper.md")))
-        .contains(
-            "who-may-act",
-            "the-rules",
-            "annotations",
-            "recovery-from-a-lost-majority",
-            "what-it-cant-do",
-            "limits",
-            "endpoints",
-            "the-prestop-hook",
-            "pods-that-end-together",
-            "node-shutdown-and-eviction",
-            "shutdown-time-of-mongod",
-            "without-the-hook",
-            "readiness",
-            "why-is-it-down",
-            "labels-events-and-log",
-            "metrics",
-            "the-record",
-            "settings",
-            "what-the-old-sidecar-did",
-            "differences-from-the-old-sidecar");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"README.md", "README.zh-CN.md"})
-  void theReadmeListsEveryPage(String readme) throws IOException {
+  void theIndexListsEveryPage() throws IOException {
     Path docs = Setkeeper.checkout().resolve("docs");
+    Path index = docs.resolve("README.md");
 
-    assertThat(text(Setkeeper.checkout().resolve(readme)))
+    assertThat(text(index))
         .contains(
             pages().stream()
-                .filter(page -> docs.equals(page.getParent()))
-                .map(page -> "](docs/%s) |".formatted(page.getFileName()))
+                .filter(page -> page.startsWith(docs) && !page.equals(index))
+                .filter(page -> !page.startsWith(docs.resolve("decisions")))
+                .map(page -> "](%s)".formatted(docs.relativize(page)))
                 .toList());
   }
 
-  /** The explicit anchors of a page, and those that GitHub makes of its headings. */
+  /** The anchors that GitHub generates from a page's headings. */
   private static List<String> anchors(Path page) {
-    String prose = prose(page);
-    return Stream.concat(
-            ANCHOR.matcher(prose).results().map(anchor -> anchor.group(1)),
-            HEADING
-                .matcher(prose)
-                .results()
-                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
-                .map(heading -> heading.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-')))
+    return HEADING
+        .matcher(prose(page))
+        .results()
+        .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+        .map(heading -> heading.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-'))
         .toList();
   }
 
@@ -177,7 +149,7 @@ class DocumentsTest {
     try (Stream<Path> top = Files.list(checkout);
         Stream<Path> docs = Files.walk(checkout.resolve("docs"));
         Stream<Path> benchmarks = Files.list(checkout.resolve("tests/benchmarks"))) {
-      return Stream.of(top, docs, benchmarks)
+      return Stream.of(top, docs, benchmarks, Stream.of(checkout.resolve("examples/README.md")))
           .flatMap(pages -> pages)
           .filter(page -> page.toString().endsWith(".md"))
           .sorted()

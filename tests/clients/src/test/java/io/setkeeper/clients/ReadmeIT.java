@@ -27,8 +27,8 @@ class ReadmeIT {
 
   @Test
   @Tag("long")
-  void theCommandsOfTheFirstStepsWork(@TempDir Path folder) throws IOException {
-    type("docs/start.md", folder);
+  void theCommandsOfTheQuickstartWork(@TempDir Path folder) throws IOException {
+    type("docs/start/quickstart.md", folder);
   }
 
   private static void type(String page, Path folder) throws IOException {

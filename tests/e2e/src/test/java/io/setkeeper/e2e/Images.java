@@ -35,7 +35,7 @@ final class Images {
     ContainerStateWaiting waiting = container.getState().getWaiting();
     if (waiting.getReason() != null && MISSING.contains(waiting.getReason())) {
       throw new IllegalStateException(
-          "%s: container %s waits for the image %s: %s: %s; load it into the cluster, or name another: -De2e.mongodImage=, -De2e.keeperImage= (docs/e2e.md)"
+          "%s: container %s waits for the image %s: %s: %s; load it into the cluster, or name another: -De2e.mongodImage=, -De2e.keeperImage= (docs/contributing/e2e.md)"
               .formatted(
                   pod.getMetadata().getName(),
                   container.getName(),

@@ -9,7 +9,7 @@ public final class SettingsTable {
 
   /** The header and a row for each variable, each with a line break at its end. */
   public static String markdown() {
-    return "| variable | also | default | may be | meaning |\n|---|---|---|---|---|\n"
+    return "| Variable | Alias | Default | Values | Description |\n|---|---|---|---|---|\n"
         + Variables.ALL.stream().map(SettingsTable::row).collect(Collectors.joining());
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A check that the documentation lists exactly the sidecar's metrics, with their types. */
 class MetricsTableTest {
-  private static final Path DOCS = Path.of("../..", "docs", "reference.md");
+  private static final Path DOCS = Path.of("../../docs/reference/metrics.md");
   private static final Pattern SHOWN = Pattern.compile("(?m)^# TYPE (\\S+) (\\S+)$");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `(setkeeper_\\w+)`[^|]*\\| (\\w+) ");
 

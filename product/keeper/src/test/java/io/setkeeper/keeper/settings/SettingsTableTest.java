@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * table.
  */
 class SettingsTableTest {
-  private static final Path DOCS = Path.of("../..", "docs", "reference.md");
+  private static final Path DOCS = Path.of("../../docs/reference/sidecar.md");
   private static final String BEGIN = "<!-- settings:begin -->\n";
   private static final String END = "<!-- settings:end -->";
 
@@ -27,7 +27,8 @@ class SettingsTableTest {
       Files.writeString(DOCS, inStep);
     }
     assertThat(Files.readString(DOCS))
-        .as("docs/reference.md is out of step with Variables: run this test with -Ddocs=write")
+        .as(
+            "docs/reference/sidecar.md is out of step with Variables: run this test with -Ddocs=write")
         .isEqualTo(inStep);
   }
 }

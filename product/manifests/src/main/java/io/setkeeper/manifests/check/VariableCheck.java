@@ -60,6 +60,6 @@ final class VariableCheck implements Check {
             ? "Move it to the container that makes the backups"
             : meant(name)
                 .map("If you mean %s, rename it. Otherwise remove it"::formatted)
-                .orElse("Remove it. docs/reference.md lists the sidecar's variables"));
+                .orElse("Remove it. docs/reference/sidecar.md lists the sidecar's variables"));
   }
 }

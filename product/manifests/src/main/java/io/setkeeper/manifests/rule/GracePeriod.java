@@ -18,7 +18,7 @@ import tools.jackson.databind.node.IntNode;
 final class GracePeriod implements Rule.OfSet {
   private static final String FIELD = "terminationGracePeriodSeconds";
 
-  /** With less than this, the preStop hook has to hurry; see docs/pod-termination.md. */
+  /** With less than this, the preStop hook has to hurry; see docs/concepts/pod-termination.md. */
   private static final int ENOUGH = 40;
 
   private static final int SECONDS = 60;

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The test that docs/simulator.md has the current table of mutants. {@code mvn -pl tests/simulator
- * -am test -Dtest=MutantsTableTest -Dsurefire.failIfNoSpecifiedTests=false -Ddocs=write} updates
- * the page.
+ * The test that docs/contributing/simulator.md has the current table of mutants. {@code mvn -pl
+ * tests/simulator -am test -Dtest=MutantsTableTest -Dsurefire.failIfNoSpecifiedTests=false
+ * -Ddocs=write} updates the page.
  */
 class MutantsTableTest {
-  private static final Path DOCS = Path.of("../..", "docs", "simulator.md");
+  private static final Path DOCS = Path.of("../../docs/contributing/simulator.md");
   private static final String BEGIN = "<!-- mutants:begin -->\n";
   private static final String END = "<!-- mutants:end -->";
 
@@ -36,7 +36,7 @@ class MutantsTableTest {
       Files.writeString(DOCS, expected);
     }
     assertThat(Files.readString(DOCS))
-        .as("docs/simulator.md is outdated: run this test with -Ddocs=write")
+        .as("docs/contributing/simulator.md is outdated: run this test with -Ddocs=write")
         .isEqualTo(expected);
   }
 
