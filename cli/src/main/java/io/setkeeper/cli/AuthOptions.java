@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.login.LoginRequest;
 import io.setkeeper.operations.login.LoginSwitch;
 import java.util.Optional;
@@ -22,6 +23,8 @@ final class AuthOptions {
       throws InterruptedException {
     LoginRequest request = new LoginRequest(change, secret, shutOut, acceptsDoubles);
     return steps.runUnlessSharded(
-        ClusterRights.TO_SWITCH_LOGIN, target -> LoginSwitch.of(target, request));
+        Aspect.AUTHENTICATION,
+        ClusterRights.TO_SWITCH_LOGIN,
+        target -> LoginSwitch.of(target, request));
   }
 }

@@ -10,11 +10,14 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.remote.Refusal;
 import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.SourceFile;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,7 +29,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @Command(
     name = "check",
     description = {
-      "Checks manifests: will this replica set form, and stay? Prints each fault with its remedy."
+      "Checks manifests: will this replica set form, and stay? Prints each fault with its remedy.",
+      "With --context, it also reports what applying them would undo or break in that Kubernetes cluster."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
@@ -55,8 +59,35 @@ final class CheckVerb implements Callable<Integer> {
       description = "The cluster's version. By default, the newest.")
   private Optional<String> kubernetes = Optional.empty();
 
+  @Mixin private PlaceOption place = new PlaceOption();
+
+  @Option(
+      names = "--fix",
+      description =
+          "With --context: first copies the live replicas, image, volume size, TLS, authentication and rotated credentials into the files. The Kubernetes cluster is not changed.")
+  private boolean fixes;
+
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
+    if (place.isNamed() || (fixes && place.isCluster())) {
+      return place.with(LiveComparison.PERMISSIONS, this::compare);
+    }
+    if (fixes) {
+      throw new Refusal("--fix needs a Kubernetes cluster to copy from", "Add --context CONTEXT");
+    }
+    return report(read(place.givenNamespace().orElse(Manifests.DEFAULT_NAMESPACE)), List.of());
+  }
+
+  private int compare(PlaceOption.Opened at) {
+    LiveComparison live = new LiveComparison(at, paths);
+    if (fixes) {
+      live.fix().forEach(streams.err()::println);
+    }
+    Bundle objects = read(at.namespace());
+    return report(objects, live.findings(objects));
+  }
+
+  private Bundle read(String namespace) {
     List<SourceFile> files = SourceReader.read(paths);
     files.forEach(file -> file.warning().ifPresent(streams.err()::println));
     Bundle objects =
@@ -66,10 +97,18 @@ final class CheckVerb implements Callable<Integer> {
                 .map(SourceFile::source)
                 .map(source -> ParsedFile.of(source.name(), source.text()))
                 .toList(),
-            Manifests.DEFAULT_NAMESPACE);
+            namespace);
     Requirements.checkSets(objects);
-    List<Finding> findings =
+    return objects;
+  }
+
+  private int report(Bundle objects, List<Finding> ofApply) {
+    List<Finding> ofFiles =
         Checks.run(Scope.ofFiles(objects, kubernetes.map(KubernetesVersion::parse)));
+    List<Finding> findings =
+        Stream.concat(ofApply.stream(), ofFiles.stream())
+            .sorted(Comparator.comparing(Finding::severity))
+            .toList();
     if (format.isJson()) {
       ArrayNode all = JsonNodeFactory.instance.arrayNode();
       findings.forEach(finding -> all.add(FindingText.json(finding)));

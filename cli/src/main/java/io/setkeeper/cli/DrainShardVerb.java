@@ -42,6 +42,7 @@ final class DrainShardVerb implements Callable<Integer> {
   private boolean allowsBlockedWrites;
 
   @Mixin private RunOptions steps = new RunOptions();
+  @Mixin private ManifestOption manifests = new ManifestOption();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -70,8 +71,8 @@ final class DrainShardVerb implements Callable<Integer> {
     MongoSet set = meant.getFirst();
     ShardedCluster cluster = clusters.stream().filter(it -> it.has(set)).findFirst().orElseThrow();
     DrainRequest request = new DrainRequest(ignoresRoom, allowsBlockedWrites);
+    SetOption.Opened opened = new SetOption.Opened(at.kube(), at.place(), set);
     return steps.run(
-        new SetOption.Opened(at.kube(), at.place(), set),
-        it -> DrainProcedure.of(it, cluster, request));
+        opened, it -> DrainProcedure.of(it, cluster, request), manifests.removing(opened));
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.cli.operation.ManifestSync;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.replace.ReplaceProcedure;
 import io.setkeeper.operations.replace.ReplaceRequest;
@@ -59,7 +60,9 @@ final class ReplaceVerb implements Callable<Integer> {
     ReplaceRequest request =
         new ReplaceRequest(set.firstOrdinal() + pods(set).indexOf(pod), discardsVolume);
     return steps.run(
-        new SetOption.Opened(at.kube(), at.place(), set), it -> ReplaceProcedure.of(it, request));
+        new SetOption.Opened(at.kube(), at.place(), set),
+        it -> ReplaceProcedure.of(it, request),
+        ManifestSync.NONE);
   }
 
   private static List<String> pods(MongoSet set) {

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.operations.resize.ResizeProcedure;
 import io.setkeeper.operations.resize.ResizeRequest;
@@ -64,6 +65,7 @@ final class ResizeVerb implements Callable<Integer> {
     ResizeRequest request =
         new ResizeRequest(storage.map(ResizeVerb::size), storageClass, claim, anew, suspended);
     return steps.run(
+        Aspect.STORAGE,
         ClusterRights.TO_RESIZE,
         // Without its StatefulSet, the set could not be chosen.
         (at, named) ->

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.rotate.Rotation;
 import io.setkeeper.operations.rotate.RotationRequest;
 import io.setkeeper.operations.rotate.UserPasswordProcedure;
@@ -17,7 +18,15 @@ final class RotationOption {
 
   /** Rotates a secret of the chosen set. */
   int run(RotationRequest request) throws InterruptedException {
+    Aspect aspect =
+        switch (request) {
+          case RotationRequest.KeyFile _ -> Aspect.KEY_FILE;
+          case RotationRequest.Password _ -> Aspect.PASSWORD;
+          case RotationRequest.Certificates _, RotationRequest.OwnCertificates _ ->
+              Aspect.CERTIFICATES;
+        };
     return steps.runOnEither(
+        aspect,
         ClusterRights.TO_ROTATE,
         target -> Rotation.of(target, request),
         cluster -> Rotation.of(cluster, request));
@@ -26,6 +35,7 @@ final class RotationOption {
   /** Rotates the password of one of its declared users. */
   int run(UserPasswordRequest request) throws InterruptedException {
     return steps.runOnEither(
+        Aspect.USER_PASSWORDS,
         ClusterRights.TO_ROTATE,
         target -> UserPasswordProcedure.of(target, request),
         cluster -> UserPasswordProcedure.of(cluster, request));

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.cli.operation.ManifestSync;
 import io.setkeeper.cli.operation.OperationRunner;
 import io.setkeeper.cli.operation.Wording;
 import io.setkeeper.operations.Operation;
@@ -32,9 +33,9 @@ final class RunOptions {
    *
    * @return the exit code
    */
-  int run(SetOption.Opened opened, Function<OperationTarget, Operation> of)
+  int run(SetOption.Opened opened, Function<OperationTarget, Operation> of, ManifestSync manifests)
       throws InterruptedException {
-    return run(opened, of, (_, _) -> {});
+    return run(opened, of, (_, _) -> {}, manifests);
   }
 
   /** What precedes an operation that has steps left, and is not refused. */
@@ -43,16 +44,22 @@ final class RunOptions {
   }
 
   /** Does the same after a prelude. */
-  int run(SetOption.Opened opened, Function<OperationTarget, Operation> of, Prelude prelude)
+  int run(
+      SetOption.Opened opened,
+      Function<OperationTarget, Operation> of,
+      Prelude prelude,
+      ManifestSync manifests)
       throws InterruptedException {
     return run(
         new Wording(opened.place(), opened.set()),
         of.apply(opened.target()),
-        () -> prelude.run(opened, dryRun));
+        () -> prelude.run(opened, dryRun),
+        manifests);
   }
 
   /** Runs an operation, or prints its plan, and closes it. */
-  int run(Wording wording, Operation operation, OperationRunner.Prelude prelude)
+  int run(
+      Wording wording, Operation operation, OperationRunner.Prelude prelude, ManifestSync manifests)
       throws InterruptedException {
     OperationRunner runner =
         new OperationRunner(wording, Duration.ofSeconds(1), timeout, streams::println);
@@ -60,7 +67,7 @@ final class RunOptions {
       if (dryRun) {
         runner.printPlan(operation, prelude);
       } else {
-        runner.run(operation, prelude);
+        runner.run(operation, prelude, manifests);
       }
     }
     return ExitCode.OK;

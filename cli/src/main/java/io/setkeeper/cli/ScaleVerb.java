@@ -1,6 +1,9 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.cli.manifest.LiveSets;
+import io.setkeeper.cli.operation.ManifestSync;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -30,6 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ScaleVerb implements Callable<Integer> {
   @Mixin private Streams streams = new Streams();
   @Mixin private PlaceOption place = new PlaceOption();
+  @Mixin private ManifestOption manifests = new ManifestOption();
 
   @Parameters(paramLabel = "statefulset/NAME", description = "For example statefulset/mongo.")
   private String target = "";
@@ -55,8 +59,24 @@ final class ScaleVerb implements Callable<Integer> {
           "%s in namespace '%s' has no mongod --replSet".formatted(ref, ref.namespace()),
           "Its pods are not members of a replica set: scale it with kubectl");
     }
+    ObjectNode scaled = statefulSet.deepCopy();
+    Json.with(scaled, "spec").put("replicas", replicas);
+    ManifestSync sync =
+        manifests.of(
+            new LiveSets(
+                opened.kube(),
+                opened.place(),
+                ref.namespace(),
+                List.of(Aspect.REPLICAS),
+                () -> List.of(scaled)));
     opened.kube().scale(ref, replicas);
     streams.println(ref + " scaled");
+    if (manifests.isGiven()) {
+      sync.finish().forEach(streams::println);
+    } else if (!opened.place().isLocal()) {
+      // Standard output stays that of kubectl scale.
+      sync.finish().forEach(streams.err()::println);
+    }
     if (areRouters) {
       streams
           .err()
@@ -64,8 +84,7 @@ final class ScaleVerb implements Callable<Integer> {
       return ExitCode.OK;
     }
     List<String> names = outsideNames(statefulSet);
-    Json.with(statefulSet, "spec").put("replicas", replicas);
-    outsideNames(statefulSet).stream()
+    outsideNames(scaled).stream()
         .filter(name -> !names.contains(name))
         .forEach(
             name ->
@@ -74,7 +93,7 @@ final class ScaleVerb implements Callable<Integer> {
                     .printf(
                         "Clients outside need the name %s in the members' certificate. To add it: setkeeper rotate certificates%n",
                         name));
-    ExternalWarnings.missingServices(opened.kube(), statefulSet)
+    ExternalWarnings.missingServices(opened.kube(), scaled)
         .ifPresent(it -> streams.err().println("Warning: " + it));
     return ExitCode.OK;
   }

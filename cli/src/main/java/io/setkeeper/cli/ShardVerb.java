@@ -1,5 +1,7 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.cli.operation.ManifestSync;
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.shard.ConversionProcedure;
 import io.setkeeper.operations.shard.ConversionRequest;
 import io.setkeeper.operations.shard.FinishProcedure;
@@ -31,6 +33,7 @@ final class ShardVerb implements Callable<Integer> {
 
   @Mixin private SetOption set = new SetOption();
   @Mixin private RunOptions steps = new RunOptions();
+  @Mixin private ManifestOption manifests = new ManifestOption();
 
   @Option(
       names = "--routers",
@@ -41,7 +44,8 @@ final class ShardVerb implements Callable<Integer> {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FOLDER",
-      description = "The folder for the cluster's manifests. The default is STATEFULSET-cluster.")
+      description =
+          "The folder for the cluster's manifests. The default is that of -f, or else STATEFULSET-cluster.")
   private Optional<Path> folder = Optional.empty();
 
   @Option(
@@ -101,11 +105,16 @@ final class ShardVerb implements Callable<Integer> {
     if (opened.place() instanceof SandboxPlace sandbox) {
       Mongos.require(MongodMemory.running(sandbox.folder()));
     }
+    ManifestSync sync = manifests.of(opened, Aspect.SHARDING, Aspect.CERTIFICATES);
     ConversionRequest request =
         new ConversionRequest(
-            routers, folder.orElse(Path.of(opened.set().name() + "-cluster")), isSuspended);
+            routers,
+            folder.or(manifests::directory).orElse(Path.of(opened.set().name() + "-cluster")),
+            isSuspended,
+            manifests.isGiven());
     return steps.run(
         opened,
-        it -> finishes ? FinishProcedure.of(it, ignored) : ConversionProcedure.of(it, request));
+        it -> finishes ? FinishProcedure.of(it, ignored) : ConversionProcedure.of(it, request),
+        sync);
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.cli.operation.Wording;
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.cluster.ClusterTarget;
@@ -14,41 +15,46 @@ import picocli.CommandLine.Mixin;
 final class StepOptions {
   @Mixin private SetOption set = new SetOption();
   @Mixin private RunOptions steps = new RunOptions();
+  @Mixin private ManifestOption manifests = new ManifestOption();
 
   /**
    * Runs an operation on the chosen set, or prints its plan.
    *
+   * @param aspect what it changes of that which manifests declare
    * @param rights the permissions that it needs, for the message if one is missing
    * @return the exit code
    */
-  int run(String rights, Function<OperationTarget, Operation> of) throws InterruptedException {
-    return set.with(rights, opened -> steps.run(opened, of));
+  int run(Aspect aspect, String rights, Function<OperationTarget, Operation> of)
+      throws InterruptedException {
+    return set.with(rights, opened -> steps.run(opened, of, manifests.of(opened, aspect)));
   }
 
   /** Does the same after a change that comes before the choice of the set. A dry run omits it. */
   int run(
+      Aspect aspect,
       String rights,
       BiConsumer<PlaceOption.Opened, Optional<String>> first,
       Function<OperationTarget, Operation> of)
       throws InterruptedException {
     return steps.isDryRun()
-        ? run(rights, of)
-        : set.with(rights, first, opened -> steps.run(opened, of));
+        ? run(aspect, rights, of)
+        : set.with(rights, first, opened -> steps.run(opened, of, manifests.of(opened, aspect)));
   }
 
   /** Runs an operation that a sharded cluster refuses. Any of its sets gives that answer. */
-  int runUnlessSharded(String rights, Function<OperationTarget, Operation> of)
+  int runUnlessSharded(Aspect aspect, String rights, Function<OperationTarget, Operation> of)
       throws InterruptedException {
-    return runOnEither(rights, of, cluster -> of.apply(cluster.any()));
+    return runOnEither(aspect, rights, of, cluster -> of.apply(cluster.any()));
   }
 
   /** Runs one operation if the user means a set, and the other for a sharded cluster. */
   int runOnEither(
+      Aspect aspect,
       String rights,
       Function<OperationTarget, Operation> ofSet,
       Function<ClusterTarget, Operation> ofCluster)
       throws InterruptedException {
-    return runAfter((_, _) -> {}, (_, _) -> {}, rights, ofSet, ofCluster);
+    return runAfter(aspect, (_, _) -> {}, (_, _) -> {}, rights, ofSet, ofCluster);
   }
 
   /** The counterpart of {@link RunOptions.Prelude} for a sharded cluster. */
@@ -58,6 +64,7 @@ final class StepOptions {
 
   /** Does the same after a prelude. */
   int runAfter(
+      Aspect aspect,
       RunOptions.Prelude prelude,
       ClusterPrelude ofAll,
       String rights,
@@ -66,14 +73,15 @@ final class StepOptions {
       throws InterruptedException {
     return set.withEither(
         rights,
-        opened -> steps.run(opened, ofSet, prelude),
+        opened -> steps.run(opened, ofSet, prelude, manifests.of(opened, aspect)),
         opened -> {
           ShardedCluster cluster = opened.cluster();
           OperationTarget any = opened.open(cluster.parts().getFirst().set()).target();
           return steps.run(
               Wording.ofCluster(opened.place(), cluster),
               ofCluster.apply(new ClusterTarget(any, cluster)),
-              () -> ofAll.run(opened, steps.isDryRun()));
+              () -> ofAll.run(opened, steps.isDryRun()),
+              manifests.of(opened, aspect));
         });
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.tls.TlsRequest;
 import io.setkeeper.operations.tls.TlsSwitch;
 import java.util.concurrent.Callable;
@@ -29,6 +30,6 @@ final class TlsOffVerb implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     TlsRequest request = new TlsRequest.Off(forClients);
     return steps.runUnlessSharded(
-        ClusterRights.TO_SWITCH_TLS, target -> TlsSwitch.of(target, request));
+        Aspect.TLS, ClusterRights.TO_SWITCH_TLS, target -> TlsSwitch.of(target, request));
   }
 }

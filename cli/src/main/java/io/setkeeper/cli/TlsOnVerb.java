@@ -1,5 +1,6 @@
 package io.setkeeper.cli;
 
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.tls.TlsRequest;
 import io.setkeeper.operations.tls.TlsSecret;
@@ -83,6 +84,7 @@ final class TlsOnVerb implements Callable<Integer> {
                     name, certificate.orElse(TlsSecret.CERTIFICATE), ca.orElse(TlsSecret.CA)));
     TlsRequest request = new TlsRequest.On(named, source, require, anyClient, shutOut);
     return steps.runUnlessSharded(
+        Aspect.TLS,
         secret.isPresent() ? ClusterRights.TO_SWITCH_TLS : ClusterRights.TO_GET_A_CERTIFICATE,
         target -> TlsSwitch.of(target, request));
   }

@@ -1,6 +1,7 @@
 package io.setkeeper.cli;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.upgrade.UpgradeOperation;
@@ -92,6 +93,7 @@ final class UpgradeVerb implements Callable<Integer> {
     Optional<UpgradeTarget> target = to.map(this::target);
     target.ifPresent(UpgradeVerb::checkImages);
     return steps.runAfter(
+        Aspect.VERSION,
         (opened, isDryRun) -> backupFirst.before(opened, isDryRun, !back),
         (cluster, isDryRun) -> backupFirst.before(cluster, isDryRun, !back),
         ClusterRights.TO_UPGRADE,

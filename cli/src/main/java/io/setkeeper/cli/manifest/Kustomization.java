@@ -30,6 +30,11 @@ public final class Kustomization {
     return file.map(path -> FILES.contains(String.valueOf(path.getFileName()))).orElse(false);
   }
 
+  /** Whether a name after {@code -f} is a directory with a kustomization. */
+  static boolean isIn(String name) {
+    return file(SourceReader.path(name)).isPresent();
+  }
+
   /** The kustomization's file that a name after {@code -f} stands for or contains. */
   private static Optional<Path> file(Path path) {
     return Stream.concat(FILES.stream().map(path::resolve), Stream.of(path))

@@ -62,6 +62,17 @@ public final class SourceWriter {
     commit(wanted);
   }
 
+  /** Refuses a source that can't be replaced. */
+  static void requireWritable(SourceFile source) {
+    Path file = real(source.path().orElseThrow());
+    if (!Files.isRegularFile(file)
+        || !Files.isWritable(file)
+        || !Files.isWritable(file.resolveSibling("."))) {
+      throw new Refusal(
+          "Can't write " + source.source().name(), "Make the file and its directory writable");
+    }
+  }
+
   /**
    * The real path of a file. A symbolic link stays one, and the file that it leads to is written.
    */

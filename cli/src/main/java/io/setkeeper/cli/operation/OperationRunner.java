@@ -64,11 +64,12 @@ public record OperationRunner(
    * @throws Refusal if it is blocked, or if the set makes no progress
    */
   public void run(Operation operation) throws InterruptedException {
-    run(operation, () -> {});
+    run(operation, () -> {}, ManifestSync.NONE);
   }
 
   /** Does the same, after a prelude if steps are left. */
-  public void run(Operation operation, Prelude prelude) throws InterruptedException {
+  public void run(Operation operation, Prelude prelude, ManifestSync manifests)
+      throws InterruptedException {
     introduce(operation, prelude);
     String printed = "";
     Instant since = Instant.now();
@@ -80,7 +81,7 @@ public record OperationRunner(
       switch (result) {
         case StepResult.Blocked blocked -> throw wording.refusal(blocked);
         case StepResult.Done(var summary) -> {
-          print("", summary);
+          finish(summary, manifests);
           return;
         }
         case StepResult.Begun(var notes) -> {
@@ -90,6 +91,7 @@ public record OperationRunner(
         case StepResult.Applied(var what, var notes) -> {
           print("Note: ", notes);
           line = wording.of(what);
+          manifests.changed();
         }
         case StepResult.Waiting waiting -> line = "  " + wording.of(waiting.what());
       }
@@ -110,6 +112,18 @@ public record OperationRunner(
       problems.report(operation.problems(), Instant.now()).forEach(it -> out.accept("  " + it));
       Thread.sleep(operation.isUrgent() ? pollInterval.dividedBy(10) : pollInterval);
     }
+  }
+
+  private void finish(List<StepReason> summary, ManifestSync manifests) {
+    List<String> lines;
+    try {
+      lines = manifests.finish();
+    } catch (Refusal e) {
+      print("", summary);
+      throw e;
+    }
+    print("", summary.stream().flatMap(it -> manifests.remaining(it).stream()).toList());
+    lines.forEach(out);
   }
 
   /** A wait may have a remedy of its own. Otherwise the operation's advice is the remedy. */

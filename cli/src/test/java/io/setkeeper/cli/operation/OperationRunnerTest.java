@@ -110,6 +110,23 @@ class OperationRunnerTest {
   }
 
   @Test
+  void theManifestsFollowEachChangeOfAnOperationThatDoesNotFinish() {
+    ManifestSync manifests =
+        new ManifestSync() {
+          @Override
+          public void changed() {
+            printed.add("edited");
+          }
+        };
+    Operation operation = operation(new StepResult.Applied(text("applied")), WAITING, WAITING);
+
+    assertThatThrownBy(() -> runner(Duration.ZERO).run(operation, () -> {}, manifests))
+        .isInstanceOf(Refusal.class);
+
+    assertThat(printed).containsExactly("state", "edited", "applied", "  db-2 syncs");
+  }
+
+  @Test
   void aWaitIsPrintedOnceAndBelowItsStep() throws InterruptedException {
     StepResult applied = new StepResult.Applied(text("applied"), texts("mind this"));
 

@@ -1,5 +1,6 @@
 package io.setkeeper.operations;
 
+import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.cluster.Kube;
@@ -17,13 +18,12 @@ import tools.jackson.databind.node.ObjectNode;
  * protection.
  */
 final class HelmFields {
-  static final String APPLIED_VALUES = "chart.setkeeper.io/applied-values";
 
   private HelmFields() {}
 
   /** Whether such a chart has made the StatefulSet, and it was applied on the server. */
   static boolean areReturned(JsonNode statefulSet) {
-    return Json.has(statefulSet, "metadata", "annotations", APPLIED_VALUES)
+    return ChartValues.isOfChart(statefulSet)
         && managers(statefulSet).stream()
             .anyMatch(entry -> Json.text(entry, "operation").equals("Apply"));
   }

@@ -18,10 +18,6 @@ public enum OperationReason implements StepReason.Code {
   ONE_VOTER(""),
   TWO_VOTERS(""),
   SHORT_OPLOG("minutes"),
-  UPDATE_MANIFEST("fields"),
-  UPDATE_VALUES("release values"),
-  UPDATE_FIXED_MANIFEST("fields"),
-  UPDATE_FIXED_VALUES("release values"),
   NO_ACCESS("cause remedy");
 
   private final String facts;

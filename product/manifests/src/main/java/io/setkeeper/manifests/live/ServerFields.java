@@ -18,7 +18,9 @@ import tools.jackson.databind.JsonNode;
  * object whose owner does not exist is deleted again.
  */
 public final class ServerFields {
-  private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+  /** The annotation in which kubectl keeps the manifest that it has applied. */
+  public static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+
   private static final List<String> METADATA =
       List.of(
           "managedFields",

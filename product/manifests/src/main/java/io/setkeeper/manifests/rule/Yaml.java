@@ -30,6 +30,11 @@ public final class Yaml {
     return lines.collect(Collectors.joining("\n"));
   }
 
+  /** An item of a list, without its dash. */
+  public static String item(JsonNode item) {
+    return item(item, "");
+  }
+
   private static String item(JsonNode item, String indent) {
     return item.isContainer() && !item.isEmpty() ? block(item, indent).strip() : scalar(item);
   }

@@ -62,6 +62,25 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
     return member().or(this::router);
   }
 
+  /**
+   * The server's container, and then the others that have or need its image. Only the same mongod
+   * can open the files of a backup.
+   */
+  public List<Container> withServerImage() {
+    return server().map(Mongod::container).stream()
+        .flatMap(
+            server ->
+                Stream.concat(
+                    Stream.of(server),
+                    allContainers().stream()
+                        .filter(
+                            it ->
+                                it.image().equals(server.image())
+                                    || (it.isBackup() && it.hasCommand()))))
+        .distinct()
+        .toList();
+  }
+
   /** What the pods are in a sharded cluster; empty for a plain replica set, and for other pods. */
   public Optional<ClusterRole> role() {
     Optional<Mongod> member = member();

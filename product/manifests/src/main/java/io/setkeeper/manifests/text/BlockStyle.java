@@ -35,6 +35,12 @@ record BlockStyle(Lines lines, SourceNode root) {
     return new Splice(end, end, "\n" + item(item, indent(list.from())).stripTrailing());
   }
 
+  /** The comments above the next item stay with it. */
+  Splice insert(Sequence list, int index, String item) {
+    int at = lines.withCommentsAbove(item(list, index).from());
+    return new Splice(at, at, item(item, indent(list.from())));
+  }
+
   /** An item with its dash, in lines of its own. */
   static String item(String yaml, String indent) {
     return indent + DASH + indented(yaml, indent + " ".repeat(DASH.length())).strip() + "\n";

@@ -34,6 +34,13 @@ public sealed interface Edit {
    */
   record Append(JsonPointer list, String item) implements Within {}
 
+  /**
+   * Adds an item to a list, before the one that has this place now.
+   *
+   * @param item in YAML
+   */
+  record Insert(JsonPointer at, String item) implements Within {}
+
   /** Removes an entry from a mapping, or an item from a list. */
   record Remove(JsonPointer at) implements Within {}
 

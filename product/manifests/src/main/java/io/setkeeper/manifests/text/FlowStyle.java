@@ -42,6 +42,11 @@ record FlowStyle(Lines lines) {
     return atEnd(list, Part.of(list), between -> value(item, between));
   }
 
+  Splice insert(Sequence list, int index, JsonNode item) {
+    int at = list.items().get(index).from();
+    return new Splice(at, at, value(item, between(at)) + "," + between(at));
+  }
+
   /** Adds an item that is already written as text. */
   Splice appendText(Sequence list, String item) {
     return atEnd(list, Part.of(list), between -> item);

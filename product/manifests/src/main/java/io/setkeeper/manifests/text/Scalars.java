@@ -14,6 +14,9 @@ public final class Scalars {
   private static final Set<String> WORDS =
       Set.of("y", "n", "yes", "no", "on", "off", "true", "false", "null");
 
+  /** A size such as 20Gi, which needs no quotes either. */
+  public static final String SIZE = "[0-9.]+[KMGTP]i?";
+
   private Scalars() {}
 
   /** A text in YAML: as it is if that is safe, or else in double quotes. */
@@ -36,7 +39,7 @@ public final class Scalars {
     return switch (style) {
       case DOUBLE_QUOTED -> quoted(text);
       case SINGLE_QUOTED -> "'" + text.replace("'", "''") + "'";
-      default -> text(text);
+      default -> text.matches(SIZE) ? text : text(text);
     };
   }
 }

@@ -26,6 +26,7 @@ record TextEdits(Lines lines, SourceNode object, BlockStyle block, FlowStyle flo
     return switch (edit) {
       case Edit.Put(var at, var entries, var before) -> List.of(put(at, entries, before));
       case Edit.Append(var at, var item) -> List.of(append(at, item));
+      case Edit.Insert(var at, var item) -> List.of(insert(at, item));
       case Edit.Remove(var at) -> List.of(remove(at));
       case Edit.Replace(var at, var value) -> List.of(replace(at, value));
       case Edit.Rewrite rewrite -> rewrite(rewrite);
@@ -78,6 +79,14 @@ record TextEdits(Lines lines, SourceNode object, BlockStyle block, FlowStyle flo
       throw new IllegalArgumentException("no list: " + at);
     }
     return list.flow() ? flow.append(list, Tree.of(item)) : block.append(list, item);
+  }
+
+  private Splice insert(JsonPointer at, String item) {
+    if (!(written(at.head()) instanceof Sequence list)) {
+      throw new IllegalArgumentException("no list: " + at.head());
+    }
+    int index = at.last().getMatchingIndex();
+    return list.flow() ? flow.insert(list, index, Tree.of(item)) : block.insert(list, index, item);
   }
 
   private Splice remove(JsonPointer at) {

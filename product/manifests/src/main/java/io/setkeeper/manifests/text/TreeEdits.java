@@ -17,6 +17,8 @@ final class TreeEdits {
       case Edit.Put(var mapping, var entries, var before) ->
           object(root, mapping).setAll((ObjectNode) Tree.of(entries));
       case Edit.Append(var list, var item) -> ((ArrayNode) root.at(list)).add(Tree.of(item));
+      case Edit.Insert(var at, var item) ->
+          ((ArrayNode) root.at(at.head())).insert(at.last().getMatchingIndex(), Tree.of(item));
       case Edit.Remove(var at) -> remove(root, at);
       case Edit.Replace(var at, var value) -> set(root, at, value);
       case Edit.Rewrite(var at, var what, var by) ->

@@ -7,12 +7,12 @@ import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.ManifestAdvice;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
@@ -195,7 +195,7 @@ public final class DrainProcedure implements Procedure {
     List<StepReason> lines = new ArrayList<>();
     lines.add(DrainReason.REMOVED.with(cluster.toString()));
     lines.add(
-        ManifestAdvice.release(set)
+        ChartValues.release(set.statefulSet())
             .map(
                 it ->
                     ordinal.isPresent()

@@ -20,6 +20,8 @@ public enum DrainReason implements StepReason.Code {
   REMOVED("cluster"),
   DELETE(""),
   DELETE_BY_HELM("release ordinal"),
+  DELETE_STATEFUL_SET(""),
+  UPGRADE_RELEASE("release"),
   KEEP_RELEASE("release"),
   DELETE_DATA("objects"),
   KEEP_BACKUPS(""),

@@ -3,13 +3,10 @@ package io.setkeeper.operations.login;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.operations.ManifestAdvice;
-import io.setkeeper.operations.ObservedSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
-/** What a person reads about a login mode, and writes into a manifest for it. Pure. */
+/** What a person reads about a login mode. Pure. */
 final class LoginLines {
   private LoginLines() {}
 
@@ -32,29 +29,14 @@ final class LoginLines {
   }
 
   /** What a set has reached, and what a person should do next. */
-  static List<StepReason> summary(ObservedSet set, PodTemplate template) {
+  static List<StepReason> summary(PodTemplate template) {
     LoginMode mode = LoginPatch.modeOf(template);
     List<StepReason> lines =
         new ArrayList<>(List.of(LoginReason.REACHED.with(options(mode), meaning(mode))));
-    if (mode == LoginMode.OFF) {
+    if (mode != LoginMode.OFF) {
       lines.add(
-          ManifestAdvice.of(
-              set,
-              LoginReason.MANIFEST_WITHOUT_LOGIN.with(),
-              LoginReason.VALUES_WITHOUT_LOGIN.with()));
-      return lines;
+          (mode == LoginMode.TRANSITION ? LoginReason.REQUIRE_NEXT : LoginReason.WAY_BACK).with());
     }
-    lines.add(
-        (mode == LoginMode.TRANSITION ? LoginReason.REQUIRE_NEXT : LoginReason.WAY_BACK).with());
-    StepReason manifest = LoginReason.MANIFEST.with(options(mode));
-    String value = mode.name().toLowerCase(Locale.ROOT);
-    lines.add(
-        ManifestAdvice.of(
-            set,
-            manifest,
-            LoginPatch.keyOf(template)
-                .map(key -> LoginReason.VALUES.with(key.secret(), value))
-                .orElse(manifest)));
     return lines;
   }
 }

@@ -110,7 +110,7 @@ final class LoginProcedure implements Procedure {
         set,
         patches,
         step -> checkAndApply(now, step),
-        () -> LoginLines.summary(set, now.template()));
+        () -> LoginLines.summary(now.template()));
   }
 
   /** A replacement of pods is turned around without the members' answers: one of them is away. */

@@ -64,13 +64,7 @@ public enum LoginReason implements StepReason.Code {
   ANONYMOUS_CLIENTS("clients"),
   USER_WITHOUT_ROLES("user"),
   WOULD_SHUT_OUT("clients"),
-  DOUBLES_NOT_ACCEPTED("risk"),
-
-  // The parts of a manifest, and the values of the chart
-  MANIFEST("flags"),
-  MANIFEST_WITHOUT_LOGIN(""),
-  VALUES("secret mode"),
-  VALUES_WITHOUT_LOGIN("");
+  DOUBLES_NOT_ACCEPTED("risk");
 
   private final String facts;
 

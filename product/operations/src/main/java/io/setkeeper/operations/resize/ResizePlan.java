@@ -2,16 +2,11 @@ package io.setkeeper.operations.resize;
 
 import io.setkeeper.core.plan.ResizeStep;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.operations.ManifestAdvice;
 import io.setkeeper.operations.ReplacementTime;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * The description of a change of volumes: its steps, and its result. Pure.
+ * The description of a change of volumes: its steps. Pure.
  *
  * @param sync the initial sync of a member; empty if its size is not known
  */
@@ -40,31 +35,5 @@ record ResizePlan(MemberVolumes volumes, Optional<InitialSync> sync) {
   private boolean isPrimary(int ordinal) {
     return volumes.renewing().stream()
         .anyMatch(volume -> volume.ordinal() == ordinal && volume.primary());
-  }
-
-  /** The new volumes, and what to write into the manifest. */
-  static List<StepReason> summary(MemberVolumes volumes) {
-    WantedVolume wanted = volumes.wanted();
-    StepReason fields =
-        wanted
-            .storageClass()
-            .map(name -> VolumeReason.CLASS_FIELDS.with(wanted.template(), wanted.size(), name))
-            .orElseGet(() -> VolumeReason.SIZE_FIELD.with(wanted.template(), wanted.size()));
-    String section = chartSection(volumes.set().view());
-    StepReason values =
-        wanted
-            .storageClass()
-            .map(name -> VolumeReason.CLASS_VALUES.with(wanted.size(), name, section))
-            .orElseGet(() -> VolumeReason.SIZE_VALUE.with(wanted.size(), section));
-    return List.of(
-        VolumeReason.RESIZED.with(wanted.asFact()),
-        ManifestAdvice.ofFixed(volumes.set(), fields, values));
-  }
-
-  private static String chartSection(StatefulSetObject set) {
-    return set.cluster().isPresent()
-            && set.template(ConfigMaps.NONE).role().equals(Optional.of(ClusterRole.CONFIG))
-        ? "sharding.configServers.storage"
-        : "storage";
   }
 }

@@ -153,7 +153,7 @@ public final class ResizeProcedure implements Procedure {
             set,
             target.patches(),
             step -> apply(step, volumes),
-            () -> ResizePlan.summary(volumes));
+            () -> List.of(VolumeReason.RESIZED.with(volumes.wanted().asFact())));
     return switch (next) {
       case Next.Wait<ResizeStep> _ -> InitialSync.underWay(set, now).orElse(result);
       case Next.DeletePod<ResizeStep>(String pod) ->

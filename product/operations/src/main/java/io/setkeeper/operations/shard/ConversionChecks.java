@@ -8,6 +8,7 @@ import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.check.InitDataCheck;
+import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
@@ -15,7 +16,6 @@ import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.operations.ArgoApplication;
-import io.setkeeper.operations.ManifestAdvice;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.RollOutChecks;
 import io.setkeeper.status.SetStatus;
@@ -148,8 +148,8 @@ record ConversionChecks(ObservedSet set, PodTemplate template) {
       tool = Optional.of("Flux");
     } else {
       tool =
-          ManifestAdvice.release(set)
-              .filter(_ -> !ManifestAdvice.isOfOwnChart(set))
+          ChartValues.release(set.statefulSet())
+              .filter(_ -> !ChartValues.isOfChart(set.statefulSet()))
               .map(_ -> "Helm");
     }
     return tool.filter(_ -> !isSuspended).map(ConversionReason.KEPT_BY::with);

@@ -4,8 +4,8 @@ import io.setkeeper.core.plan.ConversionStep;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Plural;
+import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.sharding.ClusterParts;
-import io.setkeeper.operations.ManifestAdvice;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.ReplacementTime;
 import java.nio.file.Path;
@@ -53,8 +53,8 @@ record ConversionLines(ObservedConversion now, Path folder) {
     ObservedSet set = now.set();
     List<String> connections = now.movedUsers().connections();
     List<StepReason> lines = new ArrayList<>(List.of(ConversionReason.CONVERTED.with()));
-    if (ManifestAdvice.isOfOwnChart(set)) {
-      lines.add(ConversionReason.UPDATE_VALUES.with(folder));
+    if (ChartValues.isOfChart(set.statefulSet())) {
+      lines.add(ConversionReason.KEEP_PARTS.with(folder));
     } else {
       lines.add(ConversionReason.KEEP_MANIFESTS.with(folder));
       if (!connections.isEmpty()) {

@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.Conversion;
 import io.setkeeper.core.plan.ConversionStep;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
@@ -11,7 +12,6 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.Credentials;
 import io.setkeeper.mongodb.ShardCommands;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.ManifestAdvice;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
@@ -221,7 +221,7 @@ public final class ConversionProcedure implements Procedure {
 
   private ManifestFolder folder(ObservedConversion now) {
     List<PartFile> files = new ArrayList<>(now.wanted().parts());
-    if (!ManifestAdvice.isOfOwnChart(now.set())) {
+    if (!request.editsManifest() && !ChartValues.isOfChart(now.set().statefulSet())) {
       files.add(now.wanted().shard());
     }
     return new ManifestFolder(request.folder(), files);

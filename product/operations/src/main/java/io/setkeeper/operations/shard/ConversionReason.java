@@ -20,7 +20,7 @@ public enum ConversionReason implements StepReason.Code {
   CONVERTED(""),
   KEEP_MANIFESTS("folder"),
   REMOVE_USER_OBJECTS("secrets"),
-  UPDATE_VALUES("folder"),
+  KEEP_PARTS("folder"),
   KEEP_CERTIFICATE("secret"),
   BACK_UP(""),
   MOVE_CLIENTS("uri"),

@@ -6,8 +6,6 @@ import static io.setkeeper.operations.tls.TlsPatch.SIDECAR_FOLDER;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
-import io.setkeeper.operations.ManifestAdvice;
-import io.setkeeper.operations.ObservedSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +29,7 @@ record TlsLines(Optional<TlsSecret> secret, boolean anyClient, boolean hasBackup
   }
 
   /** What a set has reached, and what a person should do next. */
-  List<StepReason> summary(ObservedSet set, TlsUse use) {
+  List<StepReason> summary(TlsUse use) {
     List<StepReason> summary = new ArrayList<>();
     summary.add(TlsReason.REACHED.with(use.mode(), meaning(use.mode())));
     if (use.mode() == TlsMode.PREFER) {
@@ -40,7 +38,6 @@ record TlsLines(Optional<TlsSecret> secret, boolean anyClient, boolean hasBackup
     if (use.mode().connectsWithTls() && !anyClient) {
       summary.add(TlsReason.CLIENTS_NEED_CERTIFICATES.with());
     }
-    summary.add(ManifestAdvice.of(set, manifest(use), values(use)));
     return summary;
   }
 
@@ -93,38 +90,5 @@ record TlsLines(Optional<TlsSecret> secret, boolean anyClient, boolean hasBackup
                 TlsReason.VOLUME.with(
                     TlsPatch.VOLUME, files.name(), MONGOD_FOLDER, clients(), SIDECAR_FOLDER))
         .orElse(TlsReason.PRESENT_VOLUMES.with());
-  }
-
-  private StepReason manifest(TlsUse use) {
-    return use.mode() == TlsMode.DISABLED
-        ? TlsReason.MANIFEST_WITHOUT_TLS.with(clients())
-        : TlsReason.MANIFEST.with(options(use.mode()), clients(), variables(use), volume());
-  }
-
-  /** The values of Setkeeper's chart. Helm replaces lists, so it has only what changes in one. */
-  private StepReason values(TlsUse use) {
-    boolean isOff = use.mode() == TlsMode.DISABLED;
-    List<String> values = isOff ? List.of("tls.secret \"\"") : values(use.mode());
-    TlsReason withArgument =
-        isOff ? TlsReason.VALUES_WITHOUT_ARGUMENT : TlsReason.VALUES_AND_ARGUMENT;
-    return anyClient
-        ? withArgument.with(values, TlsOptions.ANY_CLIENT)
-        : TlsReason.VALUES.with(values);
-  }
-
-  private List<String> values(TlsMode mode) {
-    List<String> values = new ArrayList<>();
-    secret.ifPresent(
-        files -> {
-          values.add("tls.secret " + files.name());
-          if (!files.certificate().equals(TlsSecret.CERTIFICATE)) {
-            values.add("tls.certificate " + files.certificate());
-          }
-          if (!files.ca().equals(TlsSecret.CA)) {
-            values.add("tls.ca " + files.ca());
-          }
-        });
-    values.add("tls.mode " + mode);
-    return values;
   }
 }

@@ -126,7 +126,7 @@ final class TlsProcedure implements Procedure {
         set,
         patches,
         use -> replacePods(set, template, use),
-        () -> summary(set, template));
+        () -> summary(template));
   }
 
   /** A step that is under way was checked when it began, and its way back needs no check. */
@@ -145,7 +145,7 @@ final class TlsProcedure implements Procedure {
     }
     if (patch.isEmpty()) {
       // The sidecars do not use TLS, and there is no Secret whose files they could get.
-      return new StepResult.Done(summary(set, template));
+      return new StepResult.Done(summary(template));
     }
     List<StepReason> warnings = isMoving(set) ? List.of() : reader.warnings(set);
     patches.replacePods(set, patch.get(), Map.of());
@@ -161,8 +161,8 @@ final class TlsProcedure implements Procedure {
     return set.forPlan().rollOut().isPresent();
   }
 
-  private List<StepReason> summary(ObservedSet set, PodTemplate template) {
-    return goal.lines(template).summary(set, PresentTls.of(template).use());
+  private List<StepReason> summary(PodTemplate template) {
+    return goal.lines(template).summary(PresentTls.of(template).use());
   }
 
   @Override

@@ -55,18 +55,13 @@ public enum TlsReason implements StepReason.Code {
   MANUAL_VOLUME("volume"),
 
   // The parts of a manifest, and the values of the chart
-  MANIFEST("mongod clients variables volume"),
-  MANIFEST_WITHOUT_TLS("clients"),
   SIDECAR(""),
   SIDECAR_AND_BACKUPS(""),
   VARIABLES("ca certificate"),
   PRESENT_VARIABLES(""),
   NO_VARIABLES(""),
   VOLUME("name secret mongodFolder clients clientFolder"),
-  PRESENT_VOLUMES(""),
-  VALUES("values"),
-  VALUES_AND_ARGUMENT("values argument"),
-  VALUES_WITHOUT_ARGUMENT("values argument");
+  PRESENT_VOLUMES("");
 
   private final String facts;
 

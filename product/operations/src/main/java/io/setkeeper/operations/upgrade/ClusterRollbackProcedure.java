@@ -103,10 +103,7 @@ record ClusterRollbackProcedure(HeldCluster cluster, Optional<String> named) imp
   }
 
   private List<StepReason> summary() {
-    return Stream.concat(
-            Stream.of(UpgradeReason.RETURNED.with(cluster.config().image())),
-            cluster.manifestAdvice().stream())
-        .toList();
+    return List.of(UpgradeReason.RETURNED.with(cluster.config().image()));
   }
 
   private ClusterRollback rollback() {

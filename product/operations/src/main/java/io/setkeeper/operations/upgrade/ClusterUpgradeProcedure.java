@@ -209,11 +209,7 @@ final class ClusterUpgradeProcedure implements Procedure {
   private List<StepReason> summary() {
     MongoVersion release = target().release();
     boolean isFinished = cluster.config().versions().filter(it -> it.isAt(release)).isPresent();
-    return Stream.concat(
-            Stream.of(
-                (isFinished ? UpgradeReason.FINISHED : UpgradeReason.UNFINISHED).with(release)),
-            cluster.manifestAdvice().stream())
-        .toList();
+    return List.of((isFinished ? UpgradeReason.FINISHED : UpgradeReason.UNFINISHED).with(release));
   }
 
   private ClusterUpgrade upgrade() {

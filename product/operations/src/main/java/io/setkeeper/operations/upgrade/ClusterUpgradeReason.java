@@ -20,8 +20,7 @@ public enum ClusterUpgradeReason implements StepReason.Code {
   FEATURES_SET("features"),
   UNCONFIRMED("command"),
   ROUTER_REFUSES("command answer"),
-  STILL_HELD(""),
-  IMAGE_FIELDS("parts image");
+  STILL_HELD("");
 
   private final String facts;
 

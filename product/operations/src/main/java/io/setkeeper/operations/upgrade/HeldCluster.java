@@ -11,7 +11,6 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.ClusterRegistry;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.ManifestAdvice;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.StatefulSetPatches;
@@ -220,26 +219,6 @@ final class HeldCluster implements AutoCloseable {
     return hasHeld
         ? List.of(UpgradeReason.OR_RETURN.with(again), ClusterUpgradeReason.STILL_HELD.with())
         : List.of(again);
-  }
-
-  /**
-   * The advice to write the image into the manifests. Helm may have made only some of the parts.
-   */
-  List<StepReason> manifestAdvice() {
-    return parts().stream()
-        .map(
-            part ->
-                ManifestAdvice.of(
-                    part,
-                    ClusterUpgradeReason.IMAGE_FIELDS.with(
-                        parts().stream()
-                            .filter(it -> it.image().equals(part.image()))
-                            .map(ObservedSet::name)
-                            .toList(),
-                        part.image()),
-                    UpgradeReason.IMAGE_VALUE.with(part.image())))
-        .distinct()
-        .toList();
   }
 
   @Override

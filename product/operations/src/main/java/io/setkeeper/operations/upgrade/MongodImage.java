@@ -1,9 +1,7 @@
 package io.setkeeper.operations.upgrade;
 
-import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.operations.ManifestAdvice;
 import io.setkeeper.operations.ObservedSet;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -31,13 +29,5 @@ final class MongodImage {
       }
     }
     return patch;
-  }
-
-  /** The advice to write the present image into the manifest. */
-  static StepReason advice(ObservedSet set) {
-    return ManifestAdvice.of(
-        set,
-        UpgradeReason.IMAGE_FIELD.with(set.container(), set.image()),
-        UpgradeReason.IMAGE_VALUE.with(set.image()));
   }
 }

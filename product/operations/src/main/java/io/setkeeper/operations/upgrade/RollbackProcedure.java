@@ -80,7 +80,7 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
   }
 
   private static List<StepReason> summary(ObservedSet set) {
-    return List.of(UpgradeReason.RETURNED.with(set.image()), MongodImage.advice(set));
+    return List.of(UpgradeReason.RETURNED.with(set.image()));
   }
 
   private Rollback rollback(ObservedSet set) {

@@ -135,7 +135,7 @@ final class UpgradeProcedure implements Procedure {
         set,
         client.patches(),
         step -> apply(step, set),
-        () -> List.of(outcome(set), MongodImage.advice(set)));
+        () -> List.of(outcome(set)));
   }
 
   private StepResult apply(UpgradeStep step, ObservedSet set) {

@@ -33,8 +33,6 @@ public enum UpgradeReason implements StepReason.Code {
   FINISHED("release"),
   UNFINISHED("release"),
   UNFINISHED_SHARD("release how"),
-  IMAGE_FIELD("container image"),
-  IMAGE_VALUE("image"),
 
   NO_FORMER_IMAGE(""),
   IMAGE_WITHOUT_RELEASE("image"),

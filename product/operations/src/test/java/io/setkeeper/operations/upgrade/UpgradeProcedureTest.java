@@ -75,11 +75,7 @@ class UpgradeProcedureTest {
             new StepResult.Applied(UpgradeReason.REPLACING_PODS.with(MONGO + "6.0")),
             new StepResult.Applied(UpgradeReason.RAISING_FEATURES.with(V6)),
             new StepResult.Applied(UpgradeReason.REPLACING_PODS.with(MONGO + "7.0")),
-            new StepResult.Done(
-                List.of(
-                    UpgradeReason.UNFINISHED.with(V7),
-                    OperationReason.UPDATE_MANIFEST.with(
-                        UpgradeReason.IMAGE_FIELD.with("mongo", MONGO + "7.0")))));
+            new StepResult.Done(List.of(UpgradeReason.UNFINISHED.with(V7))));
     assertThat(set.history()).containsExactly(MONGO + "6.0", "features 6.0", MONGO + "7.0");
   }
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.manifests.check.KeyFileAccess;
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.operations.FollowingManifest;
 import io.setkeeper.sandbox.api.patch.Patch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +32,9 @@ class LoginPatchTest {
     for (LoginMode mode : modes) {
       ObjectNode patch =
           LoginPatch.of(read(template.path("spec")), mode, new LoginFiles("users", delivery));
-      template = new Patch.Strategic(patch).applyTo(template);
+      ObjectNode next = new Patch.Strategic(patch).applyTo(template.deepCopy());
+      FollowingManifest.assertFollows(Aspect.AUTHENTICATION, template, next);
+      template = next;
     }
     return template.path("spec");
   }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.FollowingManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,9 +25,25 @@ class TlsPatchTest {
   }
 
   private static ObjectNode with(ObjectNode template, TlsMode mode) {
-    return patch(template, mode, false)
-        .map(patch -> Template.with(template, patch))
-        .orElse(template);
+    ObjectNode next =
+        patch(template, mode, false).map(patch -> Template.with(template, patch)).orElse(template);
+    FollowingManifest.assertFollows(Aspect.TLS, template, next);
+    return next;
+  }
+
+  @Test
+  void thePrintedChangeHasTheOptionsTheVariablesAndTheVolume() {
+    assertThat(
+            FollowingManifest.printed(
+                Aspect.TLS, Template.plain(), with(Template.plain(), TlsMode.PREFER)))
+        .contains(
+            "preferTLS",
+            "/etc/mongod/tls/ca.crt",
+            "name: MONGO_SSL_ENABLED",
+            "/etc/setkeeper/tls/tls-combined.pem",
+            "secretName: mongo-tls",
+            "mountPath: \"/etc/mongod/tls\"",
+            "mountPath: \"/etc/setkeeper/tls\"");
   }
 
   /** Otherwise the next {@code helm upgrade} would replace the pods again. */

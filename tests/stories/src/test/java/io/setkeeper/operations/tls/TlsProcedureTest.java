@@ -413,13 +413,7 @@ class TlsProcedureTest {
             "Replacing the pods, one by one, by pods with --tlsMode preferTLS",
             "rs0 runs with --tlsMode preferTLS: members and sidecars use TLS, and clients may",
             "When all clients connect with tls=true: setkeeper tls on --require statefulset/db"
-                + place.options("shop"))
-        .endsWith(
-            "Write it into your manifest, or the next apply changes it back: in statefulset/db, mongod with --tlsMode preferTLS"
-                + " --tlsCertificateKeyFile /etc/mongod/tls/tls-combined.pem --tlsCAFile /etc/mongod/tls/ca.crt; the sidecar with"
-                + " MONGO_SSL_ENABLED \"true\", MONGO_TLS_CA /etc/setkeeper/tls/ca.crt, MONGO_TLS_CERT /etc/setkeeper/tls/tls-combined.pem;"
-                + " the volume {name: tls, secret: {secretName: mongo-tls, defaultMode: 0444}}, which mongod mounts at /etc/mongod/tls"
-                + " and the sidecar at /etc/setkeeper/tls");
+                + place.options("shop"));
   }
 
   @Test

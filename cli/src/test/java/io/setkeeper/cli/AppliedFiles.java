@@ -1,0 +1,166 @@
+package io.setkeeper.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.cli.manifest.LiveSets;
+import io.setkeeper.cli.manifest.ManifestFiles;
+import io.setkeeper.manifests.drift.Aspect;
+import io.setkeeper.manifests.drift.ChartValues;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.cluster.ClusterPlace;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.KubeContext;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.testkit.FakeApi;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The output of {@code create --backup}, and a fake API server to which it has been applied. */
+final class AppliedFiles implements AutoCloseable {
+  record Output(int code, String out, String err) {}
+
+  final FakeApi api = new FakeApi();
+  final Path directory;
+  private final Path kubeconfig;
+  private final Kube kube;
+  private final Map<String, ObjectNode> objects = new TreeMap<>();
+
+  AppliedFiles(Path temporary, String... options) throws IOException {
+    directory = temporary.resolve("shop");
+    kubeconfig = api.kubeconfig(temporary);
+    kube = Kube.open(kubeconfig);
+    Output created =
+        plain(
+            Stream.concat(
+                Stream.of(
+                    "create",
+                    "shop",
+                    "-n",
+                    "shop",
+                    "--backup",
+                    "s3:https://s3.example.com/b",
+                    "--image=setkeeper/keeper:1",
+                    "--backup-image=setkeeper/backup:1",
+                    "-o",
+                    directory.toString()),
+                Stream.of(options)));
+    assertThat(created.code()).as(created.err()).isZero();
+    for (Item item : ManifestFiles.read(paths(), "shop", true).objects().items()) {
+      objects.put(item.toString(), (ObjectNode) item.tree());
+      change(item.toString(), _ -> {});
+    }
+  }
+
+  List<String> paths() {
+    return List.of(directory.toString());
+  }
+
+  /** Changes a live object, such as "StatefulSet shop". */
+  void change(String name, Consumer<ObjectNode> change) {
+    ObjectNode object = Objects.requireNonNull(objects.get(name));
+    change.accept(object);
+    Ref ref = Ref.of(object, "shop").orElseThrow();
+    api.with("GET " + ref.path(), object.toString())
+        .with("GET " + ref.path() + "/scale", "{}")
+        .with("PUT " + ref.path() + "/scale", "{}")
+        .with(
+            "GET " + ref.collection(),
+            "{\"items\": %s}"
+                .formatted(
+                    objects.values().stream()
+                        .filter(it -> Meta.kind(it).equals(Meta.kind(object)))
+                        .toList()));
+  }
+
+  /** Replaces a text in the JSON of all live StatefulSets. */
+  void replace(String text, String by) {
+    statefulSets()
+        .forEach(
+            name -> change(name, it -> it.setAll(Json.parse(it.toString().replace(text, by)))));
+  }
+
+  /** Makes the StatefulSets those of a release of the chart, and writes its values. */
+  Path asRelease(String values) throws IOException {
+    statefulSets()
+        .forEach(
+            name ->
+                change(
+                    name,
+                    it ->
+                        Json.with(it, "metadata", "annotations")
+                            .put(ChartValues.APPLIED, "{}")
+                            .put("meta.helm.sh/release-name", "shop")));
+    return Files.writeString(directory.resolveSibling("values.yaml"), values);
+  }
+
+  private Stream<String> statefulSets() {
+    return objects.keySet().stream().filter(it -> it.startsWith("StatefulSet "));
+  }
+
+  /** The StatefulSets whose names begin with a prefix. */
+  LiveSets live(String prefix, Aspect... aspects) {
+    Place place =
+        new ClusterPlace(
+            KubeContext.read(Optional.of(kubeconfig), Optional.of("prod")), Optional.empty());
+    return new LiveSets(
+        kube,
+        place,
+        "shop",
+        List.of(aspects),
+        () ->
+            kube.list(Kind.STATEFUL_SET, "shop").stream()
+                .filter(it -> Json.name(it).startsWith(prefix))
+                .map(ObjectNode.class::cast)
+                .toList());
+  }
+
+  String text(String file) throws IOException {
+    return Files.readString(directory.resolve(file));
+  }
+
+  void edit(String file, UnaryOperator<String> edit) throws IOException {
+    Files.writeString(directory.resolve(file), edit.apply(text(file)));
+  }
+
+  Output check() {
+    return run("check", directory.toString());
+  }
+
+  Output run(String... words) {
+    return plain(
+        Stream.concat(
+            Stream.of(words),
+            Stream.of("--kubeconfig", kubeconfig.toString(), "--context", "prod")));
+  }
+
+  static Output plain(Stream<String> words) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    int code =
+        Main.run(
+            words.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
+    return new Output(code, out.toString(), err.toString());
+  }
+
+  @Override
+  public void close() {
+    kube.close();
+    api.close();
+  }
+}

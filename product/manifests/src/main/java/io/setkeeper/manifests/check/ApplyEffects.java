@@ -1,0 +1,166 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.drift.Drift;
+import io.setkeeper.manifests.drift.Patch;
+import io.setkeeper.manifests.drift.PatchText;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.template.ImageVersion;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The effect of applying a manifest that differs from the live object.
+ *
+ * @param fix the command that copies the live values into the files
+ */
+record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
+  private record Effect(Severity severity, String text) {}
+
+  Optional<Finding> of(Drift drift) {
+    return switch (drift.aspect()) {
+      case REPLICAS -> finding("replicas", drift, replicas(drift));
+      case VERSION ->
+          finding("version", drift, version().or(() -> fields(drift, Severity.WARNING, "change")));
+      case STORAGE -> finding("storage", drift, storage(drift));
+      case TLS ->
+          finding("tls", drift, mode(drift, "TLS", List.of(TlsMode.values()), Mongod::tlsMode));
+      case AUTHENTICATION ->
+          finding(
+              "authentication",
+              drift,
+              mode(
+                  drift,
+                  "authentication",
+                  List.of("off", "transition", "required"),
+                  it -> it.loginMode().name().toLowerCase(Locale.ROOT)));
+      case SHARDING ->
+          finding(
+              "sharding",
+              drift,
+              fields(drift, Severity.ERROR, "change its role in the sharded cluster:"));
+      case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS ->
+          finding(
+              "credentials",
+              drift,
+              drift.item().is("Secret")
+                  ? fields(drift, Severity.ERROR, "overwrite credentials that are in use:")
+                  : fields(drift, Severity.WARNING, "restart the pods to change"));
+    };
+  }
+
+  private Optional<Finding> finding(String name, Drift drift, Optional<Effect> effect) {
+    String remedy =
+        drift.patch().changes()
+            ? "To copy the live values into the files: " + fix
+            : "Correct mongod's config file";
+    return effect.map(
+        it ->
+            new Finding(
+                "apply-" + name,
+                it.severity(),
+                drift.item().file(),
+                drift.item().toString(),
+                "an apply would " + it.text(),
+                remedy));
+  }
+
+  private static Optional<Effect> effect(boolean isError, String text) {
+    return Optional.of(new Effect(isError ? Severity.ERROR : Severity.WARNING, text));
+  }
+
+  private static Optional<Effect> fields(Drift drift, Severity severity, String text) {
+    return Optional.of(drift.patch())
+        .filter(Patch::changes)
+        .map(
+            it ->
+                new Effect(severity, text + " " + String.join(", ", PatchText.changedFields(it))));
+  }
+
+  /** Without the field, an apply keeps the number, unless the last apply had the field. */
+  private static Optional<Effect> replicas(Drift drift) {
+    int from = new StatefulSetObject(drift.live()).replicas();
+    int to = new StatefulSetObject(drift.item().tree()).replicas();
+    boolean isApplied =
+        Stream.concat(Stream.of(drift.item().tree()), PatchText.lastApplied(drift.live()).stream())
+            .anyMatch(it -> Json.has(it, "spec", "replicas"));
+    return effect(to < from, "scale it from %d to %d replicas".formatted(from, to))
+        .filter(_ -> isApplied && from != to);
+  }
+
+  private static Optional<Effect> storage(Drift drift) {
+    return effect(
+            true,
+            "fail, because volumeClaimTemplates are immutable: the file has %s, and the live StatefulSet has %s"
+                .formatted(volumes(drift.item().tree()), volumes(drift.live())))
+        .filter(_ -> drift.patch().changes());
+  }
+
+  private static String volumes(JsonNode statefulSet) {
+    return new StatefulSetObject(statefulSet)
+        .claimTemplates().stream()
+            .map(
+                it ->
+                    Json.text(it, "spec", "resources", "requests", "storage")
+                        + ClaimClasses.of(it).map(" of class "::concat).orElse(""))
+            .collect(Collectors.joining(" and "));
+  }
+
+  private Optional<Effect> version() {
+    String from = live.server().map(it -> it.container().image()).orElse("");
+    String to = declared.server().map(it -> it.container().image()).orElse("");
+    if (from.equals(to)) {
+      return Optional.empty();
+    }
+    String images = " from %s to %s".formatted(from, to);
+    Optional<MongoVersion> running = ImageVersion.inTag(from);
+    Optional<MongoVersion> wanted = ImageVersion.inTag(to);
+    if (running.isPresent() && wanted.isPresent()) {
+      int order = wanted.get().compareTo(running.get());
+      if (order > 0) {
+        return effect(
+            !wanted.get().opens(running.get()),
+            "upgrade MongoDB" + images + " without the steps of setkeeper upgrade");
+      }
+      if (order < 0 || patchLevel(to).orElse(Integer.MAX_VALUE) < patchLevel(from).orElse(0)) {
+        return effect(true, "downgrade MongoDB" + images);
+      }
+    }
+    return effect(false, "change the image" + images);
+  }
+
+  private static Optional<Integer> patchLevel(String image) {
+    return Pattern.compile(":v?\\d+\\.\\d+\\.(\\d{1,4})")
+        .matcher(image)
+        .results()
+        .findFirst()
+        .map(it -> Integer.valueOf(it.group(1)));
+  }
+
+  /** Members reach each other during a rolling update only if their modes are adjacent. */
+  private <T> Optional<Effect> mode(
+      Drift drift, String feature, List<T> ascending, Function<Mongod, T> mode) {
+    T from = live.server().map(mode).orElse(ascending.getFirst());
+    T to = declared.server().map(mode).orElse(ascending.getFirst());
+    int steps = ascending.indexOf(to) - ascending.indexOf(from);
+    if (steps == 0) {
+      return fields(
+          drift, Severity.WARNING, "restart the pods with other %s settings:".formatted(feature));
+    }
+    String text = "change %s from %s to %s".formatted(feature, from, to);
+    return effect(
+        steps != 1,
+        Math.abs(steps) > 1 ? text + ", and restarted members could not reach the others" : text);
+  }
+}

@@ -1,0 +1,167 @@
+package io.setkeeper.manifests.drift;
+
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+
+/** The copy of an {@link Aspect} from a live StatefulSet to the values of Setkeeper's chart. */
+public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live) {
+  /** The annotation in which the chart records its values. */
+  public static final String APPLIED = "chart.setkeeper.io/applied-values";
+
+  /** The Helm release of an object; empty if it has none. */
+  public static Optional<String> release(JsonNode object) {
+    return Fields.optional(object, "metadata", "annotations", "meta.helm.sh/release-name");
+  }
+
+  /** Whether Setkeeper's chart has made a StatefulSet. */
+  public static boolean isOfChart(JsonNode statefulSet) {
+    return Json.has(statefulSet, "metadata", "annotations", APPLIED);
+  }
+
+  /** Adds the values of an aspect to the patch. */
+  public void copy(Aspect aspect) {
+    PodTemplate pod = StatefulSetPatch.pod(statefulSet);
+    StatefulSetObject set = new StatefulSetObject(statefulSet);
+    Optional<ClusterRole> role = set.cluster().flatMap(_ -> pod.role());
+    String section = role.map(ChartValues::section).orElse("");
+    switch (aspect) {
+      case REPLICAS -> set(section + "/replicas", set.replicas());
+      case VERSION -> pod.server().ifPresent(it -> set("/mongod/image", it.container().image()));
+      case STORAGE -> set.claimTemplates().forEach(it -> storage(section, it));
+      case TLS -> pod.server().ifPresent(it -> tls(pod, it));
+      case AUTHENTICATION -> pod.server().ifPresent(it -> authentication(pod, it));
+      case SHARDING -> role.ifPresent(_ -> set("/sharding/converted", true));
+      case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS -> {}
+    }
+  }
+
+  /**
+   * Omits the StatefulSet, a drained shard. Returns false for a converted set, which has no number.
+   */
+  public boolean omit() {
+    StatefulSetObject set = new StatefulSetObject(statefulSet);
+    OptionalInt number = StatefulSetObject.ordinal(set.name(), set.cluster().orElse("") + "-shard");
+    IntStream omitted =
+        patch.result().at("/sharding/omit").valueStream().mapToInt(it -> it.asInt(-1));
+    number.ifPresent(
+        it ->
+            set(
+                "/sharding/omit",
+                IntStream.concat(omitted, IntStream.of(it)).distinct().toArray()));
+    return number.isPresent();
+  }
+
+  private static String section(ClusterRole role) {
+    return switch (role) {
+      case CONFIG -> "/sharding/configServers";
+      case ROUTER -> "/sharding/routers";
+      case SHARD -> "";
+    };
+  }
+
+  private void storage(String section, JsonNode claim) {
+    String volume = section + "/storage";
+    set(volume + "/size", Json.text(claim, "spec", "resources", "requests", "storage"));
+    setUnlessDefault(volume + "/className", ClaimClasses.of(claim).orElse(""), "");
+  }
+
+  private void tls(PodTemplate pod, Mongod mongod) {
+    dropArguments(PodFeature.TLS, mongod);
+    boolean hasIssuer =
+        isOfChart(statefulSet) && Json.parse(Meta.annotation(statefulSet, APPLIED)).has("issuer");
+    Optional<SecretEntry> certificate = file(pod, mongod, "--tlsCertificateKeyFile");
+    if (!hasIssuer
+        || certificate
+            .flatMap(it -> annotation(it, "cert-manager.io/certificate-name"))
+            .isEmpty()) {
+      secret("/tls", certificate);
+      if (hasIssuer) {
+        set("/tls/certManager", false);
+        set("/tls/issuer", "");
+        set("/tls/clusterIssuer", "");
+      }
+    }
+    if (certificate.isPresent()) {
+      set("/tls/mode", mongod.tlsMode().toString());
+      set(
+          "/tls/clientsWithoutCertificates",
+          mongod.has("--tlsAllowConnectionsWithoutCertificates"));
+      setUnlessDefault("/tls/certificate", certificate.get().key(), "tls-combined.pem");
+      file(pod, mongod, "--tlsCAFile")
+          .ifPresent(it -> setUnlessDefault("/tls/ca", it.key(), "ca.crt"));
+    }
+  }
+
+  private void authentication(PodTemplate pod, Mongod mongod) {
+    dropArguments(PodFeature.AUTHENTICATION, mongod);
+    secret("/auth", file(pod, mongod, "--keyFile"));
+    if (mongod.demandsLogin()) {
+      set("/auth/mode", mongod.loginMode().name().toLowerCase(Locale.ROOT));
+    }
+  }
+
+  /** Naming a Secret that the chart has generated would take it out of the release. */
+  private void secret(String section, Optional<SecretEntry> entry) {
+    boolean isGenerated =
+        entry.flatMap(it -> annotation(it, "chart.setkeeper.io/generated")).isPresent();
+    String name = entry.map(SecretEntry::secret).orElse("");
+    if (name.isEmpty() || !patch.result().at(section + "/secret").asString("").equals(name)) {
+      set(section + "/secret", isGenerated ? "" : name);
+      set(section + "/generate", isGenerated);
+    }
+  }
+
+  private Optional<String> annotation(SecretEntry entry, String key) {
+    return live.find(Kind.SECRET, entry.secret())
+        .flatMap(it -> Fields.optional(it, "metadata", "annotations", key));
+  }
+
+  /** Removes the options of a feature from {@code mongod.args} that mongod no longer has. */
+  private void dropArguments(PodFeature feature, Mongod mongod) {
+    JsonPointer at = JsonPointer.compile("/mongod/args");
+    List<JsonNode> kept = new ArrayList<>();
+    boolean isGone = false;
+    for (JsonNode word : patch.result().at(at)) {
+      String flag = word.asString("").replaceFirst("=.*", "");
+      if (flag.startsWith("-")) {
+        isGone = feature.options().matcher(flag).find() && !mongod.has(flag);
+      }
+      if (!isGone) {
+        kept.add(word);
+      }
+    }
+    if (patch.result().at(at).isArray()) {
+      patch.set(at, (JsonNode) Json.array().addAll(kept));
+    }
+  }
+
+  private static Optional<SecretEntry> file(PodTemplate pod, Mongod mongod, String flag) {
+    return mongod.value(flag).flatMap(it -> SecretEntry.ofFile(pod.spec(), mongod.container(), it));
+  }
+
+  private void setUnlessDefault(String path, String value, String byDefault) {
+    if (!value.equals(byDefault) || patch.result().at(path).isString()) {
+      set(path, value);
+    }
+  }
+
+  private void set(String path, Object value) {
+    patch.set(JsonPointer.compile(path), Json.MAPPER.<JsonNode>valueToTree(value));
+  }
+}

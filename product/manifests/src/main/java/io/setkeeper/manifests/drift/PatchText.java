@@ -1,0 +1,126 @@
+package io.setkeeper.manifests.drift;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.live.ServerFields;
+import io.setkeeper.manifests.rule.Yaml;
+import io.setkeeper.manifests.text.Scalars;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The text of a {@link Patch}, for a user who edits the files by hand. */
+public final class PatchText {
+  private PatchText() {}
+
+  /** What {@code kubectl apply} last sent for an object; empty if another tool applies it. */
+  public static Optional<JsonNode> lastApplied(JsonNode live) {
+    try {
+      return Fields.optional(live, "metadata", "annotations", ServerFields.LAST_APPLIED)
+          .map(Json.MAPPER::readTree);
+    } catch (JacksonException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The fields of an aspect as a partial manifest. A resumed command does not know what the first
+   * one has changed, so a list is left out only if the last apply had it too.
+   *
+   * @param before the StatefulSet when the command began
+   * @return empty if there are no such fields
+   */
+  public static Optional<String> manifest(Aspect aspect, JsonNode before, JsonNode after) {
+    JsonNode applied = lastApplied(after).orElseGet(Json::object);
+    ObjectNode declared = ServerDefaults.without((ObjectNode) before);
+    for (String metadata : List.of("/metadata", "/spec/template/metadata")) {
+      declared.withObject(metadata).set("annotations", applied.at(metadata + "/annotations"));
+    }
+    Patch patch = StatefulSetPatch.of(aspect, declared, after);
+    Set<JsonPointer> fields = new LinkedHashSet<>(patch.fields());
+    JsonPointer init = JsonPointer.compile("/spec/template/spec/initContainers");
+    if (aspect == Aspect.AUTHENTICATION
+        && !(after.at(init).isEmpty() && applied.at(init).isEmpty())) {
+      fields.add(init);
+    }
+    fields.removeIf(
+        it ->
+            patch.result().at(it).isArray()
+                && Stream.of(declared, applied)
+                    .allMatch(known -> Json.same(known.at(it), patch.result().at(it))));
+    ObjectNode text =
+        Meta.create("apps/v1", "StatefulSet", Json.namespace(after), Json.name(after));
+    fields.forEach(it -> copy(patch.result(), text, it));
+    String yaml =
+        Yaml.block(text).replaceAll("(?m)^( +storage: )\"(" + Scalars.SIZE + ")\"$", "$1$2");
+    return Optional.of(yaml).filter(_ -> !fields.isEmpty());
+  }
+
+  /** Copies a field, with the names of the list items on its path. A removed field is null. */
+  private static void copy(JsonNode from, ObjectNode to, JsonPointer field) {
+    String key = field.getMatchingProperty();
+    JsonNode value = from.path(key);
+    if (field.tail().matches()) {
+      to.set(key, value.isMissingNode() ? to.nullNode() : value.deepCopy());
+    } else if (value.isArray()) {
+      JsonNode item = value.path(field.tail().getMatchingIndex());
+      copy(item, itemLike(item, Json.list(to, key)), field.tail().tail());
+    } else {
+      copy(value, Json.with(to, key), field.tail());
+    }
+  }
+
+  private static ObjectNode itemLike(JsonNode item, ArrayNode list) {
+    String name = TreeDiff.identity(item);
+    for (JsonNode present : list) {
+      if (TreeDiff.identity(present).equals(name)) {
+        return (ObjectNode) present;
+      }
+    }
+    if (item.has("name")) {
+      return list.addObject().put("name", name);
+    }
+    // PVC templates have no merge key, so each one is printed in full.
+    ObjectNode claim = ((ObjectNode) item).deepCopy().retain("metadata", "spec");
+    Json.with(claim, "metadata").remove("creationTimestamp");
+    list.add(claim);
+    return claim;
+  }
+
+  /** The values of a chart as the arguments of Helm's {@code --set}. */
+  public static List<String> assignments(Patch values) {
+    return values.fields().stream()
+        .map(
+            it ->
+                it.toString().substring(1).replace('/', '.')
+                    + "="
+                    + values.result().at(it).asString(""))
+        .toList();
+  }
+
+  /** The paths of the fields that a patch changes, with names for the items of lists. */
+  public static List<String> changedFields(Patch patch) {
+    return patch.fields().stream()
+        .filter(it -> !Json.same(patch.original().at(it), patch.result().at(it)))
+        .map(it -> path(patch.result(), it).substring(1).replace("spec.template.spec.", ""))
+        .toList();
+  }
+
+  private static String path(JsonNode root, JsonPointer field) {
+    if (field.matches()) {
+      return "";
+    }
+    return path(root, field.head())
+        + (root.at(field.head()).isArray()
+            ? "[" + TreeDiff.identity(root.at(field)) + "]"
+            : "." + field.last().getMatchingProperty());
+  }
+}

@@ -1,0 +1,117 @@
+package io.setkeeper.manifests.drift;
+
+import io.setkeeper.core.plan.UserRotation;
+import io.setkeeper.core.users.Principal;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.manifests.users.SecretData;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
+
+/** The copy of rotated credentials from a live Secret to its manifest. */
+public final class SecretPatch {
+  private SecretPatch() {}
+
+  /** The names of the Secrets that have an aspect of a live StatefulSet. */
+  public static List<String> names(Aspect aspect, JsonNode statefulSet, LiveNamespace live) {
+    if (!aspect.isSecret()) {
+      return List.of();
+    }
+    PodTemplate pod = live.template(statefulSet);
+    Stream<String> names =
+        switch (aspect) {
+          case KEY_FILE -> ofFiles(pod, "--keyFile");
+          case PASSWORD ->
+              pod.sidecars().stream()
+                  .flatMap(
+                      it ->
+                          SecretEntry.ofVariable(it, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"))
+                              .stream())
+                  .map(SecretEntry::secret);
+          case CERTIFICATES ->
+              ofFiles(
+                      pod,
+                      "--tlsCertificateKeyFile",
+                      "--sslPEMKeyFile",
+                      "--tlsCAFile",
+                      "--sslCAFile")
+                  .flatMap(name -> Stream.concat(Stream.of(name), authority(name, live).stream()));
+          default ->
+              UserAnnotations.of(Fields.strings(statefulSet, "metadata", "annotations"))
+                  .secrets(Principal.Kind.USER)
+                  .stream();
+        };
+    return names.toList();
+  }
+
+  private static Stream<String> ofFiles(PodTemplate pod, String... flags) {
+    return pod.server().stream()
+        .flatMap(
+            mongod ->
+                Stream.of(flags)
+                    .flatMap(flag -> mongod.value(flag).stream())
+                    .flatMap(
+                        path -> SecretEntry.ofFile(pod.spec(), mongod.container(), path).stream()))
+        .map(SecretEntry::secret)
+        .distinct();
+  }
+
+  private static Optional<String> authority(String secret, LiveNamespace live) {
+    return live.find(Kind.SECRET, secret)
+        .flatMap(it -> Fields.optional(it, "metadata", "annotations", "setkeeper.io/ca-secret"));
+  }
+
+  /** Whether a manifest is encrypted or has placeholders. It must not get credentials in clear. */
+  public static boolean isConcealed(JsonNode declared) {
+    return declared.has("sops")
+        || Stream.of("data", "stringData")
+            .flatMap(it -> Fields.strings(declared, it).values().stream())
+            .anyMatch(
+                it -> it.strip().matches("\\$\\{.*}|\\$[A-Z_]+|\\{\\{.*}}|<.*>|ref\\+\\w+://.*"));
+  }
+
+  /** The patch of a manifest. It adds no entry that the manifest does not have. */
+  public static Patch of(Aspect aspect, JsonNode declared, JsonNode live) {
+    Patch patch = new Patch(declared);
+    SecretData written = new SecretData(declared);
+    SecretData running = new SecretData(live);
+    boolean isUser = aspect == Aspect.USER_PASSWORDS;
+    // A rotation changes the username. Another password alone is an edit that awaits its apply.
+    boolean keeps =
+        isUser
+            && written.text("username").equals(running.text("username"))
+            && Meta.annotation(live, UserRotation.MARK).isEmpty();
+    for (String section : List.of("data", "stringData")) {
+      for (String key : declared.path(section).propertyNames()) {
+        JsonPointer field = JsonPointer.compile("/" + section).appendProperty(key);
+        Optional<byte[]> value = running.bytes(key);
+        if (value.isEmpty() || (isUser && !key.matches("username|password"))) {
+          continue;
+        }
+        boolean isSame =
+            written.bytes(key).filter(it -> Arrays.equals(it, value.get())).isPresent();
+        patch.set(field, keeps || isSame ? declared.at(field) : encoded(section, value.get()));
+      }
+    }
+    patch.refresh("/metadata/annotations", key -> key.startsWith("rotate.setkeeper.io/"), live);
+    return patch;
+  }
+
+  private static JsonNode encoded(String section, byte[] value) {
+    return StringNode.valueOf(
+        section.equals("data")
+            ? Base64.getEncoder().encodeToString(value)
+            : new String(value, StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,142 @@
+package io.setkeeper.manifests.drift;
+
+import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.PodTemplate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The copy of an {@link Aspect} from a live StatefulSet to its manifest. It depends on these two
+ * alone, so it is right after any step of an operation, whichever command made that step. All other
+ * fields stay, including edits that have not been applied yet.
+ */
+public final class StatefulSetPatch {
+  private static final String ANNOTATIONS = "/metadata/annotations";
+  private static final String TEMPLATE = "/spec/template";
+  private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
+
+  private final Patch patch;
+  private final JsonNode live;
+
+  private StatefulSetPatch(JsonNode declared, JsonNode live) {
+    this.patch = new Patch(declared);
+    this.live = live;
+  }
+
+  /** The patch of a manifest. */
+  public static Patch of(Aspect aspect, JsonNode declared, JsonNode live) {
+    return new StatefulSetPatch(declared, live).copy(aspect);
+  }
+
+  private Patch copy(Aspect aspect) {
+    switch (aspect) {
+      case REPLICAS -> copyField(JsonPointer.compile("/spec/replicas"));
+      case VERSION -> version();
+      case STORAGE -> storage();
+      case TLS -> PodFeature.TLS.copy(live, patch);
+      case AUTHENTICATION -> PodFeature.AUTHENTICATION.copy(live, patch);
+      case SHARDING -> sharding();
+      case KEY_FILE -> rotation("key-file");
+      case PASSWORD -> rotation("password");
+      case CERTIFICATES -> rotation("certificates");
+      case USER_PASSWORDS -> {}
+    }
+    return patch;
+  }
+
+  private void copyField(JsonPointer field) {
+    patch.set(field, live.at(field));
+  }
+
+  private void rotation(String subject) {
+    patch.refresh(TEMPLATE + ANNOTATIONS, ("rotate.setkeeper.io/" + subject)::equals, live);
+  }
+
+  private void version() {
+    patch.refresh(
+        ANNOTATIONS,
+        key -> key.equals(Annotations.COMPATIBILITY) || key.startsWith("upgrade.setkeeper.io/"),
+        live);
+    List<String> names =
+        Stream.of(live, patch.original())
+            .flatMap(it -> pod(it).withServerImage().stream())
+            .map(Container::name)
+            .toList();
+    for (Container container : pod(patch.original()).allContainers()) {
+      pod(live).withServerImage().stream()
+          .findFirst()
+          .filter(_ -> names.contains(container.name()))
+          .ifPresent(
+              it -> patch.set(container.at().appendProperty("image"), it.tree().path("image")));
+    }
+  }
+
+  private void storage() {
+    List<ObjectNode> declared = new StatefulSetObject(patch.original()).claimTemplates();
+    for (int i = 0; i < declared.size(); i++) {
+      for (ObjectNode claim : new StatefulSetObject(live).claimTemplates()) {
+        if (Json.name(claim).equals(Json.name(declared.get(i)))) {
+          storage("/spec/volumeClaimTemplates/" + i, declared.get(i), claim);
+        }
+      }
+    }
+  }
+
+  private void storage(String at, JsonNode declared, JsonNode claim) {
+    String size = "/spec/resources/requests/storage";
+    // The API server rewrites a size such as 0.5Gi.
+    boolean isSame = bytes(declared.at(size)).equals(bytes(claim.at(size)));
+    patch.set(JsonPointer.compile(at + size), (isSame ? declared : claim).at(size));
+    for (JsonPointer field :
+        List.of(
+            JsonPointer.compile("/spec/storageClassName"),
+            JsonPointer.compile(ANNOTATIONS).appendProperty(CLASS_ANNOTATION))) {
+      if (!declared.at(field).isNull() || !claim.at(field).isMissingNode()) {
+        patch.set(JsonPointer.compile(at).append(field), claim.at(field));
+      }
+    }
+  }
+
+  private static Optional<Long> bytes(JsonNode size) {
+    return Quantity.parse(size.asString("")).map(Quantity::bytes);
+  }
+
+  private void sharding() {
+    if (new StatefulSetObject(live).cluster().isEmpty()) {
+      return;
+    }
+    PodFeature.SHARDING.copy(live, patch);
+    for (String owner : List.of("", TEMPLATE)) {
+      copyField(
+          JsonPointer.compile(owner + "/metadata/labels").appendProperty(ClusterAnnotations.LABEL));
+    }
+    if (pod(live).role().equals(Optional.of(ClusterRole.SHARD))) {
+      Set<String> keys =
+          new HashSet<>(
+              UserAnnotations.of(Fields.strings(patch.original(), "metadata", "annotations"))
+                  .texts()
+                  .keySet());
+      keys.addAll(List.of(Annotations.COMPATIBILITY, ClusterAnnotations.DIRECT_CLIENTS));
+      patch.refresh(ANNOTATIONS, keys::contains, live);
+    }
+  }
+
+  static PodTemplate pod(JsonNode statefulSet) {
+    return new StatefulSetObject(statefulSet).template(ConfigMaps.NONE);
+  }
+}
