@@ -28,8 +28,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "shard",
     description = {
-      "Writes the manifest of another shard, with the images, login, TLS and backups of the last"
-          + " one. It changes no cluster: the shard joins when you apply the file.",
+      "Writes the manifest of another shard, with the images, authentication, TLS and backups of"
+          + " the last one. It does not change the cluster: the shard joins when you apply the"
+          + " file.",
       "With -f, it reads the cluster's files. Otherwise it reads the running cluster.",
       ClusterRights.WHICH_CLUSTER_TO_READ
     },
@@ -48,14 +49,15 @@ final class AddShardVerb implements Callable<Integer> {
 
   @Option(
       names = {"-f", "--filename"},
-      paramLabel = "FILE|FOLDER",
+      paramLabel = "FILE|DIR",
       description = "The cluster's manifests. It can be repeated.")
   private List<String> paths = List.of();
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "FOLDER",
-      description = "The folder for the file. The default is that of -f, or else the current one.")
+      paramLabel = "DIR",
+      description =
+          "The directory for the file. The default is that of -f, or else the current one.")
   private Optional<Path> output = Optional.empty();
 
   @Option(
@@ -75,7 +77,7 @@ final class AddShardVerb implements Callable<Integer> {
     replicas.ifPresent(MemberOptions::checkReplicas);
     if (output.filter(path -> path.toString().matches("-|(.*\\.)?(ya?ml|json)")).isPresent()) {
       throw new Refusal(
-          "--output names a folder; the file gets the shard's name", "Name one, such as -o .");
+          "--output names a directory; the file gets the shard's name", "Name one, such as -o .");
     }
     streams.print(
         paths.isEmpty() ? place.reading(ClusterRights.TO_ADD_A_SHARD, this::ofRunning) : ofFiles());
@@ -94,7 +96,7 @@ final class AddShardVerb implements Callable<Integer> {
         .filter(it -> !Meta.annotation(it.statefulSet(), "meta.helm.sh/release-name").isEmpty())
         .isPresent()) {
       throw new Refusal(
-          "%s belongs to a Helm release, which would not know this shard".formatted(cluster),
+          "%s belongs to a Helm release, which would not manage this shard".formatted(cluster),
           "Raise the value sharding.shards, and run helm upgrade");
     }
     return write(GrowingCluster.of(at.kube(), cluster), Path.of(""), Optional.of(at.place()));
@@ -104,7 +106,7 @@ final class AddShardVerb implements Callable<Integer> {
     if (place.isNamed()) {
       throw new Refusal(
           "-f reads files, and --context, --kubeconfig and --state name a running cluster",
-          "Give one of them. To write into the folder of a running cluster: -o FOLDER");
+          "Use only one of them. To choose the output directory for a running cluster: -o DIR");
     }
     List<SourceFile> files = new ArrayList<>(SourceReader.read(paths));
     files.addAll(SourceReader.read(SetFolder.unreadSecrets(paths, files)));

@@ -27,9 +27,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "at",
     description = {
-      "Opens the data as it was at any second, read-only, and prints its connection string. Deletes"
-          + " this copy at the end.",
-      "The copy of a sharded cluster does not refuse writes. They change only the copy.",
+      "Opens the data as it was at a point in time, in a temporary read-only replica set, and"
+          + " prints its connection string. Deletes that set on exit.",
+      "A restored sharded cluster accepts writes, but they do not affect the original.",
       "Runs until Ctrl-C. With -- COMMAND, it runs that command with the connection string in"
           + " MONGODB_URI, and exits with it. The string has the credentials from MONGODB_USERNAME and MONGODB_PASSWORD, or else those of the sidecar's user.",
       "The replica set must have backups, as for restore. With --from, it needs only the repository, to which it writes nothing."
@@ -58,7 +58,8 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       names = "--timeout",
       paramLabel = "TIME",
       converter = Timeout.class,
-      description = "How long to wait for the copy once its data is restored. The default is 10m.")
+      description =
+          "How long to wait for the temporary set once its data is restored. The default is 10m.")
   private Duration timeout = Duration.ofMinutes(10);
 
   private List<String> command = List.of();
@@ -131,8 +132,8 @@ final class AtVerb implements Callable<Integer>, CommandAfterDashes.Verb {
           words.println(uri);
           words.println(
               cluster.isPresent()
-                  ? "Writes change only this copy of the cluster. Ctrl-C deletes it."
-                  : "This copy of the data is read-only. Ctrl-C deletes it.");
+                  ? "Writes change only this restored cluster. Ctrl-C deletes it."
+                  : "The restored data is read-only. Ctrl-C deletes it.");
           words.flush();
           proxies.stay();
         }

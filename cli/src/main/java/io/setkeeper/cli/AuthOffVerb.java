@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "off",
     description = {
-      "Returns to a set without login, from each step of \"on\". The users and the Secret stay.",
+      "Disables authentication, from any stage of \"auth on\". The users and the Secret are"
+          + " kept.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -20,7 +21,9 @@ final class AuthOffVerb implements Callable<Integer> {
 
   @Option(
       names = "--for-clients",
-      description = "Takes back only --require: clients need no login, and members keep their key.")
+      description =
+          "Reverts only --require: authentication becomes optional for clients, and members keep"
+              + " their key.")
   private boolean forClients;
 
   @Override

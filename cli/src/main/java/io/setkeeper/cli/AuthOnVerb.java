@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "on",
     description = {
-      "Members and sidecars log in, and clients may. With --require, clients must.",
+      "Enables authentication for members and sidecars. It is optional for clients until you add"
+          + " --require.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -27,12 +28,14 @@ final class AuthOnVerb implements Callable<Integer> {
               + " command creates STATEFULSET-auth.")
   private Optional<String> secret = Optional.empty();
 
-  @Option(names = "--require", description = "Clients must log in, and their roles are checked.")
+  @Option(
+      names = "--require",
+      description = "Requires clients to authenticate, and enforces their roles.")
   private boolean require;
 
   @Option(
       names = "--shut-out",
-      description = "With --require: also if clients are connected without a login.")
+      description = "With --require: continues even if unauthenticated clients are connected.")
   private boolean shutOut;
 
   @Override

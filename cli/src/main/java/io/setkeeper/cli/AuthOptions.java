@@ -14,8 +14,8 @@ final class AuthOptions {
   @Option(
       names = "--accept-double-writes",
       description =
-          "Goes on even if a write that is under way at the hand-over can be applied twice, as"
-              + " before MongoDB 8.0.")
+          "Continues even if a write that is in progress during a step-down could be applied"
+              + " twice, which is possible before MongoDB 8.0.")
   private boolean acceptsDoubles;
 
   /** Runs the operation, and returns the exit code. */

@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "auth",
     description = {
-      "Switches the login on or off while the set works: one pod after the other. It can be"
-          + " interrupted; the same command goes on.",
+      "Enables or disables authentication with rolling restarts. If it is interrupted, run the"
+          + " same command to resume.",
       ClusterRights.WHICH_CLUSTER
     },
     synopsisSubcommandLabel = "on|off",

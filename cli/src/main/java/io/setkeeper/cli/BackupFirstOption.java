@@ -28,8 +28,9 @@ final class BackupFirstOption {
   @Option(
       names = "--backup-first",
       description =
-          "Makes a copy and proves it first, as \"backup now\" does. If that fails, nothing is"
-              + " upgraded. On a terminal, a set with backups gets this offer.")
+          "Takes a base backup and runs a restore test first, as \"backup now\" does. If that"
+              + " fails, nothing is upgraded. By default, the command asks if it runs in a"
+              + " terminal and the set has backups.")
   private boolean wanted;
 
   @Option(names = "--no-backup-first", description = "Does not offer a backup before the upgrade.")
@@ -39,7 +40,7 @@ final class BackupFirstOption {
   void check() {
     if (wanted && declined) {
       throw new Refusal(
-          "--backup-first can't be combined with --no-backup-first", "Give one of them");
+          "--backup-first can't be combined with --no-backup-first", "Use only one of them");
     }
   }
 
@@ -66,7 +67,7 @@ final class BackupFirstOption {
   private boolean isDue(SetOption.Opened opened, boolean isDryRun, boolean offers)
       throws InterruptedException {
     if (wanted && isDryRun) {
-      streams.println("First: make a copy, and prove it");
+      streams.println("First: take a base backup, and run a restore test");
       return false;
     }
     return wanted || (offers && !declined && isAccepted(opened, isDryRun));
@@ -82,15 +83,15 @@ final class BackupFirstOption {
     String last =
         backups
             .flatMap(BackupReport::copied)
-            .map(time -> "The last copy is of " + text.words(time))
-            .orElse("The backups have no copy yet");
+            .map(time -> "The last base backup is from " + text.words(time))
+            .orElse("There is no base backup yet");
     if (isDryRun || !Environment.ofProcess().hasTerminal()) {
       streams.println(
-          "Note: %s. --backup-first makes a new one before the upgrade".formatted(last));
+          "Note: %s. --backup-first takes a new one before the upgrade".formatted(last));
       return false;
     }
     streams.print(
-        "%s. Make a new one first? [Y/n] (no after %d s) ".formatted(last, ANSWER.toSeconds()));
+        "%s. Take a new one first? [Y/n] (no after %d s) ".formatted(last, ANSWER.toSeconds()));
     Optional<String> answer = answer(System.in, ANSWER);
     if (answer.isEmpty()) {
       streams.println("");

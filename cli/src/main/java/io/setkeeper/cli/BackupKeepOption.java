@@ -13,8 +13,8 @@ final class BackupKeepOption {
       paramLabel = "PERIOD[,daily=N,weekly=N,monthly=N]",
       converter = Checked.class,
       description =
-          "How long every second can be restored, and how many older copies are kept:"
-              + " 7d,weekly=8,monthly=12. The default is 14d.")
+          "The retention policy: the point-in-time recovery window, and the number of older base"
+              + " backups to keep, such as 7d,weekly=8,monthly=12. The default is 14d.")
   private Optional<String> keep = Optional.empty();
 
   /** Refuses what the backup process would refuse. */

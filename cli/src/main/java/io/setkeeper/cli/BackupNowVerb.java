@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "now",
     description = {
-      "Has the set's backup process make a copy, and waits until it is saved and proved.",
-      "In a sharded cluster, all sets do so at once.",
+      "Requests a base backup, and waits until it is saved and its restore test has finished.",
+      "In a sharded cluster, all sets are backed up at the same time.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -23,7 +23,8 @@ final class BackupNowVerb implements Callable<Integer> {
       names = "--timeout",
       paramLabel = "TIME",
       converter = Timeout.class,
-      description = "How long to wait for a process that reports nothing. The default is 10m.")
+      description =
+          "How long to wait if the backup process reports no progress. The default is 10m.")
   private Duration timeout = CopyRun.TIMEOUT;
 
   @Override

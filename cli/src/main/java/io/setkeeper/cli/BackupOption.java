@@ -35,16 +35,15 @@ final class BackupOption {
       names = "--backup",
       paramLabel = "DIR",
       description =
-          "Backs up the replica set into this folder: setkeeper restore can then restore any second."
-              + " Needs a real mongod and restic.")
+          "Backs up the replica set into this directory, for point-in-time recovery with"
+              + " setkeeper restore. Needs a real mongod and restic.")
   private Optional<Path> path = Optional.empty();
 
   @Option(
       names = "--backup-every",
       paramLabel = "TIME",
       converter = Timeout.class,
-      description =
-          "The time between two copies of the data. The default is 24h, which means at 03:00.")
+      description = "The interval between base backups. The default is 24h, which means at 03:00.")
   private Optional<Duration> every = Optional.empty();
 
   @Mixin private BackupKeepOption keep = new BackupKeepOption();
@@ -65,10 +64,10 @@ final class BackupOption {
   void addTo(List<Manifest> manifests) {
     if (folder().isEmpty()) {
       if (every.isPresent()) {
-        throw new Refusal("--backup-every needs --backup", "Name the folder: --backup DIR");
+        throw new Refusal("--backup-every needs --backup", "Specify the directory: --backup DIR");
       }
       if (keep.value().isPresent()) {
-        throw new Refusal("--backup-keep needs --backup", "Name the folder: --backup DIR");
+        throw new Refusal("--backup-keep needs --backup", "Specify the directory: --backup DIR");
       }
       return;
     }

@@ -38,7 +38,7 @@ record BackupRollOut(Kube kube, Ref set, Duration timeout, PrintWriter out) {
       Ref ref = Ref.to(Kind.POD, set.namespace(), set.name() + "-" + (object.firstOrdinal() + i));
       Optional<ObjectNode> pod = kube.find(ref).filter(it -> !variables(it).equals(wanted));
       if (pod.isPresent()) {
-        out.println("Replacing %s for its backups".formatted(ref));
+        out.println("Replacing %s to enable backups".formatted(ref));
         out.flush();
         if (Json.text(statefulSet, "spec", "updateStrategy", "type").equals("OnDelete")) {
           kube.delete(ref, pod.get());
@@ -54,7 +54,7 @@ record BackupRollOut(Kube kube, Ref set, Duration timeout, PrintWriter out) {
     if (!Poll.of(PAUSE, timeout)
         .until(() -> kube.find(pod).flatMap(BackupRollOut::variables).equals(wanted))) {
       throw new Refusal(
-          "%s was not replaced in time, so it does not make the backups yet".formatted(pod),
+          "%s was not replaced in time, so its backups have not started".formatted(pod),
           "Run the same command again, or wait longer: --timeout TIME");
     }
   }

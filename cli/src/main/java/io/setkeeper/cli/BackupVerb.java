@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code setkeeper backup}. */
 @Command(
     name = "backup",
-    description = "Makes a backup outside the schedule. To list the backups: setkeeper backups",
+    description = "Takes a backup outside the schedule. To list the backups: setkeeper backups",
     synopsisSubcommandLabel = "now",
     subcommands = BackupNowVerb.class,
     mixinStandardHelpOptions = true)

@@ -39,8 +39,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "backups",
     description = {
-      "Lists what a repository has: its StatefulSets, the seconds that can be restored, the copies"
-          + " and the last proof. It writes nothing to the repository.",
+      "Lists the contents of a backup repository: its StatefulSets, recovery windows, base"
+          + " backups and last restore test. It does not write to the repository.",
       "Without --from, it lists the backups of a replica set or a sharded cluster. "
           + ClusterRights.WHICH_CLUSTER_TO_READ
     },
@@ -89,7 +89,7 @@ final class BackupsVerb implements Callable<Integer> {
     if (BackupContainer.in(statefulSet).isEmpty()) {
       throw new Refusal(
           "statefulset/%s has no backups".formatted(opened.set().name()),
-          "Add them (docs/backup/configure.md), or name a repository: --from REPOSITORY");
+          "Enable backups (docs/backup/configure.md), or name a repository: --from REPOSITORY");
     }
     Optional<BackupFolder> folder =
         SetBackups.folder(statefulSet).filter(_ -> opened.place().isLocal());
@@ -104,7 +104,7 @@ final class BackupsVerb implements Callable<Integer> {
       Callable<StoredSets> reading = () -> theirs.open(Environment.ofProcess()).list();
       return print(thread.invokeAny(List.of(reading), FROM_HERE.toSeconds(), TimeUnit.SECONDS));
     } catch (TimeoutException e) {
-      return otherwise.applyAsInt("The repository does not answer this machine");
+      return otherwise.applyAsInt("The repository is not reachable from this machine");
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Refusal refusal) {
         return otherwise.applyAsInt(refusal.what());

@@ -14,18 +14,18 @@ final class CertificateOptions {
   @Option(
       names = "--issuer",
       paramLabel = "NAME",
-      description = "cert-manager makes and renews the certificate, with this Issuer.")
+      description = "Uses cert-manager to issue and renew the certificate, with this Issuer.")
   private Optional<String> issuer = Optional.empty();
 
   @Option(
       names = "--cluster-issuer",
       paramLabel = "NAME",
-      description = "The same with a ClusterIssuer.")
+      description = "Like --issuer, but with a ClusterIssuer.")
   private Optional<String> clusterIssuer = Optional.empty();
 
   @Option(
       names = "--cert-manager",
-      description = "The same with a new CA, which cert-manager makes, too.")
+      description = "Like --issuer, but with a new CA that cert-manager creates.")
   private boolean certManager;
 
   /**
@@ -37,7 +37,7 @@ final class CertificateOptions {
     if (issuer.isPresent() && clusterIssuer.isPresent()) {
       throw new Refusal(
           "--issuer and --cluster-issuer name two issuers for one certificate",
-          "Leave one of them out");
+          "Use only one of them");
     }
     return issuer
         .map(name -> named("Issuer", name))
@@ -49,7 +49,7 @@ final class CertificateOptions {
     if (!NAME.matcher(name).matches()) {
       throw new Refusal(
           "No %s can have the name '%s'".formatted(kind, name),
-          "Name one that this lists: kubectl get %ss".formatted(kind.toLowerCase(Locale.ROOT)));
+          "Choose an existing one: kubectl get %ss".formatted(kind.toLowerCase(Locale.ROOT)));
     }
     return new CertificateSource.Issuer(kind, name);
   }

@@ -29,7 +29,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @Command(
     name = "check",
     description = {
-      "Checks manifests: will this replica set form, and stay? Prints each fault with its remedy.",
+      "Checks manifests for problems that would keep a replica set from forming or staying"
+          + " available. Prints each problem and how to fix it.",
       "With --context, it also reports what applying them would undo or break in that Kubernetes cluster."
     },
     mixinStandardHelpOptions = true,
@@ -45,10 +46,9 @@ final class CheckVerb implements Callable<Integer> {
 
   @Parameters(
       arity = "1..*",
-      paramLabel = "FILE|FOLDER|-",
+      paramLabel = "FILE|DIR|-",
       description =
-          "The files that belong together. A folder stands for its YAML and JSON files, - for"
-              + " standard input.")
+          "The manifests: files, directories of YAML and JSON files, or - for standard input.")
   private List<String> paths = List.of();
 
   @Mixin private FormatOption format = new FormatOption();
@@ -56,7 +56,7 @@ final class CheckVerb implements Callable<Integer> {
   @Option(
       names = "--kubernetes",
       paramLabel = "VERSION",
-      description = "The cluster's version. By default, the newest.")
+      description = "The Kubernetes version. By default, the newest.")
   private Optional<String> kubernetes = Optional.empty();
 
   @Mixin private PlaceOption place = new PlaceOption();

@@ -54,7 +54,7 @@ public final class ChildProcess implements AutoCloseable {
    */
   public static void check(List<String> command, Environment environment) {
     if (!isInstalled(command.getFirst(), environment)) {
-      throw unusable(command, "there is no such program");
+      throw unusable(command, "command not found");
     }
   }
 

@@ -53,7 +53,7 @@ record ClusterCopyRun(SetOption.OpenedCluster opened, Duration timeout, Consumer
             .mapToLong(Instant::getEpochSecond)
             .max()
             .orElse(0);
-    out.accept("Waiting until all sets have archived a second after these copies");
+    out.accept("Waiting until all sets have archived the oplog past these base backups");
     boolean isCommon =
         Poll.of(Duration.ofSeconds(1), COMMON_SECOND)
             .until(
@@ -67,7 +67,7 @@ record ClusterCopyRun(SetOption.OpenedCluster opened, Duration timeout, Consumer
             .orElse("Its config servers have not reported its shards.");
     if (!isCommon) {
       throw Refusal.notHealthy(
-          "The copies are made, but %s can't be restored from them yet. %s"
+          "The base backups are complete, but %s can't be restored from them yet. %s"
               .formatted(opened.cluster(), state),
           "Check again later: setkeeper backups"
               + opened.place().options(opened.cluster().namespace()));

@@ -50,7 +50,9 @@ final class ClusterRights {
 
   static final String TO_DRAIN = "patch on statefulsets.apps, " + TO_READ;
   static final String TO_SHARD =
-      "get, list and create on statefulsets.apps, services, serviceaccounts, roles, rolebindings, poddisruptionbudgets and networkpolicies, the sidecar's own rights, "
+      "get, list and create on statefulsets.apps, services, serviceaccounts, roles,"
+          + " rolebindings, poddisruptionbudgets and networkpolicies, the sidecar's own"
+          + " permissions, "
           + TO_ROTATE;
   static final String TO_RESIZE =
       "get, list, create, patch and delete on statefulsets.apps, configmaps and"
@@ -66,9 +68,8 @@ final class ClusterRights {
       "get, create and delete on namespaces; in the set's namespace get and list on"
           + " statefulsets.apps, services, configmaps, secrets, serviceaccounts, roles,"
           + " rolebindings, networkpolicies and pods, and list on persistentvolumeclaims; and in"
-          + " the new one get and create on all of"
-          + " these except pods and claims (with --into also list and delete, and delete on"
-          + " persistentvolumeclaims), get on pods and pods/log, ";
+          + " the new one get and create on all of these except pods and PVCs (with --into also"
+          + " list and delete, and delete on persistentvolumeclaims), get on pods and pods/log, ";
 
   static final String TO_RESTORE = TO_COPY + TO_READ;
   static final String TO_OPEN_THE_PAST = TO_COPY + TO_CONNECT;

@@ -10,9 +10,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "completion",
     description = {
-      "Prints the script that completes setkeeper's verbs and options in a shell.",
-      "For this bash: source <(setkeeper completion bash)",
-      "For zsh, in a folder of $fpath: setkeeper completion zsh > _setkeeper"
+      "Prints the shell completion script for setkeeper's commands and options.",
+      "For the current bash session: source <(setkeeper completion bash)",
+      "For zsh, in a directory of $fpath: setkeeper completion zsh > _setkeeper"
     },
     mixinStandardHelpOptions = true)
 final class CompletionVerb implements Runnable {

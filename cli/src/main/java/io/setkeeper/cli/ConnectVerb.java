@@ -107,7 +107,7 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       streams
           .err()
           .printf(
-              "%s has several StatefulSets of routers. The proxies lead to those of %s.%n",
+              "%s has several StatefulSets of routers. The proxies connect to those of %s.%n",
               cluster, endpoint.servers().name());
     }
     return connect(
@@ -127,8 +127,8 @@ final class ConnectVerb implements Callable<Integer>, CommandAfterDashes.Verb {
           "The mongods of statefulset/%s require TLS, which a proxy can't read"
               .formatted(opened.set().name()),
           "Let the proxies make the TLS connections: set MONGO_SSL_ENABLED=true and"
-              + " MONGO_TLS_CA=FILE (clients connect to the proxies without TLS), or get the right"
-              + " to read the members' Secret");
+              + " MONGO_TLS_CA=FILE (clients connect to the proxies without TLS), or get"
+              + " permission to read the members' Secret");
     }
     ConnectReporter reporter = reporter();
     try (Connect connect = opener.apply(access, ports)) {

@@ -60,7 +60,7 @@ record CopyRun(SetOption.Opened opened, Duration timeout, Consumer<String> out) 
         throw Refusal.notHealthy(
             "The backup process has reported nothing for %d s: %s"
                 .formatted(timeout.toSeconds(), line.strip()),
-            "The order stays. See what keeps the process: setkeeper status"
+            "The backup is still requested. To see what delays it: setkeeper status"
                 + opened.place().options(opened.set().namespace()));
       }
     }

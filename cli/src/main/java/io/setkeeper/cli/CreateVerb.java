@@ -24,9 +24,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "create",
     description = {
-      "Writes the manifests of a new replica set or sharded cluster for production: with a login,"
-          + " TLS, and a user for your application.",
-      "It changes no cluster. The Secrets go into a file of their own, which Git ignores."
+      "Writes the manifests of a new replica set or sharded cluster for production: with"
+          + " authentication, TLS, and a user for your application.",
+      "It does not change any cluster. The Secrets are written to a separate file, which Git"
+          + " ignores."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
@@ -48,8 +49,8 @@ final class CreateVerb implements Callable<Integer> {
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "FOLDER",
-      description = "The folder for the files. None of them may exist yet. The default is NAME.")
+      paramLabel = "DIR",
+      description = "The directory for the files. None of them may exist yet. The default is NAME.")
   private Optional<Path> output = Optional.empty();
 
   @Option(
@@ -94,7 +95,7 @@ final class CreateVerb implements Callable<Integer> {
     NewSet set = request();
     if (output.filter(path -> path.toString().matches("-|yaml|json|")).isPresent()) {
       throw new Refusal(
-          "--output names a folder, because the Secrets need a file of their own",
+          "--output names a directory, because the Secrets need a file of their own",
           "Name one, such as ./" + name);
     }
     SetFolder folder = new SetFolder(output.orElseGet(() -> Path.of(name)));
@@ -142,12 +143,13 @@ final class CreateVerb implements Callable<Integer> {
         .filter(it -> !it.repository().matches("(?!local:)[a-z0-9]+:.+"))
         .isPresent()) {
       throw new Refusal(
-          "--backup names a folder, which the pods don't have",
+          "--backup names a directory, which the pods don't have",
           "Name storage outside the cluster, such as s3:https://s3.example.org/" + name);
     }
     if (set.options().backup().isPresent() && set.members().replicas() < 3) {
       throw new Refusal(
-          "--backup needs three members, because a copy locks one of them", "Use --replicas 3");
+          "--backup needs three members, because a base backup locks one of them",
+          "Use --replicas 3");
     }
     return set;
   }
@@ -156,7 +158,7 @@ final class CreateVerb implements Callable<Integer> {
     List<Source> all = new ArrayList<>(files.manifests());
     all.add(new Source("secrets.yaml", files.secrets()));
     String remedy =
-        "Take another name: setkeeper create %s-db --database %s"
+        "Choose another name: setkeeper create %s-db --database %s"
             .formatted(name, set.user().database());
     rules.liveChecks(all, set.namespace()).ifPresent(checks -> checks.requireFreeNames(remedy));
   }
@@ -165,7 +167,7 @@ final class CreateVerb implements Callable<Integer> {
     String own = database.orElse(name);
     if (List.of("admin", "config", "local").contains(own.toLowerCase(Locale.ROOT))) {
       throw new Refusal(
-          "The database %s is MongoDB's own".formatted(own),
+          "The database %s is reserved by MongoDB".formatted(own),
           "Name another one for the application: --database DATABASE");
     }
     require("--roles", granted, ".*\\w.*", "at least one role, such as readWrite");

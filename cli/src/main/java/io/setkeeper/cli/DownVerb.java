@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 /** {@code setkeeper down}. */
 @Command(
     name = "down",
-    description = "Stops the sandbox. Its volumes and objects stay for the next up.",
+    description = "Stops the sandbox. Its volumes and objects are kept for the next up.",
     mixinStandardHelpOptions = true)
 final class DownVerb implements Runnable {
   @Mixin private Streams streams = new Streams();

@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "shard",
     description = {
-      "Moves a shard's data to the other shards, removes it from the cluster, and says when you may delete it. The drain goes on without this command.",
+      "Moves a shard's data to the other shards, removes it from the cluster, and says when you"
+          + " may delete it. The drain continues if you stop this command.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -32,7 +33,7 @@ final class DrainShardVerb implements Callable<Integer> {
   @Option(
       names = "--ignore-room",
       description =
-          "Also if the other shards' volumes seem too small, or do not report their size.")
+          "Drains even if the other shards' volumes seem too small, or do not report their size.")
   private boolean ignoresRoom;
 
   @Option(

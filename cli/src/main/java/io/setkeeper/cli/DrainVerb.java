@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code setkeeper drain}. */
 @Command(
     name = "drain",
-    description = "Takes a shard out of a sharded cluster.",
+    description = "Removes a shard from a sharded cluster.",
     synopsisSubcommandLabel = "shard",
     subcommands = DrainShardVerb.class,
     mixinStandardHelpOptions = true)

@@ -14,9 +14,9 @@ final class ExternalOptions {
       paramLabel = "PATTERN",
       description =
           "Lets clients outside the cluster connect, with a Service for each pod. The members'"
-              + " outside addresses are, for example, 'mongo-{ordinal}.db.example.org:27017' or"
-              + " 'db.example.org:{30000+ordinal}'. Needs TLS and a login. 'none' ends that"
-              + " access.")
+              + " external addresses are, for example, 'mongo-{ordinal}.db.example.org:27017' or"
+              + " 'db.example.org:{30000+ordinal}'. Needs TLS and authentication. 'none' disables"
+              + " external access.")
   private Optional<String> pattern = Optional.empty();
 
   @Option(
@@ -36,7 +36,7 @@ final class ExternalOptions {
     if (pattern.isEmpty() && type.isPresent()) {
       throw new Refusal(
           "--external-service needs --external",
-          "Name the members' outside addresses: --external PATTERN");
+          "Name the members' external addresses: --external PATTERN");
     }
     try {
       return pattern.map(ExternalAccess::parse);

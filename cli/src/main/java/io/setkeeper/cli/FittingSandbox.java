@@ -171,7 +171,7 @@ record FittingSandbox(
   private void check(MongodProgram program, String subject, String remedy) {
     if (!fits(program)) {
       throw new Refusal(
-          "%s %s, and the copy for that second needs %s"
+          "%s %s, and the base backup for the target time needs %s"
               .formatted(
                   subject,
                   program instanceof MongodProgram.Native real

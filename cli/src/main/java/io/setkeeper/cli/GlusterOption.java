@@ -17,8 +17,8 @@ final class GlusterOption {
   @Option(
       names = "--glusterfs",
       description =
-          "Stores the volumes of StorageClasses for GlusterFS in GlusterFS, which it starts for this"
-              + " sandbox. Needs root and glusterd. Without it, they are folders.")
+          "Stores the volumes of StorageClasses for GlusterFS in GlusterFS, which it starts for"
+              + " this sandbox. Needs root and glusterd. Without it, they are directories.")
   private boolean wanted;
 
   /**
@@ -33,11 +33,11 @@ final class GlusterOption {
     Optional<String> lack = GlusterProcesses.lack();
     if (lack.isPresent()) {
       throw new Refusal(
-          "--glusterfs " + lack.get(), "Without it, the volumes are folders on this machine");
+          "--glusterfs " + lack.get(), "Without it, the volumes are directories on this machine");
     }
     if (Files.exists(folder.objects()) && !Files.isDirectory(folder.gluster())) {
       throw new Refusal(
-          "The sandbox in %s keeps its volumes in folders".formatted(folder.path()),
+          "The sandbox in %s keeps its volumes in directories".formatted(folder.path()),
           "Start a new one with --glusterfs: --state DIR");
     }
     return true;
@@ -50,7 +50,7 @@ final class GlusterOption {
             .filter(manifest -> Json.text(manifest.object(), "provisioner").equals(PROVISIONER))
             .anyMatch(manifest -> line.equals(manifest.ref() + " created"));
     return folders && !Files.isDirectory(folder.gluster())
-        ? line + "; its volumes are folders here, and on GlusterFS with --glusterfs"
+        ? line + "; its volumes are directories here, and on GlusterFS with --glusterfs"
         : line;
   }
 }

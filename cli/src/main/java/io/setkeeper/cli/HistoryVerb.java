@@ -18,9 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "history",
     description = {
-      "Shows what happened to a replica set: who was primary when, which pod or mongod ended and"
-          + " why, and what the sidecars did. For a sharded cluster, it shows all its sets.",
-      "The sidecars keep up to 14 days. This asks no mongod, so it needs no login.",
+      "Shows what happened to a replica set: who was primary when, which pod or mongod stopped"
+          + " and why, and what the sidecars did. For a sharded cluster, it shows all its sets.",
+      "The sidecars keep up to 14 days of history. This command does not connect to mongod, so"
+          + " it needs no MongoDB credentials.",
       ClusterRights.WHICH_CLUSTER_TO_READ
     },
     mixinStandardHelpOptions = true,
@@ -36,7 +37,8 @@ final class HistoryVerb implements Callable<Integer> {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Leaves out what is older: 90m, 12h, 2d, 22:00 or '2026-12-17 22:00'.")
+      description =
+          "Shows only events after this age or time: 90m, 12h, 2d, 22:00 or '2026-12-17 22:00'.")
   private Optional<String> since = Optional.empty();
 
   @Mixin private FormatOption format = new FormatOption();

@@ -12,9 +12,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "install",
     description = {
-      "Copies the program with its own Java runtime into ~/.local, with completion for bash and"
+      "Installs the CLI with its own Java runtime into ~/.local, with completion for bash and"
           + " zsh. An installed version is replaced.",
-      "In a checkout, it builds the program first."
+      "In a checkout, it builds the CLI first."
     },
     mixinStandardHelpOptions = true)
 final class InstallVerb implements Runnable {

@@ -42,7 +42,7 @@ record LiveChecks(KubeContext context, Bundle files) {
               files.items().stream().flatMap(item -> taken(kube, item)).distinct().toList();
           if (!taken.isEmpty()) {
             throw new Refusal(
-                "Context %s has these objects already, and the files would overwrite them: %s"
+                "Context %s already has these objects, and the files would overwrite them: %s"
                     .formatted(context.name(), String.join(", ", taken)),
                 remedy);
           }
@@ -119,7 +119,7 @@ record LiveChecks(KubeContext context, Bundle files) {
       throw new Refusal(
           "Context %s can't be compared with the files: %s"
               .formatted(context.name(), e.getMessage()),
-          "To write them without that, omit --context and --kubeconfig");
+          "To write them without this check, omit --context and --kubeconfig");
     }
   }
 }

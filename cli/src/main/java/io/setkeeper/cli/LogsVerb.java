@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
     name = "logs",
     description = {
-      "Prints the log of a container. That of a stopped sandbox is still there.",
+      "Prints the log of a container, even if the sandbox is stopped.",
       ClusterRights.WHICH_CLUSTER_TO_READ
     },
     mixinStandardHelpOptions = true)

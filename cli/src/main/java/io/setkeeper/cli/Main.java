@@ -50,7 +50,7 @@ public final class Main {
     CommandLine verb = e.getCommandLine();
     boolean atTop = verb.getParent() == null;
     if (atTop && e instanceof UnmatchedArgumentException unknown) {
-      verb.getErr().printf("setkeeper: There is no verb '%s'%n", unknown.getUnmatched().getFirst());
+      verb.getErr().printf("setkeeper: Unknown command '%s'%n", unknown.getUnmatched().getFirst());
     } else {
       verb.getErr().printf("setkeeper: %s%n", e.getMessage());
     }

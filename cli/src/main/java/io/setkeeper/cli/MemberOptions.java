@@ -78,7 +78,8 @@ final class MemberOptions {
     String remedy = "Name a version from 5.0 on, as in " + NewSet.DEFAULT_IMAGE;
     if (ImageVersion.floats(image)) {
       throw new Refusal(
-          "--mongodb: %s moves to each new release, which may not open the data".formatted(image),
+          "--mongodb: %s follows each new MongoDB version, which may be unable to open the data"
+              .formatted(image),
           remedy);
     }
     if (ImageVersion.of(image).filter(version -> !version.isSince(5, 0)).isPresent()) {
@@ -94,6 +95,6 @@ final class MemberOptions {
             () ->
                 new Refusal(
                     "%s: '%s' is not a size of %s or more".formatted(option, text, least),
-                    "Write a number and a unit of Kubernetes, such as 16Gi"));
+                    "Use a Kubernetes quantity, such as 16Gi"));
   }
 }

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:success, also if nothing had to be changed",
+      "0:success, even if nothing had to be changed",
       "1:success, but the result has errors that only you can correct",
       "2:failed; nothing was written"
     })
@@ -50,16 +50,16 @@ final class ModernizeVerb implements Callable<Integer> {
 
   @Parameters(
       arity = "1..*",
-      paramLabel = "FILE|FOLDER|-",
+      paramLabel = "FILE|DIR|-",
       description =
-          "The files that belong together. A folder stands for its YAML and JSON files, - for"
-              + " standard input.")
+          "The manifests: files, directories of YAML and JSON files, or - for standard input.")
   private List<String> paths = List.of();
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "FOLDER",
-      description = "Writes the files there, under the same names. None of them may exist yet.")
+      paramLabel = "DIR",
+      description =
+          "Writes the files to this directory, under the same names. None of them may exist yet.")
   private Optional<Path> folder = Optional.empty();
 
   @Option(names = "--in-place", description = "Overwrites the files themselves.")
@@ -133,7 +133,7 @@ final class ModernizeVerb implements Callable<Integer> {
 
   private void checkOptions() {
     if (inPlace && folder.isPresent()) {
-      throw new Refusal("--in-place and --output can't be combined", "Give one of them");
+      throw new Refusal("--in-place and --output can't be combined", "Use only one of them");
     }
     if (paths.contains("-") && (inPlace || folder.isPresent())) {
       throw new Refusal(

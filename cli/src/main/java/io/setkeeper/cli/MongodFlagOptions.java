@@ -43,7 +43,8 @@ final class MongodFlagOptions {
       names = "--set-parameter",
       paramLabel = "NAME=VALUE",
       description =
-          "A server parameter for them, such as enableTestCommands=1. It can be repeated.")
+          "A server parameter for the mongods of a new replica set, such as"
+              + " enableTestCommands=1. It can be repeated.")
   private List<String> parameters = List.of();
 
   boolean isGiven() {
@@ -74,7 +75,7 @@ final class MongodFlagOptions {
     for (MongodFlag flag : own) {
       if (set.cluster().isPresent() && IDENTITY.contains(flag.flag())) {
         throw new Refusal(
-            "--mongod-option can't set %s in a sharded cluster, whose sets differ in that"
+            "--mongod-option can't set %s in a sharded cluster, whose sets need different values"
                 .formatted(flag.flag()),
             "Omit it");
       }
@@ -120,7 +121,7 @@ final class MongodFlagOptions {
               .filter(it -> it.kind() == ExitReason.Kind.OPTIONS);
       if (why.isPresent()) {
         throw new Refusal(
-            "The mongod of %s ended %s".formatted(ref, why.get().how()),
+            "The mongod of %s exited %s".formatted(ref, why.get().how()),
             "Correct %s. Unless the sandbox is temporary, delete it first: setkeeper down --volumes"
                 .formatted(name()));
       }

@@ -12,8 +12,8 @@ final class NamespaceOption {
       names = {"-n", "--namespace"},
       paramLabel = "NAMESPACE",
       description =
-          "The namespace. The default is the context's or, in the sandbox, the one that has all of"
-              + " its StatefulSets; or else the namespace default.")
+          "The namespace. Defaults to the context's namespace or, in the sandbox, to the one"
+              + " that has all StatefulSets; otherwise to \"default\".")
   private Optional<String> namespace = Optional.empty();
 
   /**

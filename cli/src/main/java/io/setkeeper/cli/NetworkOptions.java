@@ -23,8 +23,7 @@ final class NetworkOptions {
       names = "--allow-port",
       paramLabel = "PORT",
       split = ",",
-      description =
-          "A further port of the pods that the NetworkPolicy allows for mongod's clients.")
+      description = "An additional pod port that the NetworkPolicy allows for mongod's clients.")
   private List<Integer> ports = new ArrayList<>();
 
   @Mixin private ExternalOptions external = new ExternalOptions();

@@ -40,7 +40,7 @@ final class NewClusterOptions {
     }
     if (name.length() > PartNames.LONGEST_CLUSTER) {
       throw new Refusal(
-          "The name '%s' is too long for a sharded cluster, whose StatefulSets add to it"
+          "The name '%s' is too long for a sharded cluster, whose StatefulSet names add a suffix"
               .formatted(name),
           "Use up to %d characters".formatted(PartNames.LONGEST_CLUSTER));
     }

@@ -21,12 +21,12 @@ import java.util.stream.Collectors;
 record NextSteps(NewSet set, SetFolder folder, String cluster) {
   String text(SetFiles files) {
     return String.join("\n", written(files), commands(), application())
-        + notes().stream().collect(Collectors.joining("\n- ", "\nBefore you go on:\n- ", "\n"));
+        + notes().stream().collect(Collectors.joining("\n- ", "\nBefore you continue:\n- ", "\n"));
   }
 
   private String written(SetFiles files) {
     NewSet.Members members = set.members();
-    return "Wrote the %s %s for the namespace %s: %s of %s, with a login and TLS.\n"
+    return "Wrote the %s %s for the namespace %s: %s of %s, with authentication and TLS.\n"
             .formatted(
                 set.sharding().isPresent() ? "sharded cluster" : "replica set",
                 set.name(),
@@ -102,7 +102,7 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
 
   private String application() {
     return """
-    Add this to your application's pod. It logs in as %1$s, to the database %2$s:
+    Add this to your application's pod. It authenticates as %1$s, to the database %2$s:
       containers:
       - name: app
         env:
@@ -129,17 +129,20 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
     if (set.members().image().equals(NewSet.DEFAULT_IMAGE)) {
       notes.add(
           NewSet.DEFAULT_IMAGE
-              + " needs care on nodes with Linux 6.19 or later: docs/deploy/scheduling.md#linux-kernels");
+              + " may fail to start on nodes with Linux 6.19 or later:"
+              + " docs/deploy/scheduling.md#linux-kernels");
     }
     if (set.members().replicas() < 3) {
-      notes.add("With fewer than three members, writes stop whenever a pod is away.");
+      notes.add("With fewer than three members, writes stop whenever a pod is unavailable.");
     }
     options
         .storageClass()
         .ifPresent(
             name ->
                 notes.add(
-                    "The cluster needs the class: kubectl get storageclass " + name + cluster));
+                    "The cluster needs the StorageClass: kubectl get storageclass "
+                        + name
+                        + cluster));
     notes.add(
         switch (set.certificates()) {
           case CertificateSource.OwnCa _ ->
@@ -159,7 +162,7 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
         .ifPresent(
             it ->
                 notes.add(
-                    "%s must lead to the pods' Services. To test that:\n  %s"
+                    "%s must resolve to the pods' Services. To test that:\n  %s"
                         .formatted(it, onCluster("uri --external"))));
     if (options.backup().isPresent()) {
       notes.add(
@@ -173,7 +176,7 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
               .formatted(set.sharding().isPresent() ? "cluster" : "set", modernize));
     }
     if (set.sharding().filter(it -> it.routers() == 1).isPresent()) {
-      notes.add("With one router, all requests fail whenever its pod is away.");
+      notes.add("With one router, all requests fail whenever its pod is unavailable.");
     }
     if (set.sharding().isPresent()) {
       notes.add(

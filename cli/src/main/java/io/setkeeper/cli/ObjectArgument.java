@@ -36,7 +36,7 @@ final class ObjectArgument {
     if (!names(only).contains(kind)) {
       String what =
           Arrays.stream(Kind.values()).anyMatch(type -> names(type).contains(kind))
-              ? "This verb does not work on a %s".formatted(kind)
+              ? "This command does not work on a %s".formatted(kind)
               : "There is no kind '%s'".formatted(kind);
       throw new Refusal(
           what,

@@ -144,7 +144,7 @@ final class PlaceOption {
     if (named && state.isGiven()) {
       throw new Refusal(
           "--state names a sandbox, and --context and --kubeconfig name another cluster",
-          "Give one of them");
+          "Use only one of them");
     }
     return named || (Boolean.getBoolean(PLUGIN) && !state.isGiven());
   }
@@ -186,7 +186,7 @@ final class PlaceOption {
   Opened openCluster() {
     if (state.isGiven()) {
       throw new Refusal(
-          "--state names a sandbox, but this verb works on a cluster",
+          "--state names a sandbox, but this command works on a cluster",
           "Use the sandbox's own proxies: setkeeper uri; or treat it as a cluster: --kubeconfig"
               + " $(setkeeper kubeconfig)");
     }

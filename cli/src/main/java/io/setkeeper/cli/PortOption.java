@@ -95,7 +95,7 @@ final class PortOption {
     for (var wanted : FixedPorts.of(set, first.get()).entrySet()) {
       if (!Poll.of(PAUSE, GRACE)
           .until(() -> ProxyFile.read(place.folder().proxies()).entrySet().contains(wanted))) {
-        throw unusable(wanted.getValue(), "another program has taken it");
+        throw unusable(wanted.getValue(), "another process is using it");
       }
     }
   }
@@ -116,6 +116,6 @@ final class PortOption {
     return new Refusal(
         "--port %d needs a port for each member, and 127.0.0.1:%d can't be used: %s"
             .formatted(first.orElseThrow(), port, why),
-        "Stop the program that listens there, name another port, or omit --port");
+        "Stop the process that listens there, name another port, or omit --port");
   }
 }

@@ -12,7 +12,7 @@ final class PrefixOption {
   @Option(
       names = "--prefix",
       paramLabel = "DIR",
-      description = "The folder that has bin and lib. The default is ~/.local.")
+      description = "The directory that has bin and lib. The default is ~/.local.")
   private Optional<Path> prefix = Optional.empty();
 
   Installation installation() {
@@ -23,6 +23,8 @@ final class PrefixOption {
                     .get("HOME")
                     .map(home -> Path.of(home, ".local"))
                     .orElseThrow(
-                        () -> new Refusal("HOME is not set", "Name the folder: --prefix DIR"))));
+                        () ->
+                            new Refusal(
+                                "HOME is not set", "Specify the directory: --prefix DIR"))));
   }
 }

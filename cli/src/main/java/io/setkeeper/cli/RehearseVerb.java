@@ -13,12 +13,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rehearse",
     hidden = true,
-    description = "Runs the verbs that the class caches are made for. Called by train.")
+    description = "Runs the commands that the class caches are made for. Called by train.")
 final class RehearseVerb implements Callable<Integer> {
 
   @Mixin private Streams streams = new Streams();
 
-  @Parameters(paramLabel = "DIR", description = "The folder of the training.")
+  @Parameters(paramLabel = "DIR", description = "The working directory for the training run.")
   private Path folder = Path.of("");
 
   @Override

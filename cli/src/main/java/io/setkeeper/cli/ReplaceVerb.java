@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replace",
     description = {
-      "Gives one member a new volume, for example because its node is dead, and deletes the old one."
-          + " It can be interrupted; the same command goes on.",
+      "Gives one member a new volume, for example because its node is dead, and deletes the old"
+          + " one. If it is interrupted, run the same command to resume.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -34,7 +34,7 @@ final class ReplaceVerb implements Callable<Integer> {
 
   @Option(
       names = "--discard-volume",
-      description = "Replaces the volume also if it could follow its pod from the dead node.")
+      description = "Replaces the volume even if it could be attached to another node.")
   private boolean discardsVolume;
 
   @Mixin private RunOptions steps = new RunOptions();
@@ -73,7 +73,7 @@ final class ReplaceVerb implements Callable<Integer> {
 
   private static Refusal noMember(String pod, String namespace, List<MongoSet> sets) {
     return new Refusal(
-        "pod/%s is no member of a replica set in namespace '%s'".formatted(pod, namespace),
+        "pod/%s is not a member of a replica set in namespace '%s'".formatted(pod, namespace),
         "The members are: %s; or name another namespace: -n NAMESPACE"
             .formatted(sets.stream().flatMap(set -> pods(set).stream()).toList()));
   }

@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "resize",
     description = {
-      "Gives the members bigger volumes while the set works. It can be interrupted; the same command"
-          + " goes on.",
+      "Resizes the members' volumes (PVCs) while the set is running. If it is interrupted, run"
+          + " the same command to resume.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -34,25 +34,26 @@ final class ResizeVerb implements Callable<Integer> {
   @Option(
       names = "--new-volumes",
       description =
-          "Moves the members onto new volumes, one after the other, and deletes the old ones. For"
-              + " volumes that can't grow, for smaller ones, and for another StorageClass.")
+          "Moves the members onto new volumes, one after the other, and deletes the old ones."
+              + " For volumes that can't be expanded, for smaller ones, and for another"
+              + " StorageClass.")
   private boolean anew;
 
   @Option(
       names = "--class",
       paramLabel = "NAME",
-      description = "The StorageClass of the new volumes. By default, that of the present ones.")
+      description = "The StorageClass of the new volumes. By default, that of the current ones.")
   private Optional<String> storageClass = Optional.empty();
 
   @Option(
       names = "--claim",
       paramLabel = "NAME",
-      description = "The claim template, if the StatefulSet has several.")
+      description = "The volume claim template, if the StatefulSet has several.")
   private Optional<String> claim = Optional.empty();
 
   @Option(
       names = "--suspended",
-      description = "Says that Argo CD or Flux leaves the StatefulSet alone for now.")
+      description = "Confirms that Argo CD or Flux is suspended for this StatefulSet.")
   private boolean suspended;
 
   @Mixin private StepOptions steps = new StepOptions();

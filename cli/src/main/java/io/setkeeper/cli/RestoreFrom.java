@@ -109,7 +109,7 @@ record RestoreFrom(
           : LostSet.withVolumesOf(repository.read(last), content);
     } catch (Refusal e) {
       words.println(e.what());
-      words.println("The volumes get the size that they had at the restored second");
+      words.println("The volumes get the size that they had at the target time");
       return content;
     }
   }
@@ -156,8 +156,8 @@ record RestoreFrom(
                         .flatMap(it -> it.needsInsteadOf(release)));
     if (needed.isPresent()) {
       throw new Refusal(
-          "The copy for that second needs MongoDB " + needed.get(),
-          "Name an image of that release: --image mongo:" + needed.get());
+          "The base backup for the target time needs MongoDB " + needed.get(),
+          "Specify an image of that version: --image mongo:" + needed.get());
     }
   }
 
@@ -294,10 +294,11 @@ record RestoreFrom(
         .authority()
         .filter(_ -> !place.isLocal())
         .map(command)
-        .ifPresent(it -> lines.add("The members have certificates of a new CA. To read it: " + it));
+        .ifPresent(
+            it -> lines.add("The members have certificates from a new CA. To read it: " + it));
     if (!request.readOnly()) {
       lines.add(
-          "This %s has no backups. Its state: setkeeper status"
+          "This %s has no backups. To see its state: setkeeper status"
                   .formatted(choice.cluster().isPresent() ? "cluster" : "replica set")
               + place.options(restored.namespace()));
       if (!place.isLocal() && restored.namespace().equals(rebuilt.set().namespace())) {

@@ -15,8 +15,9 @@ import picocli.CommandLine.Option;
 final class RestoreOptions {
   /** The help text on the second to restore. */
   static final String TIME =
-      "The last second whose writes count: '2026-12-17 14:03:07', 14:03:07 for today, a time as"
-          + " date or a log writes it, or latest. Without a time zone, it is this machine's.";
+      "The target time, including the writes of that second: '2026-12-17 14:03:07', 14:03:07 for"
+          + " today, a timestamp from date or a log, or latest. The default time zone is this"
+          + " machine's.";
 
   private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
   private static final Pattern ACCOUNT = Pattern.compile("[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?");
@@ -26,22 +27,23 @@ final class RestoreOptions {
       names = "--image",
       paramLabel = "IMAGE",
       description =
-          "The image of the restored mongods, if the replica set's own is too new for that second.")
+          "The image of the restored mongods, if the replica set's own is too new for the target"
+              + " time.")
   private Optional<String> image = Optional.empty();
 
   @Option(
       names = "--into",
       paramLabel = "NAMESPACE",
       description =
-          "The namespace of the restored set. If it exists, the objects in it stay as they are. The"
-              + " default is a new one that is named after the second.")
+          "The namespace of the restored set. If it exists, the objects in it stay as they are."
+              + " The default is a new one that is named after the target time.")
   private Optional<String> into = Optional.empty();
 
   @Option(
       names = "--service-account",
       paramLabel = "NAME",
       description =
-          "The service account of the restored pods, such as one with a cloud identity. It must"
+          "The ServiceAccount of the restored pods, such as one with a cloud identity. It must"
               + " exist in the namespace of --into.")
   private Optional<String> account = Optional.empty();
 
@@ -64,7 +66,8 @@ final class RestoreOptions {
     checkName("--service-account", account, ACCOUNT);
     if (account.isPresent() && into.isEmpty()) {
       throw new Refusal(
-          "--service-account needs --into", "Name the account's namespace: --into NAMESPACE");
+          "--service-account needs --into",
+          "Specify the ServiceAccount's namespace: --into NAMESPACE");
     }
     if (replicas.filter(count -> count < 1 || count > MOST_MEMBERS).isPresent()) {
       throw new Refusal(
@@ -85,7 +88,7 @@ final class RestoreOptions {
   private static void checkName(String option, Optional<String> name, Pattern valid) {
     if (name.filter(valid.asMatchPredicate().negate()).isPresent()) {
       throw new Refusal(
-          "%s '%s' is not a name in Kubernetes".formatted(option, name.get()),
+          "%s '%s' is not a valid Kubernetes name".formatted(option, name.get()),
           "Use lowercase letters, digits and '-'");
     }
   }

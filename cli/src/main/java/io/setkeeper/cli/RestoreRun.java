@@ -152,7 +152,7 @@ final class RestoreRun {
     if (!restore.complete()) {
       err.println(
           "The pods could not be told that the restore is complete. If you empty a member's data"
-              + " folder, keep its file setkeeper-restore-ID");
+              + " directory, keep its file setkeeper-restore-ID");
     }
   }
 }

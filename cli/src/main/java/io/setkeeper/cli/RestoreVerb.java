@@ -17,11 +17,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "restore",
     description = {
-      "Restores the data of any second into a new replica set beside the old one, which stays as it"
-          + " is. It prints the connection string of the new one last.",
+      "Restores the data as of a point in time into a new replica set. The original set is"
+          + " unchanged. The last line of output is the new connection string.",
       "The replica set must have backups: setkeeper up --backup DIR; or on a cluster: setkeeper"
           + " modernize --backup REPOSITORY.",
-      "A sharded cluster is restored as a whole, with the shards that it had at that second.",
+      "A sharded cluster is restored as a whole, with the shards that it had at the target time.",
       "With --from, it needs only the repository and its password."
     },
     mixinStandardHelpOptions = true,

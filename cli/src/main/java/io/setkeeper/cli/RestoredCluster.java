@@ -68,7 +68,8 @@ record RestoredCluster(SetOption.OpenedCluster opened, MongodAccess access) {
               timeout,
               status.problems(),
               status.obstacle(),
-              "It goes on forming: setkeeper status" + opened.place().options(config.namespace()));
+              "It is still starting. To watch it: setkeeper status"
+                  + opened.place().options(config.namespace()));
         }
       }
     }

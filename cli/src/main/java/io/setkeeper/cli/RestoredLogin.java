@@ -40,10 +40,11 @@ final class RestoredLogin {
   static void check(MongoSet set, String pod, Mongod.Unknown answer) {
     if (AccessFailure.isIn(answer.why())) {
       throw Refusal.notHealthy(
-          "The data is restored in the namespace %s, but this command can't ask %s: %s"
+          "The data is restored in the namespace %s, but this command can't query %s: %s"
               .formatted(set.namespace(), pod, answer.why()),
-          "Only the sidecars' user has its present password. The others have those of that second."
-              + " The set goes on forming: watch it with one of these logins and setkeeper status -n "
+          "Only the sidecars' user has its current password. The other users have their"
+              + " passwords from the target time. The set is still starting: watch it with those"
+              + " credentials and setkeeper status -n "
               + set.namespace());
     }
   }

@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "certificates",
     description =
-        "Replaces the members' certificate, and the CA that they trust. Without options, it renews"
-            + " a certificate that Setkeeper or its chart has made. With cert-manager, there"
+        "Replaces the members' certificate, and the CA that they trust. Without options, it"
+            + " renews a certificate that Setkeeper or its chart issued. With cert-manager, there"
             + " is nothing to do.",
     mixinStandardHelpOptions = true)
 final class RotateCertificatesVerb implements Callable<Integer> {
@@ -29,21 +29,24 @@ final class RotateCertificatesVerb implements Callable<Integer> {
   @Option(
       names = "--key",
       paramLabel = "FILE",
-      description = "Its key, in PEM. By default, it is in the certificate's file.")
+      description =
+          "The certificate's private key, in PEM. By default, it is in the certificate's file.")
   private Optional<Path> key = Optional.empty();
 
   @Option(
       names = "--ca",
       paramLabel = "FILE",
       description =
-          "All CAs that the members are to trust at the end, in PEM. By default, the present ones"
-              + " stay. Without --certificate, the members trust these in addition.")
+          "All CAs that the members should trust after the rotation, in PEM. By default, the"
+              + " current CAs are kept. Without --certificate, the members trust these in"
+              + " addition.")
   private Optional<Path> ca = Optional.empty();
 
   @Option(
       names = "--new-ca",
       description =
-          "Replaces the CA that Setkeeper has made, too: if its key is lost, or known to others.")
+          "Also replaces the CA that Setkeeper created. Use it if the CA's key is lost or"
+              + " compromised.")
   private boolean newCa;
 
   @Override
@@ -53,13 +56,13 @@ final class RotateCertificatesVerb implements Callable<Integer> {
     }
     if (newCa) {
       throw new Refusal(
-          "--new-ca makes the CA and the certificate, so it takes no files",
-          "Leave it out, and name your own CA: --ca FILE");
+          "--new-ca generates the CA and the certificate, so it takes no files",
+          "Omit it, and specify your own CA: --ca FILE");
     }
     return rotation.run(new RotationRequest.Certificates(read(certificate), read(key), read(ca)));
   }
 
   private static Optional<RotationRequest.Content> read(Optional<Path> file) {
-    return file.map(it -> RotationOption.read(it, it.toString(), "Name a file in PEM"));
+    return file.map(it -> RotationOption.read(it, it.toString(), "Specify a file in PEM format"));
   }
 }

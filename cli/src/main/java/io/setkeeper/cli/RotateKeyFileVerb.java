@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "key-file",
     description =
-        "Replaces the key by which the members log in to each other (mongod --keyFile). It is in a"
-            + " Secret.",
+        "Rotates the key with which the members authenticate to each other (mongod --keyFile)."
+            + " The key must be in a Secret.",
     mixinStandardHelpOptions = true)
 final class RotateKeyFileVerb implements Callable<Integer> {
   @Mixin private RotationOption rotation = new RotationOption();
@@ -21,7 +21,7 @@ final class RotateKeyFileVerb implements Callable<Integer> {
   @Option(
       names = "--key-file",
       paramLabel = "FILE",
-      description = "A file with the new key. By default, a random one is made.")
+      description = "A file with the new key. By default, a random one is generated.")
   private Optional<Path> keyFile = Optional.empty();
 
   @Override
@@ -31,6 +31,6 @@ final class RotateKeyFileVerb implements Callable<Integer> {
 
   private static RotationRequest.Content read(Path file) {
     return RotationOption.read(
-        file, "The key file " + file, "Make one: openssl rand -base64 756 > FILE");
+        file, "The key file " + file, "Generate one: openssl rand -base64 756 > FILE");
   }
 }

@@ -22,23 +22,26 @@ final class RotatePasswordVerb implements Callable<Integer> {
 
   @Option(
       names = "--password-stdin",
-      description = "Reads the new password from standard input. By default, a random one is made.")
+      description =
+          "Reads the new password from standard input. By default, a random one is generated.")
   private boolean fromInput;
 
   @Option(
       names = "--user",
       paramLabel = "NAME",
       description =
-          "A declared user, or its Secret. A second user gets the new password, and the former"
-              + " login works until --finish.")
+          "A declared user, or its Secret. A second user gets the new password, and the old"
+              + " credentials work until --finish.")
   private Optional<String> user = Optional.empty();
 
   @Option(
       names = "--finish",
-      description = "Drops the former user, unless a client is logged in as that user.")
+      description = "Drops the previous user, unless a client is authenticated as that user.")
   private boolean finish;
 
-  @Option(names = "--force", description = "Ends the former login although clients may use it.")
+  @Option(
+      names = "--force",
+      description = "Drops the previous user even if clients may still use it.")
   private boolean force;
 
   @Override
@@ -49,8 +52,8 @@ final class RotatePasswordVerb implements Callable<Integer> {
     if (finish && fromInput) {
       throw new Refusal(
           "--finish sets no password",
-          "Run the command with --password-stdin first, and with --finish when the clients have the"
-              + " new login");
+          "Run the command with --password-stdin first, and with --finish when the clients have"
+              + " the new credentials");
     }
     Optional<RotationRequest.Content> password = fromInput ? Optional.of(read()) : Optional.empty();
     return user.isPresent()

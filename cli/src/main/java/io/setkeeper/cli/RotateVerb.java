@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "rotate",
     description = {
-      "Replaces a secret of the set while the set works. It can be interrupted; the same command"
-          + " goes on.",
+      "Rotates the key file, a password or the certificates while the set is running. If it is"
+          + " interrupted, run the same command to resume.",
       ClusterRights.WHICH_CLUSTER
     },
     synopsisSubcommandLabel = "WHAT",

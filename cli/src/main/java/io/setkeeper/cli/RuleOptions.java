@@ -32,30 +32,30 @@ final class RuleOptions {
       names = "--backup-image",
       paramLabel = "IMAGE",
       description =
-          "The image of the backup process. The default is FOLDER/backup, if the sidecar's image is"
-              + " FOLDER/keeper.")
+          "The image of the backup process. The default is PREFIX/backup, if the sidecar's image"
+              + " is PREFIX/keeper.")
   private Optional<String> backupImage = Optional.empty();
 
   @Option(
       names = "--kubernetes",
       paramLabel = "VERSION",
       description =
-          "The target version, 1.20 or later. From 1.32 on, Setkeeper runs as a native sidecar. By"
-              + " default, the result works on every version from 1.21 on.")
+          "The target Kubernetes version, 1.20 or later. From 1.32 on, Setkeeper runs as a"
+              + " native sidecar. By default, the result works on every version from 1.21 on.")
   private Optional<String> kubernetes = Optional.empty();
 
   @Option(
       names = "--context",
       paramLabel = "CONTEXT",
-      description = "Takes the target version and the namespace from this context.")
+      description = "Takes the target Kubernetes version and the namespace from this context.")
   private Optional<String> context = Optional.empty();
 
   @Option(
       names = "--storage-class",
       paramLabel = "NAME",
       description =
-          "The StorageClass of the claims. By default, new claims get the cluster's default"
-              + " class, and existing ones keep theirs.")
+          "The StorageClass of the PVCs. By default, new PVCs get the cluster's default class,"
+              + " and existing ones keep theirs.")
   private Optional<String> storageClass = Optional.empty();
 
   @Option(
@@ -68,8 +68,7 @@ final class RuleOptions {
       names = "--backup",
       paramLabel = "REPOSITORY",
       description =
-          "Adds backups into this repository of restic, such as"
-              + " s3:https://s3.example.org/bucket.")
+          "Enables backups to this restic repository, such as s3:https://s3.example.org/bucket.")
   private Optional<String> backup = Optional.empty();
 
   @Mixin private BackupKeepOption keep = new BackupKeepOption();
@@ -84,8 +83,8 @@ final class RuleOptions {
       names = "--backup-snapshots",
       paramLabel = "CLASS",
       description =
-          "Takes the backups from snapshots of this VolumeSnapshotClass, so that a member is locked"
-              + " only for seconds. The pods' account may then create pods.")
+          "Takes the backups from snapshots of this VolumeSnapshotClass, so that a member is"
+              + " locked only for seconds. The pods' ServiceAccount may then create pods.")
   private Optional<String> snapshotClass = Optional.empty();
 
   @Mixin private NetworkOptions network = new NetworkOptions();
@@ -103,7 +102,7 @@ final class RuleOptions {
   void check() {
     if (kubernetes.isPresent() && context.isPresent()) {
       throw new Refusal(
-          "--kubernetes and --context both set the target version", "Give one of them");
+          "--kubernetes and --context both set the target version", "Use only one of them");
     }
     for (Optional<String> name : List.of(storageClass, namespace, snapshotClass)) {
       if (name.isPresent() && !name.get().matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")) {
@@ -115,7 +114,7 @@ final class RuleOptions {
     if (backup.filter(String::isBlank).isPresent()) {
       throw new Refusal(
           "--backup names no repository",
-          "Name one as restic does, such as s3:https://s3.example.org/bucket");
+          "Specify a restic repository, such as s3:https://s3.example.org/bucket");
     }
     if (backup.isEmpty() && (keep.value().isPresent() || backupCa.isPresent())) {
       throw new Refusal(

@@ -80,7 +80,9 @@ final class ScaleVerb implements Callable<Integer> {
     if (areRouters) {
       streams
           .err()
-          .println("Drivers discover no routers: give the clients the new string of setkeeper uri");
+          .println(
+              "Drivers do not discover routers: give the clients the new connection string from"
+                  + " setkeeper uri");
       return ExitCode.OK;
     }
     List<String> names = outsideNames(statefulSet);
@@ -91,7 +93,8 @@ final class ScaleVerb implements Callable<Integer> {
                 streams
                     .err()
                     .printf(
-                        "Clients outside need the name %s in the members' certificate. To add it: setkeeper rotate certificates%n",
+                        "External clients need the name %s in the members' certificate. To add"
+                            + " it: setkeeper rotate certificates%n",
                         name));
     ExternalWarnings.missingServices(opened.kube(), scaled)
         .ifPresent(it -> streams.err().println("Warning: " + it));

@@ -27,8 +27,8 @@ final class SeedOption {
       names = "--seed",
       paramLabel = "FILE|DIR",
       description =
-          "Fills an empty replica set from mongodump's files, and from scripts: *.js for mongosh,"
-              + " and *.sh. It can be repeated.")
+          "Loads seed data into an empty replica set from mongodump output and from scripts:"
+              + " *.js for mongosh, and *.sh. It can be repeated.")
   private List<Path> paths = List.of();
 
   private Optional<SeedData> data = Optional.empty();

@@ -26,10 +26,10 @@ final class ServeVerb implements Callable<Integer> {
   @Option(names = "--train")
   private Optional<Path> training = Optional.empty();
 
-  @Option(names = "--owner", description = "The process that the server ends with.")
+  @Option(names = "--owner", description = "The server stops when this process exits.")
   private Optional<Long> owner = Optional.empty();
 
-  @Option(names = "--temporary", description = "Whether it then deletes its folder.")
+  @Option(names = "--temporary", description = "Whether it then deletes its directory.")
   private boolean temporary;
 
   @Option(names = "--glusterfs", description = "Whether it gets its own GlusterFS.")

@@ -92,7 +92,8 @@ record SetChoice(PlaceOption.Opened at, List<MongoSet> sets, List<ShardedCluster
   /** The refusal of a verb that does not work on a whole cluster. */
   static Refusal oneSetOnly(ShardedCluster cluster) {
     return new Refusal(
-        "%s is a sharded cluster, and this verb works on one replica set".formatted(cluster.name()),
+        "%s is a sharded cluster, and this command works on one replica set"
+            .formatted(cluster.name()),
         cluster.sets().isEmpty()
             ? "It has only routers: apply the manifests of its config servers and shards"
             : "Name one of its sets: " + cluster.sets().stream().map(MongoSet::name).toList());

@@ -10,8 +10,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "setkeeper",
     description =
-        "Runs MongoDB replica sets from Kubernetes manifests on this machine, and shows and scales"
-            + " those in a cluster.",
+        "Creates and operates MongoDB replica sets and sharded clusters on Kubernetes, and runs"
+            + " their manifests in a sandbox on this machine.",
     synopsisSubcommandLabel = "VERB",
     commandListHeading = "%nVerbs:%n",
     mixinStandardHelpOptions = true,

@@ -44,7 +44,8 @@ record ShardSteps(ShardedCluster cluster, FurtherShard shard, Path file, Optiona
   private String remnants() {
     return running.isPresent()
         ? ""
-        : "A shard needs new volumes. If this lists any of a former shard, take another --number:\n  "
+        : "A shard needs new volumes. If this lists any PVCs of an earlier shard, choose"
+            + " another --number:\n  "
             + kubectl(
                 "get pvc -n %s -l app.kubernetes.io/instance=%s"
                     .formatted(cluster.namespace(), shard.set().name()));
@@ -67,13 +68,16 @@ record ShardSteps(ShardedCluster cluster, FurtherShard shard, Path file, Optiona
     return switch (shard.certificate()) {
       case ShardCertificate.Covered _ -> "";
       case ShardCertificate.Unknown _ ->
-          "The cluster's certificate needs the name %s, and can't be read here.\nOne that Setkeeper has made covers the %d shards after those that the cluster had then."
+          ("The cluster's certificate needs the name %s, and can't be read here.\nA certificate"
+                  + " from Setkeeper covers %d more shards than the cluster had when it was issued.")
               .formatted(name, SetNames.SPARE_SHARDS);
       case ShardCertificate.OfOwnCa _ ->
           lack
               + "First renew it%s:\n  %s"
                   .formatted(
-                      running.isPresent() ? "" : ", unless you have since these files were made",
+                      running.isPresent()
+                          ? ""
+                          : ", unless you have renewed it since these files were written",
                       rotate);
       case ShardCertificate.OfAnother _ ->
           lack + "First get one with that name, too:\n  %s --certificate FILE".formatted(rotate);

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "shard",
     description = {
-      "Turns a running replica set into the first shard of a sharded cluster, with its users. It can be interrupted; the same command goes on.",
+      "Turns a running replica set into the first shard of a sharded cluster, with its users. If"
+          + " it is interrupted, run the same command to resume.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -43,9 +44,9 @@ final class ShardVerb implements Callable<Integer> {
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description =
-          "The folder for the cluster's manifests. The default is that of -f, or else STATEFULSET-cluster.")
+          "The directory for the cluster's manifests. The default is that of -f, or else STATEFULSET-cluster.")
   private Optional<Path> folder = Optional.empty();
 
   @Option(
@@ -71,11 +72,11 @@ final class ShardVerb implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (finishes && (routers.isPresent() || folder.isPresent() || isSuspended)) {
       throw new Refusal(
-          "--routers, --output and --suspended have no effect with --finish", "Leave them out");
+          "--routers, --output and --suspended have no effect with --finish", "Omit them");
     }
     if (!finishes && !ignored.isEmpty()) {
       throw new Refusal(
-          "--ignore-client has an effect only with --finish", "Leave it out, or add --finish");
+          "--ignore-client has an effect only with --finish", "Omit it, or add --finish");
     }
     if (routers.filter(it -> it < 1 || it > MOST_ROUTERS).isPresent()) {
       throw new Refusal(
@@ -95,7 +96,7 @@ final class ShardVerb implements Callable<Integer> {
         .orElseThrow(
             () ->
                 new Refusal(
-                    cluster.name() + " is a sharded cluster already",
+                    cluster.name() + " is already a sharded cluster",
                     "To add a shard: setkeeper add shard "
                         + cluster.name()
                         + opened.place().options(cluster.namespace())));

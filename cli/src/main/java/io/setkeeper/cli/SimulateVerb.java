@@ -64,9 +64,7 @@ final class SimulateVerb implements Callable<Integer> {
 
   @Option(
       names = "--mutants",
-      description =
-          "Instead, switches off one safety rule after the other, and checks that a seed detects"
-              + " it.")
+      description = "Disables one safety rule at a time, and checks that a seed detects it.")
   private boolean mutants;
 
   @Mixin private FormatOption format = new FormatOption();

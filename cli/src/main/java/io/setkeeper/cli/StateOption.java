@@ -14,8 +14,8 @@ final class StateOption {
       names = "--state",
       paramLabel = "DIR",
       description =
-          "The sandbox's folder. The default is in SETKEEPER_STATE, or else setkeeper in"
-              + " XDG_STATE_HOME, or else in ~/.local/state.")
+          "The sandbox's directory. The default is $SETKEEPER_STATE, or else"
+              + " $XDG_STATE_HOME/setkeeper, or else ~/.local/state/setkeeper.")
   private Optional<Path> state = Optional.empty();
 
   /** Whether a folder was given on the command line. */

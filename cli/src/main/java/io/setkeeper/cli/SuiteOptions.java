@@ -42,8 +42,9 @@ final class SuiteOptions {
   @Option(
       names = "--auth",
       description =
-          "Makes a new replica set require a login: that in MONGODB_USERNAME and MONGODB_PASSWORD,"
-              + " or else root with a random password. The command's connection string has it.")
+          "Enables authentication on a new replica set, with the credentials in MONGODB_USERNAME"
+              + " and MONGODB_PASSWORD, or else as root with a random password. The command's"
+              + " connection string includes them.")
   private boolean auth;
 
   @Mixin private SeedOption seed = new SeedOption();
@@ -81,8 +82,10 @@ final class SuiteOptions {
       }
       if (set.cluster().isPresent()) {
         throw new Refusal(
-            "--auth can't add a login to the files of the sharded cluster " + set.cluster().get(),
-            "Use --shards N in place of these files, or write files with a login: setkeeper create NAME --shards N");
+            "--auth can't add authentication to the files of the sharded cluster "
+                + set.cluster().get(),
+            "Use --shards N in place of these files, or write files with authentication:"
+                + " setkeeper create NAME --shards N");
       }
       all.add(
           all.indexOf(set.manifest()),
@@ -159,8 +162,8 @@ final class SuiteOptions {
     if (set.demandsLogin()) {
       usable = UpLogin.await(kube, set, plain, timeout);
       out.printf(
-          "%s requires a login. For a connection string with it: setkeeper uri %s"
-              + " --login%s%s%n",
+          "%s requires authentication. For a connection string with credentials: setkeeper uri"
+              + " %s --login%s%s%n",
           endpoint.name(),
           endpoint.argument(),
           database().map(name -> " --database " + ShellWord.of(name)).orElse(""),

@@ -11,10 +11,7 @@ import picocli.CommandLine.Option;
 /** {@code setkeeper tls off}. */
 @Command(
     name = "off",
-    description = {
-      "Returns to connections without TLS, from each step of \"on\".",
-      ClusterRights.WHICH_CLUSTER
-    },
+    description = {"Disables TLS, from any stage of \"tls on\".", ClusterRights.WHICH_CLUSTER},
     mixinStandardHelpOptions = true)
 final class TlsOffVerb implements Callable<Integer> {
 
@@ -23,7 +20,7 @@ final class TlsOffVerb implements Callable<Integer> {
   @Option(
       names = "--for-clients",
       description =
-          "Takes back only --require: clients may connect without TLS, and members go on with it.")
+          "Reverts only --require: clients may connect without TLS, and members keep using it.")
   private boolean forClients;
 
   @Override

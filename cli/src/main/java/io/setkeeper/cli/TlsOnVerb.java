@@ -16,8 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "on",
     description = {
-      "Members and sidecars use TLS among each other, and clients may. With --require, clients"
-          + " must.",
+      "Enables TLS for members and sidecars. It is optional for clients until you add --require.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -30,31 +29,32 @@ final class TlsOnVerb implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "The Secret with the certificate of all members and the CA. Without it, a set that has"
-              + " no certificate gets one of a new CA, and its clients need none.")
+              + " no certificate gets one from a new CA, and does not require client"
+              + " certificates.")
   private Optional<String> secret = Optional.empty();
 
   @Option(
       names = "--certificate",
       paramLabel = "KEY",
       description =
-          "The key in the Secret of the certificate together with its private key. The default is"
-              + " tls-combined.pem.")
+          "The Secret key that holds the certificate together with its private key. The default"
+              + " is tls-combined.pem.")
   private Optional<String> certificate = Optional.empty();
 
   @Option(
       names = "--ca",
       paramLabel = "KEY",
-      description = "The key in the Secret of the CA's certificate. The default is ca.crt.")
+      description = "The Secret key that holds the CA certificate. The default is ca.crt.")
   private Optional<String> ca = Optional.empty();
 
   @Mixin private CertificateOptions issuer = new CertificateOptions();
 
-  @Option(names = "--require", description = "Clients without TLS can't connect any more.")
+  @Option(names = "--require", description = "Rejects clients that do not use TLS.")
   private boolean require;
 
   @Option(
       names = "--shut-out",
-      description = "With --require: also if clients are connected without TLS.")
+      description = "With --require: continues even if clients are connected without TLS.")
   private boolean shutOut;
 
   @Option(
@@ -73,9 +73,9 @@ final class TlsOnVerb implements Callable<Integer> {
     CertificateSource source = issuer.source();
     if (secret.isPresent() && !(source instanceof CertificateSource.OwnCa)) {
       throw new Refusal(
-          "--secret names a certificate that exists, and the option for cert-manager asks for a new"
+          "--secret names an existing certificate, but the cert-manager option asks for a new"
               + " one",
-          "Leave one of them out");
+          "Use only one of them");
     }
     Optional<TlsSecret> named =
         secret.map(

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "train",
     hidden = true,
-    description = "Creates the programs' class caches. Called by the build.")
+    description = "Creates the JVM class caches. Called by the build.")
 final class TrainVerb implements Runnable {
   @Mixin private Streams streams = new Streams();
 

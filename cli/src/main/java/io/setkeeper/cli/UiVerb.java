@@ -17,12 +17,12 @@ import picocli.CommandLine.Option;
 @Command(
     name = "ui",
     description = {
-      "Serves a page with the replica sets, their members, history and backups, until Ctrl-C."
-          + " Prints its address, which works only on this machine.",
+      "Serves a web UI that shows the replica sets, their members, history and backups, until"
+          + " Ctrl-C. Prints its address, which works only on this machine.",
       ClusterRights.WHICH_CLUSTER_TO_READ
-          + " Without --context, the page also offers the kubeconfig's other contexts. It lists all"
-          + " namespaces, unless -n names one.",
-      "In the sandbox, the page can also kill members and scale. In a cluster, it only reads."
+          + " Without --context, the web UI also offers the kubeconfig's other contexts. It lists"
+          + " all namespaces, unless -n names one.",
+      "In the sandbox, the web UI can also kill members and scale. In a cluster, it only reads."
     },
     mixinStandardHelpOptions = true)
 final class UiVerb implements Callable<Integer> {
@@ -40,7 +40,7 @@ final class UiVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (port < 0 || port > LAST_PORT) {
-      throw new Refusal("--port=%d is no port".formatted(port), "Use 1 to " + LAST_PORT);
+      throw new Refusal("--port=%d is not a valid port".formatted(port), "Use 1 to " + LAST_PORT);
     }
     Site.Settings settings =
         new Site.Settings(
@@ -52,8 +52,8 @@ final class UiVerb implements Callable<Integer> {
       streams
           .err()
           .println(
-              "Open this address in a browser. Keep it to yourself: it has the page's token. Ctrl-C"
-                  + " ends the page.");
+              "Open this address in a browser. Do not share it: it contains the access token."
+                  + " Ctrl-C stops the web server.");
       server.join();
     }
     return ExitCode.OK;

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 /** {@code setkeeper uninstall}. */
 @Command(
     name = "uninstall",
-    description = "Removes what install has copied. Sandboxes and downloads stay.",
+    description = "Removes the installed CLI. Sandboxes and downloads are kept.",
     mixinStandardHelpOptions = true)
 final class UninstallVerb implements Runnable {
   @Mixin private Streams streams = new Streams();
@@ -23,8 +23,7 @@ final class UninstallVerb implements Runnable {
     streams
         .out()
         .printf(
-            "setkeeper is removed from %s. What it has written stays: sandboxes in %s, downloads in"
-                + " %s%n",
+            "setkeeper is removed from %s. Its data is kept: sandboxes in %s, downloads in %s%n",
             installation.prefix(), StateFolder.usual(environment), environment.cacheHome());
   }
 }

@@ -48,7 +48,8 @@ final class UpLogin {
     if (Access.of(Environment.ofProcess()).credentials().isEmpty()
         && SetLogin.of(template, sources).preferred().isEmpty()) {
       throw new Refusal(
-          "%s: mongod requires a login, and no Secret has the sidecar's user or the key file"
+          ("%s: mongod requires authentication, and no Secret has the sidecar's user or the key"
+                  + " file")
               .formatted(set),
           "Add the Secret to the files, or set MONGODB_USERNAME and MONGODB_PASSWORD in this"
               + " command's environment");
@@ -57,7 +58,8 @@ final class UpLogin {
 
   private static void checkSidecar(
       SetManifest set, Container sidecar, ContainerVariables.Sources sources) {
-    String start = "%s: mongod requires a login, and container %s ".formatted(set, sidecar.name());
+    String start =
+        "%s: mongod requires authentication, and container %s ".formatted(set, sidecar.name());
     ContainerVariables variables = ContainerVariables.of(sidecar.tree(), sources);
     for (ContainerVariables.Variable variable : variables.all()) {
       if (variable instanceof ContainerVariables.NoSource(var _, var source)
@@ -80,7 +82,7 @@ final class UpLogin {
     Map<String, String> values = variables.values(Map.of(), _ -> Optional.empty());
     if (AccessSettings.login(values).isEmpty() && !values.containsKey("SETKEEPER_KEY_FILE")) {
       throw new Refusal(
-          start + "has none",
+          start + "has no credentials",
           "Give it MONGODB_USERNAME and MONGODB_PASSWORD from a Secret, or the key file as"
               + " SETKEEPER_KEY_FILE");
     }
@@ -102,7 +104,7 @@ final class UpLogin {
     if (!Poll.of(PAUSE, Collections.min(List.of(timeout, USER_CREATION)))
         .until(() -> Databases.acceptLogin(withLogin))) {
       throw Refusal.notHealthy(
-          "%s refuses the login of its declared user %s".formatted(set.setName(), user),
+          "%s rejects the credentials of its declared user %s".formatted(set.setName(), user),
           "setkeeper status says why the sidecar has not created it");
     }
     return withLogin;
@@ -136,15 +138,15 @@ final class UpLogin {
         .until(() -> Databases.acceptLogin(withLogin))) {
       return withLogin;
     }
-    String what = "%s refuses the login of %s from ".formatted(set.setName(), login);
+    String what = "%s rejects the credentials of %s from ".formatted(set.setName(), login);
     // With --detach the sandbox then keeps running, so that its owner can correct the set.
     throw isOwn
         ? Refusal.notHealthy(
             what + "its manifests",
-            "Set MONGODB_USERNAME and MONGODB_PASSWORD to a login that it has")
+            "Set MONGODB_USERNAME and MONGODB_PASSWORD to the credentials of an existing user")
         : new Refusal(
             what + "this command's environment",
             "Correct MONGODB_USERNAME, MONGODB_PASSWORD and MONGODB_DATABASE, or unset them to"
-                + " use the login of the manifests");
+                + " use the credentials in the manifests");
   }
 }

@@ -75,7 +75,7 @@ record UpServer(ServerProcess process, boolean ours) {
       wish.words()
           .printf(
               "Warning: other users may read the Secrets and the data in %s, whose mode can't be"
-                  + " changed. Name a folder of your own: --state DIR%n",
+                  + " changed. Name a directory of your own: --state DIR%n",
               folder.path());
     }
     return server;
@@ -88,7 +88,7 @@ record UpServer(ServerProcess process, boolean ours) {
     if (running.isPresent()) {
       wish.words()
           .printf(
-              "A sandbox is running already in %s (process %d). Missing objects are created.%n",
+              "A sandbox is already running in %s (process %d). Missing objects are created.%n",
               folder.path(), running.get().process().pid());
       wish.mongod().ifPresent(word -> MongodMemory.checkRunning(folder, word));
       if (wish.backup().isGiven() || wish.routers()) {

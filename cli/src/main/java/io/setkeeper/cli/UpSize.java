@@ -108,7 +108,8 @@ final class UpSize {
       throw new Refusal(
           "The sandbox has %s already, as a replica set"
               .formatted(derived.model().manifest().ref()),
-          "Convert it with setkeeper shard, delete the data with setkeeper down --volumes, or name another folder: --state DIR");
+          "Convert it with setkeeper shard, delete the data with setkeeper down --volumes, or"
+              + " name another directory: --state DIR");
     }
     cluster
         .filter(it -> it.stayingShards().size() > shards.orElse(Integer.MAX_VALUE))

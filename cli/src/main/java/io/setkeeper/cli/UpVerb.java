@@ -27,13 +27,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "up",
     description = {
-      "Starts the sandbox, creates the objects from the files, and waits until their replica set is"
-          + " healthy. Ctrl-C stops the sandbox; its data stays.",
-      "With --shards, or the files of a sharded cluster, it waits until all shards are added. The"
-          + " connection string then leads to the routers.",
+      "Starts the sandbox, creates the objects from the files, and waits until their replica set"
+          + " is healthy. Ctrl-C stops the sandbox; its data is kept.",
+      "With --shards, or the files of a sharded cluster, it waits until all shards are added."
+          + " The connection string then points to the routers.",
       "A later up creates missing objects, and keeps changed ones.",
       "With -- COMMAND, it runs that command as soon as the replica set is healthy, with the"
-          + " connection string in MONGODB_URI. Then it ends the sandbox, deletes its data, and"
+          + " connection string in MONGODB_URI. Then it stops the sandbox, deletes its data, and"
           + " exits with the command's exit code: setkeeper up -- npm test"
     },
     preprocessor = CommandAfterDashes.class,
@@ -52,14 +52,14 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       names = {"-f", "--filename"},
       paramLabel = "FILE|DIR|-",
       description =
-          "The manifests. A folder stands for its YAML and JSON files, - for standard input. The"
-              + " default is examples/mongo.")
+          "The manifests: files, directories of YAML and JSON files, or - for standard input."
+              + " The default is examples/mongo.")
   private List<String> files = List.of();
 
   @Option(
       names = {"-k", "--kustomize"},
       paramLabel = "DIR",
-      description = "A folder with a kustomization, which kubectl or kustomize renders.")
+      description = "A directory with a kustomization, which kubectl or kustomize renders.")
   private Optional<String> kustomization = Optional.empty();
 
   @Option(
@@ -71,10 +71,11 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
       names = "--mongod",
       paramLabel = "auto|standin|PATH|VERSION",
       description =
-          "What runs as mongod. auto: the one on the PATH, or else the current release, which is"
-              + " downloaded, or else the stand-in; standin: the stand-in; PATH: that binary;"
-              + " VERSION: that release, which is downloaded. Downloads come from MongoDB, or else"
-              + " from conda-forge if micromamba, mamba, conda or pixi is installed.")
+          "The mongod to run. auto: the one on the PATH, or else the current version, which is"
+              + " downloaded, or else the stand-in; standin: the stand-in, a built-in substitute"
+              + " for mongod; PATH: that binary; VERSION: that version, which is downloaded."
+              + " Downloads come from MongoDB, or else from conda-forge if micromamba, mamba,"
+              + " conda or pixi is installed.")
   private Optional<String> mongod = Optional.empty();
 
   @Mixin private UpSize size = new UpSize();
@@ -144,8 +145,8 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
   private void checkCommand() {
     if (detach) {
       throw new Refusal(
-          "--detach and -- COMMAND can't be combined, because the sandbox ends with the command",
-          "Give one of them");
+          "--detach and -- COMMAND can't be combined, because the sandbox stops with the command",
+          "Use only one of them");
     }
     ChildProcess.check(command, Environment.ofProcess());
   }
@@ -158,7 +159,7 @@ final class UpVerb implements Callable<Integer>, CommandAfterDashes.Verb {
   private List<SourceFile> sources(Dist dist) throws InterruptedException {
     if (kustomization.isPresent()) {
       if (!files.isEmpty()) {
-        throw new Refusal("-f and -k can't be combined", "Give one of them");
+        throw new Refusal("-f and -k can't be combined", "Use only one of them");
       }
       return List.of(Kustomization.render(kustomization.get(), Environment.ofProcess()));
     }

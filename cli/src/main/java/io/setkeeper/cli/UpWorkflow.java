@@ -46,7 +46,7 @@ record UpWorkflow(
     Duration timeout,
     boolean verbose,
     PrintWriter out) {
-  private static final String HOW_TO_END = "Ctrl-C ends the sandbox; its data stays.";
+  private static final String HOW_TO_END = "Ctrl-C stops the sandbox; its data stays.";
 
   /**
    * Returns once the sets are healthy. The sandbox keeps running.

@@ -23,9 +23,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "upgrade",
     description = {
-      "Upgrades MongoDB while the set works: one pod after the other, one release after the"
-          + " other. It can be interrupted; the same command goes on.",
-      "In a sharded cluster: the config servers, the shards, then the routers.",
+      "Upgrades MongoDB with rolling restarts, one major version at a time. If it is"
+          + " interrupted, run the same command to resume.",
+      "In a sharded cluster, it upgrades the config servers, the shards, then the routers.",
       ClusterRights.WHICH_CLUSTER
     },
     mixinStandardHelpOptions = true)
@@ -36,41 +36,42 @@ final class UpgradeVerb implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "VERSION",
-      description = "The release to run, such as 8.0 or 8.0.10.")
+      description = "The target MongoDB version, such as 8.0 or 8.0.10.")
   private Optional<String> to = Optional.empty();
 
   @Option(
       names = "--finish",
       description =
-          "Also sets the feature compatibility version of the last release. After that, there is no"
-              + " way back.")
+          "Also raises the feature compatibility version to the target version. After that, the"
+              + " upgrade can't be rolled back.")
   private boolean finish;
 
   @Option(
       names = "--back",
-      description = "Returns to the former release, as long as the upgrade is not finished.")
+      description = "Rolls back to the previous version, as long as the upgrade is not finished.")
   private boolean back;
 
   @Option(
       names = "--image",
       paramLabel = "IMAGE",
-      description = "The image with that release. By default, the present image with another tag.")
+      description =
+          "The image for the target version. By default, the current image with another tag.")
   private Optional<String> image = Optional.empty();
 
   @Option(
       names = "--via",
       paramLabel = "RELEASE=IMAGE",
       description =
-          "The image for a release on the way, such as 7.0=registry/mongo:7.0-ubi9. It can be"
-              + " repeated. By default, the present image with another tag.")
+          "The image for an intermediate version, such as 7.0=registry/mongo:7.0-ubi9. It can be"
+              + " repeated. By default, the current image with another tag.")
   private Map<String, String> via = new LinkedHashMap<>();
 
   @Option(
       names = "--mongod",
       paramLabel = "PATH",
       description =
-          "In a sandbox: the mongod of that release. By default, it is downloaded from MongoDB or"
-              + " conda-forge.")
+          "In a sandbox: the mongod of the target version. By default, it is downloaded from"
+              + " MongoDB or conda-forge.")
   private Optional<String> mongod = Optional.empty();
 
   @Mixin private BackupFirstOption backupFirst = new BackupFirstOption();
@@ -79,15 +80,15 @@ final class UpgradeVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (back && (to.isPresent() || finish)) {
-      throw new Refusal("--back can't be combined with --to or --finish", "Give one of them");
+      throw new Refusal("--back can't be combined with --to or --finish", "Use only one of them");
     }
     if (!back && !finish && to.isEmpty()) {
       throw new Refusal(
           "There is nothing to do",
-          "Name the release: --to 8.0; or finish an upgrade: --finish; or return: --back");
+          "Specify the version: --to 8.0; or finish an upgrade: --finish; or roll back: --back");
     }
     if (!via.isEmpty() && to.isEmpty()) {
-      throw new Refusal("--via needs --to", "Name the last release, or leave --via out");
+      throw new Refusal("--via needs --to", "Specify the target version, or omit --via");
     }
     backupFirst.check();
     Optional<UpgradeTarget> target = to.map(this::target);
@@ -112,8 +113,8 @@ final class UpgradeVerb implements Callable<Integer> {
         .orElseThrow(
             () ->
                 new Refusal(
-                    "'%s' is not a release of MongoDB".formatted(version),
-                    "Write a release such as 8.0, or a version such as 8.0.10"));
+                    "'%s' is not a MongoDB version".formatted(version),
+                    "Use a version such as 8.0 or 8.0.10"));
   }
 
   private Map<MongoVersion, String> imagesBefore(MongoVersion last) {
@@ -128,9 +129,9 @@ final class UpgradeVerb implements Callable<Integer> {
         .orElseThrow(
             () ->
                 new Refusal(
-                    "--via %s=%s does not name a release before %s and its image"
+                    "--via %s=%s does not name a version before %s and its image"
                         .formatted(release, named, last),
-                    "Write it as --via 7.0=IMAGE. The image of the last release is --image"));
+                    "Write it as --via 7.0=IMAGE. For the target version, use --image"));
   }
 
   private static void checkImages(UpgradeTarget target) {

@@ -45,7 +45,7 @@ final class UriVerb implements Callable<Integer> {
       names = "--external",
       description =
           "Uses the members' addresses for clients outside the cluster, and checks from this"
-              + " machine that each leads to its member. The exit code is 1 if one does not.")
+              + " machine that each reaches its member. The exit code is 1 if one does not.")
   private boolean external;
 
   @Option(
@@ -69,7 +69,7 @@ final class UriVerb implements Callable<Integer> {
     if (external || horizon.isPresent()) {
       if (internal) {
         throw new Refusal(
-            "--internal can't be combined with --external or --horizon", "Give one of them");
+            "--internal can't be combined with --external or --horizon", "Use only one of them");
       }
       return option.readingEither(
           ClusterRights.TO_READ, this::printExternal, UriVerb::refuseExternal);
@@ -135,7 +135,7 @@ final class UriVerb implements Callable<Integer> {
             endpoint.servers().namespace(), endpoint.argument());
     ClientLogin.firstSecret(kube, endpoint.users())
         .map(UserAnnotations::connectionOf)
-        .map("For a pod, the Secret %s has the complete string."::formatted)
+        .map("For a pod, the Secret %s has the complete connection string."::formatted)
         .ifPresent(streams.err()::println);
   }
 

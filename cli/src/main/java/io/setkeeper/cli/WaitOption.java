@@ -30,7 +30,7 @@ final class WaitOption {
   /** Refuses options that do not fit together. */
   void check(boolean showsOneOnce) {
     if (timeout.isPresent() && !waits) {
-      throw new Refusal("--timeout limits --wait, which is not given", "Add --wait");
+      throw new Refusal("--timeout needs --wait", "Add --wait");
     }
     if (waits && !showsOneOnce) {
       throw new Refusal(

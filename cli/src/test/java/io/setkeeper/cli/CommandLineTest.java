@@ -36,7 +36,7 @@ class CommandLineTest {
   @Test
   void anUnknownVerbIsNamed() {
     assertThat(run("upp")).isEqualTo(ExitCode.WRONG);
-    assertThat(err.toString()).contains("no verb 'upp'").contains("setkeeper --help");
+    assertThat(err.toString()).contains("Unknown command 'upp'").contains("setkeeper --help");
   }
 
   @Test

@@ -152,7 +152,7 @@ class CreateVerbTest {
       Files.delete(file.path().orElseThrow());
     }
 
-    assertThat(create("shop --cert-manager").err()).contains("secrets.yaml exists already");
+    assertThat(create("shop --cert-manager").err()).contains("secrets.yaml already exists");
     assertThat(text(secrets())).isEqualTo(before);
     assertThat(folder.resolve("statefulset.yaml")).doesNotExist();
   }
@@ -275,14 +275,14 @@ class CreateVerbTest {
               shop --storage=100 | --storage
               shop --memory=2GB | --memory
               shop --cpu=0 | --cpu
-              shop --mongodb=8 | moves to each new release
+              shop --mongodb=8 | follows each new MongoDB version
               shop --mongodb=4.4 | from 5.0 on
               shop --image=mongo:8.0 | --mongodb mongo:8.0
               shop --roles=readwrite | readWrite
               shop --user=a:b | username
               shop --database=a.b | database
               shop --replicas=2 --backup=s3:a/b | three members
-          shop --backup=/backups | names a folder
+          shop --backup=/backups | names a directory
               shop --backup-snapshots=csi | --backup
               shop --external=10.0.0.1:27017 | --external
           """)

@@ -107,7 +107,7 @@ class ModernizeVerbTest {
     Path target = Files.createDirectories(folder.resolve("new"));
     Files.writeString(target.resolve(NAME), "mine");
     refused(recipe.toString(), "-o", target.toString());
-    assertThat(err.toString()).contains(NAME + " exists already");
+    assertThat(err.toString()).contains(NAME + " already exists");
     assertThat(target).isDirectoryNotContaining(file -> !file.endsWith(NAME));
   }
 

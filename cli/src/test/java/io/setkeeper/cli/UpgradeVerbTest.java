@@ -14,8 +14,8 @@ class UpgradeVerbTest {
   @ParameterizedTest
   @CsvSource({
     "--finish, 7.0=mongo:7.0, --via needs --to",
-    "--to=8.0, 8.0=mongo:8.0, does not name a release before 8.0",
-    "--to=8.0, 7.0.14=mongo:7.0.14, does not name a release before 8.0",
+    "--to=8.0, 8.0=mongo:8.0, does not name a version before 8.0",
+    "--to=8.0, 7.0.14=mongo:7.0.14, does not name a version before 8.0",
     "--to=8.0, 7.0=, Write it as --via 7.0=IMAGE",
     "--to=8.0, 7.0=mongo:8.0, 'names MongoDB 8.0, not 7.0'",
     "--to=8.0, mongo:7.0, --via"

@@ -9,7 +9,7 @@ final class GlusterdOption {
   @Option(
       names = "--glusterd-socket",
       paramLabel = "FILE",
-      description = "The socket of this machine's glusterd, if it has its own one.")
+      description = "The socket of this machine's glusterd, if it is not the default.")
   private Optional<Path> socket = Optional.empty();
 
   /** The socket, if one was given. */

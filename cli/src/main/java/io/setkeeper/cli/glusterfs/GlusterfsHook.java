@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "hook",
     description = {
-      "Prints the script that removes a deleted volume's empty folders from the pool's other"
+      "Prints the script that removes a deleted volume's empty directories from the pool's other"
           + " machines.",
       "Put it into /var/lib/glusterd/" + DeleteHook.PLACE + " there, and make it executable."
     },

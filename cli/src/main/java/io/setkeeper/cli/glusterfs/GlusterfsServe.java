@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
       "Creates, expands and deletes volumes when Kubernetes asks for it. Runs as root on one machine"
           + " of a GlusterFS pool, until it is stopped.",
       "Prints two parameters for the StorageClass. The resturl is required. With the"
-          + " volumenameprefix, the members of a set are on different machines for certain. The log is"
-          + " on standard error."
+          + " volumenameprefix, the members of a set are guaranteed to be on different machines."
+          + " The log is on standard error."
     },
     mixinStandardHelpOptions = true)
 public final class GlusterfsServe implements Callable<Integer> {
@@ -61,8 +61,8 @@ public final class GlusterfsServe implements Callable<Integer> {
       required = true,
       paramLabel = "DIR",
       description =
-          "The folder for the volumes. It must exist on every machine of the pool, on the disk for"
-              + " them.")
+          "The directory for the volumes. It must exist on every machine of the pool, on the"
+              + " disk for them.")
   private Path bricks = Path.of("");
 
   @Option(
@@ -113,7 +113,7 @@ public final class GlusterfsServe implements Callable<Integer> {
     InetAddress own = address.orElse(listen.getAddress());
     if (own.isAnyLocalAddress()) {
       throw new Refusal(
-          "%s is every address of this machine, and the pool needs one"
+          "%s is a wildcard address, and the pool needs a specific one"
               .formatted(own.getHostAddress()),
           "Name this machine's address in the storage network: --address ADDRESS");
     }
@@ -128,7 +128,7 @@ public final class GlusterfsServe implements Callable<Integer> {
       return Files.exists(bricks) ? bricks.toRealPath() : bricks.toAbsolutePath();
     } catch (IOException e) {
       throw new Refusal(
-          "The folder for the volumes, %s, can't be read".formatted(bricks), "Run it as root");
+          "The directory for the volumes, %s, can't be read".formatted(bricks), "Run it as root");
     }
   }
 }

@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
     name = "volumes",
     description = {
       "Lists the volumes of a volume service, and marks those that no PersistentVolume of the"
-          + " cluster names. An answer to Kubernetes was lost, or another cluster uses the volume, or"
-          + " somebody keeps its data.",
+          + " cluster refers to. That happens if a response to Kubernetes was lost, another"
+          + " cluster uses the volume, or its data was retained.",
       "It deletes nothing. To delete a volume that nobody needs, if the service has no key: curl -X"
           + " DELETE RESTURL/volumes/ID"
     },
@@ -70,7 +70,8 @@ public final class GlusterfsVolumes implements Callable<Integer> {
           "The volumes can't be listed: " + e.getMessage(),
           "Check --resturl, and the log of setkeeper glusterfs serve on that machine");
     } catch (IllegalArgumentException e) {
-      throw new Refusal(String.valueOf(e.getMessage()), "Give the StorageClass's: --resturl URL");
+      throw new Refusal(
+          String.valueOf(e.getMessage()), "Use the URL from the StorageClass: --resturl URL");
     }
   }
 

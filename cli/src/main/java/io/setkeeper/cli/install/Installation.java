@@ -62,8 +62,8 @@ public record Installation(Path prefix) {
     }
     if (dist.root().equals(program())) {
       throw new Refusal(
-          "This is the installed program in " + program(),
-          "Call the one of a checkout or of an unpacked archive");
+          "This is the installed CLI in " + program(),
+          "Run install from a checkout or an unpacked archive");
     }
     checkFree();
     Path fresh = program().resolveSibling(".setkeeper-new");
@@ -129,7 +129,7 @@ public record Installation(Path prefix) {
 
   private static Refusal foreign(Path path) {
     return new Refusal(
-        path + " is there, and setkeeper install has not put it there",
+        path + " already exists, and was not created by setkeeper install",
         "Remove it, or install elsewhere: --prefix DIR");
   }
 
@@ -141,8 +141,8 @@ public record Installation(Path prefix) {
   public void remove() {
     if (!isOurs()) {
       throw new Refusal(
-          "setkeeper install has put nothing into " + prefix,
-          "Name the folder: --prefix DIR; a package is removed by its package manager");
+          "setkeeper install has not installed anything in " + prefix,
+          "Specify the directory: --prefix DIR; a package is removed by its package manager");
     }
     try {
       for (Map.Entry<Path, String> link : links().entrySet()) {
@@ -158,6 +158,6 @@ public record Installation(Path prefix) {
 
   private Refusal unwritable(IOException e) {
     return new Refusal(
-        "Can't write to %s: %s".formatted(prefix, e), "Name another folder: --prefix DIR");
+        "Can't write to %s: %s".formatted(prefix, e), "Name another directory: --prefix DIR");
   }
 }

@@ -69,8 +69,8 @@ public final class Kustomization {
     Path path = SourceReader.path(folder);
     if (!Files.isDirectory(path) || file(path).isEmpty()) {
       throw new Refusal(
-          "There is no kustomization.yaml in a folder " + folder,
-          "Name a folder with one, or files with -f");
+          "There is no kustomization.yaml in the directory " + folder,
+          "Name a directory with one, or files with -f");
     }
     Path program = renderer(environment);
     String verb = program.endsWith("kubectl") ? "kustomize" : "build";
@@ -87,7 +87,7 @@ public final class Kustomization {
         throw SourceReader.tooLarge(words);
       }
       if (process.waitFor() != 0) {
-        throw new Refusal("'%s' failed".formatted(words), "Correct what it says above");
+        throw new Refusal("'%s' failed".formatted(words), "Fix the error above");
       }
       return SourceFile.made(words, new String(text, StandardCharsets.UTF_8));
     } catch (IOException e) {

@@ -71,7 +71,7 @@ public record SetFolder(Path path) {
       made.stream().map(Path::toFile).forEach(File::delete);
       throw new Refusal(
           "Can't write into %s: %s".formatted(path, e),
-          "Make it writable for you, or name another folder: -o FOLDER");
+          "Make it writable for you, or name another directory: -o DIR");
     }
   }
 
@@ -84,7 +84,7 @@ public record SetFolder(Path path) {
     Path file = path.resolve(manifest.name());
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new Refusal(
-          file + " exists already", "Apply or remove it, or name another folder: -o FOLDER");
+          file + " already exists", "Apply or remove it, or name another directory: -o DIR");
     }
     Deque<Path> made = new ArrayDeque<>();
     try {
@@ -93,7 +93,7 @@ public record SetFolder(Path path) {
       return file;
     } catch (IOException e) {
       made.stream().map(Path::toFile).forEach(File::delete);
-      throw new Refusal("Can't write %s: %s".formatted(file, e), "Name another folder: -o FOLDER");
+      throw new Refusal("Can't write %s: %s".formatted(file, e), "Name another directory: -o DIR");
     }
   }
 
@@ -153,7 +153,7 @@ public record SetFolder(Path path) {
     } catch (IOException e) {
       throw new Refusal(
           "Can't create %s: %s".formatted(file, e),
-          "If it has the Secrets of these backups, name it beside the folder");
+          "If it has the Secrets of these backups, name it beside the directory");
     }
     return new Source(
         after.name(),
@@ -162,7 +162,7 @@ public record SetFolder(Path path) {
 
   private void checkFree(SetFiles files) {
     if (Files.exists(path) && !Files.isDirectory(path)) {
-      throw new Refusal(path + " is a file", "Name a folder: -o FOLDER");
+      throw new Refusal(path + " is a file", "Name a directory: -o DIR");
     }
     Stream.concat(
             Stream.of(secrets(), privateFolder()),
@@ -172,9 +172,9 @@ public record SetFolder(Path path) {
         .ifPresent(
             file -> {
               throw new Refusal(
-                  file + " exists already, and a replica set may depend on it",
-                  "To change that set, edit its files or use setkeeper modernize --in-place. For a"
-                      + " new one, name another folder: -o FOLDER");
+                  file + " already exists, and a replica set may depend on it",
+                  "To change that set, edit its files or use setkeeper modernize --in-place. For"
+                      + " a new one, name another directory: -o DIR");
             });
   }
 

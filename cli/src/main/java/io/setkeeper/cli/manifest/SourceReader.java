@@ -97,7 +97,7 @@ public final class SourceReader {
       return Path.of(name);
     } catch (InvalidPathException e) {
       throw new Refusal(
-          "The name '%s' has letters that this locale does not know".formatted(name),
+          "The name '%s' has characters that this locale can't encode".formatted(name),
           "Set LC_ALL=C.UTF-8");
     }
   }
@@ -105,7 +105,7 @@ public final class SourceReader {
   /** The file itself, or the YAML and JSON files in a folder. */
   private static List<Path> files(Path path) {
     if (!Files.exists(path)) {
-      throw new Refusal("There is no file or folder " + path, "Check the path");
+      throw new Refusal("There is no file or directory " + path, "Check the path");
     }
     if (!Files.isDirectory(path)) {
       return List.of(path);
@@ -118,7 +118,7 @@ public final class SourceReader {
               .toList();
       if (files.isEmpty()) {
         throw new Refusal(
-            "The folder " + path + " has no .yaml, .yml or .json file", "Check the path");
+            "The directory " + path + " has no .yaml, .yml or .json file", "Check the path");
       }
       return files;
     } catch (IOException e) {

@@ -32,10 +32,10 @@ public final class SourceWriter {
       if (wanted.put(target, sources.get(i).encoding().encode(texts.get(i).text())) != null) {
         throw new Refusal(
             "Two of the files are called %s".formatted(target.getFileName()),
-            "Modernize them one after the other, into two folders");
+            "Modernize them one after the other, into two directories");
       }
       if (Files.exists(target)) {
-        throw new Refusal(target + " exists already", "Name another folder, or use --in-place");
+        throw new Refusal(target + " already exists", "Name another directory, or use --in-place");
       }
     }
     try {
@@ -129,6 +129,7 @@ public final class SourceWriter {
 
   private static Refusal unwritable(Path path, IOException e) {
     return new Refusal(
-        "Can't write %s: %s".formatted(path, e), "Make it writable for you, or name a folder: -o");
+        "Can't write %s: %s".formatted(path, e),
+        "Make it writable for you, or name a directory: -o");
   }
 }

@@ -30,7 +30,7 @@ final class CampaignText {
                   "VIOLATION in seed %d: %s"
                       .formatted(
                           result.seed(), result.violation().map(Object::toString).orElse("")));
-              lines.add("Again: " + Campaign.replay(result.seed()));
+              lines.add("To reproduce: " + Campaign.replay(result.seed()));
             });
     report.missing().forEach(mark -> lines.add("NOT REACHED by any seed: " + mark));
     if (report.passed()) {

@@ -66,7 +66,7 @@ record Seed(Result result, List<Trace.Event> events) {
         "%d writes were acknowledged by a majority, %d configs committed."
             .formatted(
                 result.statistics().writesAcknowledged(), result.statistics().configsCommitted()));
-    facts.add("Again: " + Campaign.replay(result.seed()));
+    facts.add("To reproduce: " + Campaign.replay(result.seed()));
     return new Heading(
         "Setkeeper's simulator, seed " + result.seed(),
         result.violation().isEmpty(),
@@ -84,7 +84,7 @@ record Seed(Result result, List<Trace.Event> events) {
   private static String verdict(long wholeAfter) {
     return wholeAfter < 0
         ? "No invariant was violated; the run ended early, in a case that no sidecar can prevent."
-        : "No invariant was violated; the set was whole %.0f s after the faults' end."
+        : "No invariant was violated; the set converged %.0f s after the faults stopped."
             .formatted(wholeAfter / 1_000.0);
   }
 }

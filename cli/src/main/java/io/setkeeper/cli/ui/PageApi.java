@@ -82,7 +82,7 @@ public final class PageApi implements AutoCloseable {
         .orElseThrow(
             () ->
                 new Refusal(
-                    "This page has no context '%s'".formatted(name),
+                    "The web UI has no context '%s'".formatted(name),
                     "It has: " + String.join(", ", names())));
   }
 

@@ -42,7 +42,7 @@ final class PageHandler extends Handler.Abstract {
         header(request, HttpHeader.HOST).orElse(""), header(request, HttpHeader.ORIGIN))) {
       return text(
           HttpStatus.FORBIDDEN_403,
-          "The page answers only its own requests to 127.0.0.1 or localhost.");
+          "The web UI answers only its own requests to 127.0.0.1 or localhost.");
     }
     String path = request.getHttpURI().getPath().replaceFirst("^/", "");
     String[] parts = path.split("/", 2);
@@ -82,7 +82,7 @@ final class PageHandler extends Handler.Abstract {
   private static Answer file(int status, String name) {
     return PageFiles.read(name)
         .map(body -> new Answer(status, PageFiles.type(name), body))
-        .orElseGet(() -> text(HttpStatus.NOT_FOUND_404, "The page has no such path."));
+        .orElseGet(() -> text(HttpStatus.NOT_FOUND_404, "The web UI has no such path."));
   }
 
   private static Answer json(int status, JsonNode body) {

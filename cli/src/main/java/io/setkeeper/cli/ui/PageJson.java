@@ -114,7 +114,9 @@ public record PageJson(Instant now, boolean isSandbox) {
     operation
         .command()
         .ifPresent(
-            it -> notes.add(new RemedyStep("If no command runs, continue with:", words.of(it))));
+            it ->
+                notes.add(
+                    new RemedyStep("If no command is running, continue with:", words.of(it))));
     operation.note().ifPresent(it -> notes.addAll(RemedyStep.of(words.of(it))));
     return json.set("notes", RemedyStep.json(notes));
   }

@@ -50,11 +50,11 @@ public final class PageServer implements AutoCloseable {
       server.start();
     } catch (IOException e) {
       throw new Refusal(
-          "The page can't listen on %s:%d: %s"
+          "The web UI can't listen on %s:%d: %s"
               .formatted(LOOPBACK, port, Objects.requireNonNullElse(e.getCause(), e).getMessage()),
           "Name another port, or omit --port for a free one");
     } catch (Exception e) {
-      throw new IllegalStateException("the page's server does not start", e);
+      throw new IllegalStateException("the web server failed to start", e);
     }
     return new PageServer(
         server,
@@ -77,7 +77,7 @@ public final class PageServer implements AutoCloseable {
     try {
       server.stop();
     } catch (Exception e) {
-      throw new IllegalStateException("the page's server does not stop", e);
+      throw new IllegalStateException("the web server failed to stop", e);
     }
   }
 }

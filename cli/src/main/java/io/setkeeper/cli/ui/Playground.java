@@ -57,14 +57,15 @@ final class Playground implements AutoCloseable {
       case "kill" ->
           "Killed the mongod of %s. The node starts it again.".formatted(apply(pods::crash, query));
       case "delete" ->
-          "Deleted %s. A primary hands over before it ends.".formatted(apply(pods::restart, query));
+          "Deleted %s. A primary steps down before it stops."
+              .formatted(apply(pods::restart, query));
       case "cut-off" ->
           "Cut off %s. The others notice after a timeout.".formatted(apply(pods::freeze, query));
       case "reconnect" -> "Reconnected %s. It catches up.".formatted(apply(pods::thaw, query));
       case "scale" -> scale(at, set, query.get("replicas"));
       case "start-writer" -> {
         writers.computeIfAbsent(set.ref(), _ -> LatencyWriter.start(uri(at, set)));
-        yield "The writer runs. Now kill the primary.";
+        yield "The writer is running. Now kill the primary.";
       }
       case "stop-writer" -> {
         Optional.ofNullable(writers.remove(set.ref())).ifPresent(LatencyWriter::close);
@@ -83,7 +84,7 @@ final class Playground implements AutoCloseable {
   private static String scale(Overview at, MongoSet set, String replicas) {
     if (!replicas.matches("[1-9]|[1-4][0-9]|50")) {
       throw new Refusal(
-          "A replica set has 1 to 50 members, not " + replicas, "Choose such a number");
+          "A replica set has 1 to 50 members, not " + replicas, "Choose a number in that range");
     }
     at.kube().scale(set.ref(), Integer.parseInt(replicas));
     return "Scaled to %s. The members follow the pods.".formatted(replicas);

@@ -29,7 +29,7 @@ public record Query(Map<String, String> parameters) {
   private String objectName(String parameter) {
     String name = get(parameter);
     if (!name.matches("[a-z0-9][a-z0-9.-]{0,252}")) {
-      throw new Refusal("'%s' is no %s in Kubernetes".formatted(name, parameter), REMEDY);
+      throw new Refusal("'%s' is not a valid %s in Kubernetes".formatted(name, parameter), REMEDY);
     }
     return name;
   }

@@ -130,7 +130,8 @@ public final class SetList implements AutoCloseable {
       return Listing.of(
           at,
           at.kube().list(Kind.STATEFUL_SET, context.namespace()),
-          "You may not list all namespaces, so this list has only %s. For another one: %s"
+          ("You lack permission to list all namespaces, so this list has only %s. For another"
+                  + " one: %s")
               .formatted(context.namespace(), other));
     } catch (ApiRefusal e) {
       throw new Refusal(

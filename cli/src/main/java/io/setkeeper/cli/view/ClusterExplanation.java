@@ -41,7 +41,7 @@ public final class ClusterExplanation {
       }
     }
     lines.add("Balancer: " + status.routing().balancer());
-    status.routing().hold().ifPresent(it -> lines.add("Held by: " + it));
+    status.routing().hold().ifPresent(it -> lines.add("Operation in progress: " + it));
     lines.add("");
     Reason next = status.routing().decision().reason();
     lines.add(

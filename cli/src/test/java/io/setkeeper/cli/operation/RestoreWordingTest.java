@@ -30,6 +30,6 @@ class RestoreWordingTest {
   void theOwnerOfACloudIdentityLearnsTheTwoOptions() {
     assertThat(refusal(RestoreReason.CLOUD_IDENTITY.with("backups")))
         .hasMessageContainingAll(
-            "service account backups", "--into NAMESPACE --service-account NAME");
+            "ServiceAccount backups", "--into NAMESPACE --service-account NAME");
   }
 }

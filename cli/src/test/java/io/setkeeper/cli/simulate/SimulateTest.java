@@ -55,7 +55,7 @@ class SimulateTest {
   @Test
   void aFailingSeedIsNamedWithTheCommandThatRunsItAgain() {
     assertThat(CampaignText.lines(report(Optional.of(VIOLATING), List.of())))
-        .contains("Again: ./setkeeper simulate --seeds 1 --seed 37 --trace")
+        .contains("To reproduce: ./setkeeper simulate --seeds 1 --seed 37 --trace")
         .anySatisfy(line -> assertThat(line).startsWith("VIOLATION in seed 37: ").contains("two"))
         .doesNotContain("No invariant was violated.");
   }

@@ -138,7 +138,7 @@ class PageServerTest {
   void aWrongAddressIsNamed() throws IOException {
     assertThat(send("GET", "api/sets?place=test", LOCAL)).contains(" 400 ", "no context 'test'");
     assertThat(send("GET", "api/set?namespace=a/b&name=db", LOCAL))
-        .contains("'a/b' is no namespace");
+        .contains("'a/b' is not a valid namespace");
     assertThat(awaitAnswer("api/set?place=prod&namespace=shop&name=gone", "failure"))
         .contains("no StatefulSet 'gone'");
   }

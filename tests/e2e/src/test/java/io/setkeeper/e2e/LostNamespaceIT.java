@@ -121,7 +121,7 @@ class LostNamespaceIT {
               "--repository-in-cluster",
               bucket.addressInCluster());
 
-      assertThat(said).contains("rs0 is healthy: 3 members", "certificates of a new CA");
+      assertThat(said).contains("rs0 is healthy: 3 members", "certificates from a new CA");
       try (ProxiedClient copy = ProxiedClient.of(Setkeeper.of(restored), "connect");
           MongoClient client = client(copy.said(), PASSWORD)) {
         assertThat(orders(client).find()).containsExactly(ORDER);

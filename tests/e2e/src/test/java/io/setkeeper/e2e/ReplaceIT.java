@@ -90,7 +90,7 @@ class ReplaceIT {
   void aPodThatIsNoMemberIsRefusedWithTheNamesOfTheMembers() {
     Run refused = setkeeper.run("replace", "pod/mongo-3");
 
-    assertThat(refused.err()).contains("pod/mongo-3 is no member", "mongo-0, mongo-1, mongo-2");
+    assertThat(refused.err()).contains("pod/mongo-3 is not a member", "mongo-0, mongo-1, mongo-2");
     assertThat(refused.exitCode()).isEqualTo(2);
   }
 

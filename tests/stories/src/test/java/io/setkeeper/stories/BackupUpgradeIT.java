@@ -45,10 +45,12 @@ class BackupUpgradeIT {
 
     String to = "--to=" + (former.major() + 1) + ".0";
     assertThat(set.setkeeper().ok("upgrade", to, "--mongod", Cli.MONGOD, "--dry-run"))
-        .contains("--backup-first makes a new one");
+        .contains("--backup-first takes a new one");
     assertThat(set.setkeeper().ok("upgrade", to, "--mongod", Cli.MONGOD, "--backup-first"))
         .containsSubsequence(
-            "Ordered a copy", "Its proof found identical data", "Replacing the pods");
+            "Requested a base backup",
+            "The restore test found identical data",
+            "Replacing the pods");
 
     assertThat(set.ordersAt(old)).containsExactlyInAnyOrder("oldest", "old");
     Run refused = set.setkeeper().run("restore", "--to", oldest.toString());

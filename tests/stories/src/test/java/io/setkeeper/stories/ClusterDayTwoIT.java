@@ -116,7 +116,7 @@ class ClusterDayTwoIT {
     assertThat(setkeeper.ok("upgrade", "--finish", PATIENCE))
         .containsSubsequence("through a router", "with all its features");
 
-    assertThat(refusal("upgrade", "--back")).contains("no way back");
+    assertThat(refusal("upgrade", "--back")).contains("Can't roll back");
     logInAndWrite(uri());
   }
 
@@ -133,15 +133,15 @@ class ClusterDayTwoIT {
               setkeeper.killAt("shop-shard-0: Replacing", "rotate", "key-file", PATIENCE);
               assertThat(setkeeper.ok("rotate", "key-file", PATIENCE))
                   .containsSubsequence(
-                      "has begun already",
+                      "is already in progress",
                       "shop-router: Replacing",
-                      "Removed the former key",
+                      "Removed the previous key",
                       "shop-config: Replacing",
                       "shop-shard-0: Replacing",
                       "shop-router: Replacing");
               setkeeper.killAt("shop-config: Replacing", "rotate", "password", PATIENCE);
               assertThat(setkeeper.ok("rotate", "password", PATIENCE))
-                  .containsSubsequence("has begun already", "shop-shard-0: Replacing")
+                  .containsSubsequence("is already in progress", "shop-shard-0: Replacing")
                   .doesNotContain("shop-router");
               setkeeper.ok("rotate", "password", "--user=app", PATIENCE);
             });
@@ -181,11 +181,11 @@ class ClusterDayTwoIT {
     setkeeper.killAt("Wrote the new certificate", "rotate", "certificates", PATIENCE);
     assertThat(setkeeper.ok("rotate", "certificates", PATIENCE))
         .containsSubsequence(
-            "Removed the former CA",
+            "Removed the previous CA",
             "shop-config: Replacing",
             "shop-shard-0: Replacing",
             "shop-router: Replacing",
-            "show the new certificate");
+            "present the new certificate");
 
     awaitHealth();
     logInAndWrite(uri());

@@ -33,7 +33,8 @@ class LaterBackupIT {
       assertThat(set.setkeeper().ok("up", "--detach", "--backup=" + set.repository()))
           .as("the same folder without the other options changes nothing")
           .doesNotContain("Replacing", "is backed up into");
-      assertThat(set.setkeeper().ok("backup", "now")).contains("Its proof found identical data");
+      assertThat(set.setkeeper().ok("backup", "now"))
+          .contains("The restore test found identical data");
       assertThat(set.ordersAt(set.order("after"))).containsExactlyInAnyOrder("before", "after");
     } finally {
       set.down();

@@ -84,7 +84,7 @@ class SandboxProcessesIT {
     setkeeper.ok("scale", "statefulset/mongo", "--replicas=4");
     String said = setkeeper.ok("up", "--detach", "--timeout", "180");
 
-    assertThat(said).contains("running already", "kept with 4 replicas, not 3");
+    assertThat(said).contains("already running", "kept with 4 replicas, not 3");
     assertThat(Status.of(setkeeper).path("members")).hasSize(4);
   }
 
@@ -124,7 +124,7 @@ class SandboxProcessesIT {
     kill(serverPid());
     String said = setkeeper.ok("up", "--detach", "--timeout", "180");
 
-    assertThat(said).doesNotContain("running already");
+    assertThat(said).doesNotContain("already running");
     try (MongoClient client = client(setkeeper.ok("uri"))) {
       assertThat(collection(client, "crash").find(new Document("_id", token))).hasSize(1);
     }

@@ -201,7 +201,7 @@ class UpOptionsIT {
   @Tag("long")
   void aMissingLoginEndsUpBeforeAnythingIsCreated() throws IOException {
     assertThat(refusal(setkeeper(), "-f", file("")))
-        .contains("container sidecar has none")
+        .contains("container sidecar has no credentials")
         .doesNotContain(" created");
     assertThat(refusal(setkeeper(), "-f", file(USER.replace("shop", "vault"))))
         .contains("Secret vault, which is missing");
@@ -213,7 +213,7 @@ class UpOptionsIT {
     Cli asBob = setkeeper().with(Map.of("MONGODB_USERNAME", "bob", "MONGODB_PASSWORD", "sesame"));
 
     assertThat(refusal(asBob, "-f", file(USER)))
-        .contains("refuses the login of bob@admin")
+        .contains("rejects the credentials of bob@admin")
         .doesNotContain("sesame");
   }
 

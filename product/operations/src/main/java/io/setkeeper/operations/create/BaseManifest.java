@@ -39,7 +39,7 @@ record BaseManifest(NewSet set) {
 
   private String securityContext() {
     return """
-    # What the Pod Security Standard "restricted" demands.
+    # Required by the Pod Security Standard "restricted".
     securityContext:
       runAsUser: %d
       runAsNonRoot: true
@@ -103,14 +103,14 @@ record BaseManifest(NewSet set) {
                     annotation(
                         ToolAnnotations.STORAGE_CLASS,
                         name,
-                        "The cluster has this class, so setkeeper check does not look for it in"
-                            + " these files.")));
+                        "The cluster has this StorageClass, so setkeeper check does not look for"
+                            + " it in these files.")));
     // Also without backups, because modernize may add them later.
     edits.add(
         annotation(
             ToolAnnotations.SANDBOX_BACKUPS,
             "false",
-            "setkeeper up leaves any backups out, so that no laptop writes to their"
+            "setkeeper up disables backups, so that a local sandbox never writes to their"
                 + " repository."));
     return edits;
   }
@@ -139,7 +139,8 @@ record BaseManifest(NewSet set) {
               "# mongod sizes its cache by the memory limit. A CPU limit would delay heartbeats.\n"
                   + resources(Scalars.text(set.members().cpu()), memory, memory);
           case "backup" ->
-              "# A proof runs a second mongod. Only a very large write makes it reach the limit.\n"
+              "# A restore test runs a second mongod. Only a very large write makes it reach the"
+                  + " limit.\n"
                   + resources("50m", "1Gi", "2560Mi");
           default -> resources("50m", "160Mi", "256Mi");
         };

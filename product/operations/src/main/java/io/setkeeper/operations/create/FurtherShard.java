@@ -63,7 +63,7 @@ public record FurtherShard(
       String hold = Meta.annotation(config.statefulSet(), ClusterAnnotations.HOLD);
       if (!hold.isEmpty()) {
         throw new Refusal(
-            "An operation is under way in %s: %s".formatted(cluster, hold), "Finish it first");
+            "An operation is in progress in %s: %s".formatted(cluster, hold), "Finish it first");
       }
     }
     return cluster.stayingShards().reversed().stream()
@@ -71,8 +71,8 @@ public record FurtherShard(
         .orElseThrow(
             () ->
                 new Refusal(
-                    "%s has no shard that the new one could be a copy of".formatted(cluster),
-                    "Name the files with a shard that is not drained: -f FOLDER"));
+                    "%s has no shard to use as a template for the new one".formatted(cluster),
+                    "Name the files with a shard that is not drained: -f DIR"));
   }
 
   private static int number(GrowingCluster growing, Optional<Integer> wanted) {

@@ -80,7 +80,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
       String purpose =
           Json.name(object).equals(set.names().secret())
               ? "The members' certificate."
-              : "For the set's own CA. No pod has its key.";
+              : "The set's own CA. No pod mounts its private key.";
       add.accept(object, "# %s\n%s\n".formatted(purpose, Yaml.block(object)));
     }
     String secrets = Objects.requireNonNull(texts.remove(logins.name()));

@@ -44,7 +44,7 @@ public record ClusterFit(Kube kube) {
             name -> {
               throw new Refusal(
                   "This cluster lacks the class of the pods' %s: %s".formatted(field, name),
-                  "Create it, or do without: --any-node");
+                  "Create it, or restore without it: --any-node");
             });
   }
 

@@ -193,7 +193,7 @@ public final class Rebuild {
     }
     return BackupContainer.in(statefulSet)
         .filter(container -> wish.isLocal() || !container.path("command").isEmpty())
-        .orElseThrow(() -> unfit("has no container that makes backups on a cluster"));
+        .orElseThrow(() -> unfit("has no backup container that can run on Kubernetes"));
   }
 
   /** Leaves out the containers that no member needs and that can't start, such as an exporter. */
@@ -220,7 +220,7 @@ public final class Rebuild {
             .toList();
     if (!lacking.isEmpty()) {
       throw new Refusal(
-          "The pods of statefulset/%s need what the repository does not keep: %s"
+          "The pods of statefulset/%s need objects that are not stored in the repository: %s"
               .formatted(name, String.join(", ", lacking)),
           "Name files with these objects: -f FILE|DIR");
     }

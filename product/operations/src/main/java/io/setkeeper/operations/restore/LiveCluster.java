@@ -103,7 +103,8 @@ public record LiveCluster(
   private Part deleted(Topology.Shard shard) {
     MongoSet model = cluster.shards().stream().findFirst().orElseGet(this::config);
     notes.accept(
-        "statefulset/%s was a shard at that second, and is gone. It is made like statefulset/%s"
+        ("statefulset/%s was a shard at the target time, but no longer exists. It is recreated"
+                + " with the settings of statefulset/%s")
             .formatted(shard.statefulSet(), model.name()));
     return new DerivedParts(cluster.name(), read(model)).shard(shard);
   }

@@ -67,8 +67,8 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
         throw e;
       }
       notes.accept(
-          "The new claims get the size of the StatefulSet's template, because you may not list"
-              + " persistentvolumeclaims in namespace "
+          "The new PVCs get the size of the StatefulSet's template, because you lack permission"
+              + " to list persistentvolumeclaims in namespace "
               + set.namespace());
       return List.of();
     }

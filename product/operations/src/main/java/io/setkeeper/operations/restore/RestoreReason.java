@@ -19,7 +19,7 @@ public enum RestoreReason implements StepReason.Code {
   OLD_BACKUP_IMAGE(""),
   OLD_ADDRESS("object copy"),
   HIDDEN_CONFIG_DB("routers"),
-  OPTION_NOT_ADDED("option statefulSet"),
+  OPTION_NOT_ADDED("option name"),
   PARTS_LEFT("copy cluster objects"),
   CLOUD_IDENTITY("account"),
   NO_FILE("file variable source"),

@@ -67,7 +67,7 @@ record RestoreWindows(RestoreSource.Archive archive, Instant asked, Instant now,
     Instant wanted = Instant.ofEpochSecond(asked.getEpochSecond());
     if (archive.windows().isEmpty()) {
       if (archive.isComplete()) {
-        throw outside("its latest second");
+        throw outside("the latest restorable time");
       }
       return Optional.of(new RestorePoint(wanted, Optional.of(asked)));
     }

@@ -74,8 +74,8 @@ final class WrittenZone {
         .orElseThrow(
             () ->
                 new Refusal(
-                    "The time zone '%s' is unknown, or has several meanings".formatted(name),
-                    "Write its offset or its place instead, such as +08:00 or America/Chicago"));
+                    "The time zone '%s' is unknown or ambiguous".formatted(name),
+                    "Use a UTC offset or a region instead, such as +08:00 or America/Chicago"));
   }
 
   /**

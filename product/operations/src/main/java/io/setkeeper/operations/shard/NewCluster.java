@@ -82,7 +82,7 @@ record NewCluster(ObjectNode set, PodTemplate template, int routers, List<JsonNo
             .of(statefulSet).stream()
                 .map(
                     it ->
-                        "---\n# Follows from the NetworkPolicies of the converted set.\n"
+                        "---\n# Derived from the NetworkPolicies of the converted set.\n"
                             + Yaml.block(it)
                             + "\n");
     Stream<String> others =

@@ -1,5 +1,5 @@
 ---
-# Gives each member its stable name.
+# Gives each member its stable DNS name.
 apiVersion: v1
 kind: Service
 metadata:
@@ -37,7 +37,7 @@ spec:
         fsGroup: ${uid}
         fsGroupChangePolicy: OnRootMismatch
       initContainers:
-      # mongod refuses a key file that its group can read, as that of a Secret. So it gets a copy.
+      # mongod rejects a group-readable key file, such as a mounted Secret, so it gets a private copy.
       - name: key
         image: ${image}
         command: [install, "-m", "0400", /etc/secret/key, /etc/mongod/key/key]
@@ -49,13 +49,13 @@ spec:
           mountPath: /etc/mongod/key
       containers:
       - name: mongo
-        # To change the release, run setkeeper upgrade first.
+        # To change the MongoDB version, run setkeeper upgrade first.
         image: ${image}
         command:
         - mongod
         - "--replSet"
         - ${name}
-        # The members log in to each other with the key, and every client needs a login.
+        # Members authenticate to each other with the key file, and clients must authenticate too.
         - "--keyFile"
         - /etc/mongod/key/key
         # Every client needs TLS, but no certificate of its own.

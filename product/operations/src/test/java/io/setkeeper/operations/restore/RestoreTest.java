@@ -225,7 +225,10 @@ class RestoreTest {
     assertThat(source.read().statefulSet().findValuesAsString("storage")).containsExactly("1Ti");
     var _ = api.forbidding(claims, "no");
     assertThat(source.read().statefulSet().findValuesAsString("storage")).isEmpty();
-    assertThat(notes).singleElement().asString().contains("may not list persistentvolumeclaims");
+    assertThat(notes)
+        .singleElement()
+        .asString()
+        .contains("lack permission to list persistentvolumeclaims");
   }
 
   @Test

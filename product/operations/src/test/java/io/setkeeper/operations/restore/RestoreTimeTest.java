@@ -94,7 +94,7 @@ class RestoreTimeTest {
     assertThat(RestoreTime.target(text, NOW, ZoneId.of(zone)))
         .isEqualTo(second("2026-12-17T%s:00Z".formatted(utc)));
     assertThatThrownBy(() -> RestoreTime.target(text, NOW, BERLIN))
-        .hasMessageContainingAll("'" + name + "'", "several meanings", "+08:00");
+        .hasMessageContainingAll("'" + name + "'", "ambiguous", "+08:00");
   }
 
   @ParameterizedTest

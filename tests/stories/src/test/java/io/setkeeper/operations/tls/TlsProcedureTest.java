@@ -409,9 +409,10 @@ class TlsProcedureTest {
     assertThat(lines)
         .startsWith(
             "rs0 runs with --tlsMode disabled",
-            "Replacing the pods, one by one, by pods with --tlsMode allowTLS",
-            "Replacing the pods, one by one, by pods with --tlsMode preferTLS",
-            "rs0 runs with --tlsMode preferTLS: members and sidecars use TLS, and clients may",
+            "Replacing the pods one at a time, restarting them with --tlsMode allowTLS",
+            "Replacing the pods one at a time, restarting them with --tlsMode preferTLS",
+            "rs0 runs with --tlsMode preferTLS: members and sidecars use TLS, and it is optional"
+                + " for clients",
             "When all clients connect with tls=true: setkeeper tls on --require statefulset/db"
                 + place.options("shop"));
   }

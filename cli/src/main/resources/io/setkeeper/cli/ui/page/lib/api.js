@@ -7,7 +7,7 @@ export async function request(method, path, query) {
     response = await fetch(`api/${path}?${new URLSearchParams(query)}`, { method, signal: AbortSignal.timeout(15_000) });
     if (response.ok) return await response.json();
   } catch {
-    throw { status: 0, cause: 'setkeeper ui does not answer', remedy: [] };
+    throw { status: 0, cause: 'setkeeper ui is not responding', remedy: [] };
   }
   const fault = await response.json().catch(() => ({ cause: response.statusText, remedy: [] }));
   throw { status: response.status, ...fault };

@@ -5,10 +5,10 @@ import { icon } from '../lib/icons.js';
 import { panel } from './parts.js';
 import { axis, bars, legend, marks, position } from './timeline.js';
 
-const LABELS = { restorable: 'Any second', gap: 'Gap' };
+const LABELS = { restorable: 'Recovery window', gap: 'Gap' };
 
 export function backupsPanel(backups, noun) {
-  if (!backups) return panel('backups', 'Backups', h('span.muted', `Setkeeper makes no backups of this ${noun}`));
+  if (!backups) return panel('backups', 'Backups', h('span.muted', `Setkeeper does not back up this ${noun}`));
   return panel('backups', 'Backups', null,
     backups.lines.map(line => h('p', line)),
     backups.stretches.length > 0 && chart(backups));
@@ -26,13 +26,13 @@ function chart({ from, to, stretches, copies, proofs }) {
   const gaps = stretches.filter(it => it.state === 'gap');
   return [
     h('div.timeline',
-      marks('Copies', copies, range, mark('copy', 'Copy')),
+      marks('Base backups', copies, range, mark('copy', 'Base backup')),
       bars('Restorable', stretches, LABELS, range),
-      marks('Proofs', proofs, range, mark('proof', 'Proof')),
+      marks('Restore tests', proofs, range, mark('proof', 'Restore test')),
       axis(range)),
     legend(stretches, LABELS,
-      h('span.labelled', icon('copy'), 'Copy'), h('span.labelled', icon('proof'), 'Proof passed'),
-      proofs.some(it => it.failed) && h('span.labelled.bad', icon('bad'), 'Proof failed')),
+      h('span.labelled', icon('copy'), 'Base backup'), h('span.labelled', icon('proof'), 'Restore test passed'),
+      proofs.some(it => it.failed) && h('span.labelled.bad', icon('bad'), 'Restore test failed')),
     gaps.length > 0 && h('ul', gaps.map(gap =>
       h('li', h('strong', `Gap of ${duration(gap.to - gap.from)}`), h('span.muted', ` from ${moment(gap.from)} to ${moment(gap.to)}`)))),
   ];

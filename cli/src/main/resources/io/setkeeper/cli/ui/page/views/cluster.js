@@ -29,7 +29,7 @@ function panels({ answer: { detail }, route, choices }) {
 const routersPanel = ({ routers, wantedRouters }) =>
   panel('routers', 'Routers',
     wantedRouters > 0 && h('span.muted', `${routers.filter(it => it.serves).length} of ${wantedRouters} serving`),
-    cards(routers.map(routerCard), 'No router runs.'));
+    cards(routers.map(routerCard), 'No router is running.'));
 
 function routerCard({ pod, serves, ready, status, restarts, version }) {
   const note = [version ?? status, restarts > 0 && count(restarts, 'restart')].filter(Boolean).join(' · ');
@@ -40,7 +40,7 @@ function routerCard({ pod, serves, ready, status, restarts, version }) {
 const configPanel = ({ config, coordinator }, link) =>
   panel('config', 'Config servers', config && h('div.controls', link(config), badge(config.condition)),
     cards((config?.members ?? []).map(({ name, role }) => card(name, role, sentence(role), name === coordinator && 'coordinator')),
-      'No config server runs.'));
+      'No config server is running.'));
 
 const cards = (all, none) => (all.length > 0 ? h('div.cards', all) : h('p.muted', none));
 

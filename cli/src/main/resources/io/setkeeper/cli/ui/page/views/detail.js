@@ -14,7 +14,7 @@ export function detailView(state, noun, ownFacts, panels) {
       h('div.title', h('h1', name), h('span', { role: 'status' }, badge(failure ? 'unknown' : detail?.condition ?? 'reading'))),
       h('p.muted', facts.filter(Boolean).map((fact, index) => [index > 0 && ' · ', h('span.word', fact)])))),
     failure && failureNotice(`The ${noun} can’t be read${detail ? '. This is its last known state' : ''}`, failure),
-    detail ? h('div.stack', { class: failure && 'stale' }, panels(state)) : !failure && blank('waiting', 'Asking the members…'),
+    detail ? h('div.stack', { class: failure && 'stale' }, panels(state)) : !failure && blank('waiting', 'Querying the members…'),
   ];
 }
 

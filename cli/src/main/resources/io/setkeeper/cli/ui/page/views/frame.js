@@ -41,8 +41,8 @@ function freshness(isLive, answer, old) {
 function disconnected(connection, answer) {
   return notice('bad',
     connection === 'lost' ? 'The connection to setkeeper ui is lost' : 'This address is no longer valid',
-    h('p', answer && `The page shows the state of ${second(answer.now)}. `,
+    h('p', answer && `This is the state as of ${second(answer.now)}. `,
       connection === 'lost'
-        ? 'It keeps trying. If the command has ended, start it again and open the new address.'
-        : 'setkeeper ui was started again: open the address that it printed.'));
+        ? 'Trying to reconnect. If the command has exited, start it again and open the new address.'
+        : 'setkeeper ui was restarted: open the address that it printed.'));
 }

@@ -9,7 +9,7 @@ const PERIODS = [['5 min', 300], ['1 h', 3600], ['24 h', 86_400], ['All', Infini
 const FIRST_EVENTS = 6;
 const MANY_LANES = 9;
 const LABELS = {
-  primary: 'Primary', secondary: 'Secondary', arbiter: 'Arbiter', syncing: 'Syncing', away: 'Away',
+  primary: 'Primary', secondary: 'Secondary', arbiter: 'Arbiter', syncing: 'Syncing', away: 'Unavailable',
   unstable: 'Unstable', unknown: 'Unknown', outage: 'No primary',
 };
 
@@ -61,7 +61,7 @@ function chart(history, events, range, zoomTo, choices) {
     legend([...within(lanes.flatMap(lane => lane.stretches)), ...outages],
       { ...LABELS, outage: `No primary for ${duration(total)}` },
       quiet.length > 1 && h('button.link', { onclick: () => choose(choices, { allLanes: !choices.allLanes }) },
-        choices.allLanes ? 'Fold the members without a change' : 'Show every member'),
+        choices.allLanes ? 'Collapse unchanged members' : 'Show every member'),
       h('span.end', `Times in ${zone}`)),
   ];
 }
@@ -78,7 +78,7 @@ function markButton(group, range, zoomTo) {
 function list(events, choices, zoomTo) {
   const shown = events.toReversed().slice(0, choices.allEvents ? Infinity : FIRST_EVENTS);
   return h('footer',
-    events.length === 0 ? h('p.muted', 'No event was recorded in this time.') : h('ol.events', shown.map(mark =>
+    events.length === 0 ? h('p.muted', 'No event was recorded in this period.') : h('ol.events', shown.map(mark =>
       h('li', { key: `${mark.at} ${mark.what}`, class: mark.warning && 'bad' },
         h('button.link', { title: 'Zoom to this time', onclick: () => zoomTo([mark]) }, moment(mark.at)),
         icon(mark.kind),

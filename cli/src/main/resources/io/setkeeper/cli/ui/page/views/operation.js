@@ -11,7 +11,7 @@ const STATES = {
 };
 
 export const operationPanel = ({ title, steps, notes }, index) =>
-  panel(`operation-${index}`, sentence(title), h('span.badge.busy', icon('operation'), 'Under way'),
+  panel(`operation-${index}`, sentence(title), h('span.badge.busy', icon('operation'), 'In progress'),
     steps.length > 0 && h('ol.steps', steps.map(step)),
     remedy(notes));
 

@@ -7,12 +7,12 @@ import { button, panel } from './parts.js';
 import { drawLatency } from './plot.js';
 
 const FAULTS = [
-  { action: 'kill', shape: 'bolt', label: 'Kill', title: 'Ends mongod at once, as a crash does' },
-  { action: 'cut-off', shape: 'pause', label: 'Cut off', title: 'Freezes the pod’s processes, so that they answer nobody' },
-  { action: 'delete', shape: 'trash', label: 'Delete pod', title: 'Ends the pod gracefully, as a drain does' },
+  { action: 'kill', shape: 'bolt', label: 'Kill', title: 'Kills mongod immediately, like a crash' },
+  { action: 'cut-off', shape: 'pause', label: 'Cut off', title: 'Freezes the pod’s processes, so that they stop responding' },
+  { action: 'delete', shape: 'trash', label: 'Delete pod', title: 'Terminates the pod gracefully, like a node drain' },
 ];
 
-const SLOW_FAILOVER = 'A silent primary stalls writes for 10 to 25 s here: a set on one node keeps MongoDB’s timeouts. '
+const SLOW_FAILOVER = 'An unresponsive primary stalls writes for 10 to 25 s here: a set on one node keeps MongoDB’s timeouts. '
   + 'On several nodes, the sidecars shorten them (docs/node-failure.md).';
 
 export function playgroundPanel({ answer: { detail }, playground, choices, route, connection }) {
@@ -32,7 +32,7 @@ export function playgroundPanel({ answer: { detail }, playground, choices, route
         h('option', { value: '' }, 'Primary'), pods.map(name => h('option', { key: name, value: name }, name))),
       FAULTS.map(({ action, shape, label, title }) => act({ action, pod }, { title, isUsable: Boolean(pod) }, icon(shape), label)),
       cutOff.map(name => act({ action: 'reconnect', pod: name }, { key: name, class: 'chief' }, `Reconnect ${name}`))),
-    h('p.outcome', { role: 'status' }, choices.outcome ?? (writer ? 'The writer runs.' : hint)),
+    h('p.outcome', { role: 'status' }, choices.outcome ?? (writer ? 'The writer is running.' : hint)),
     cutOff.length > 0 && detail.replicas > 2 && !detail.annotations['setkeeper.io/election-timeout'] && h('p.caption', SLOW_FAILOVER),
     writer
       ? h('div.writer', figures(writer), h('div.plot', {

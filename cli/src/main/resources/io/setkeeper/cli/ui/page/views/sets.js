@@ -55,7 +55,7 @@ function contextChoice({ contexts, places }) {
 function nothing({ places, sets, isSandbox }) {
   if (sets.length > 0) return blank('database', 'No set has this name');
   return places.every(isRead) && blank('database', 'No replica set yet',
-    h('p', 'No StatefulSet here runs ', h('code.word', 'mongod --replSet'), '. A new one appears on this page by itself.'),
+    h('p', 'No StatefulSet here runs ', h('code.word', 'mongod --replSet'), '. A new one appears on this page automatically.'),
     copyable(isSandbox ? 'setkeeper up' : 'setkeeper create --help'));
 }
 
