@@ -85,7 +85,7 @@ public enum Mutant implements KeeperMutation {
           SnapshotChanges.statefulSet(
               s, StatefulSetEdits.annotate(StatefulSetEdits.paused(false)))),
   SKIPS_THE_RECORD(
-      "does not keep the highest _id in the record",
+      "does not keep the highest _id in the state ConfigMap",
       "ids-used-once",
       s ->
           SnapshotChanges.primary(s)
@@ -263,7 +263,7 @@ public enum Mutant implements KeeperMutation {
               ? s.recorded(alone(record, s.self()))
               : s),
   RAISES_FEATURES_EARLY(
-      "assumes that all members run its own release",
+      "assumes that all members run its own version",
       "features-of-every-member",
       s ->
           SnapshotChanges.pods(
@@ -290,7 +290,7 @@ public enum Mutant implements KeeperMutation {
   SETS_NO_HORIZONS(
       "never sets horizons", "whole-in-the-end", (s, d) -> SnapshotChanges.suppress(d, "horizons")),
   TRUSTS_ITS_OWN_PROTECTION(
-      "assumes that all members have the login and the certificate of the primary",
+      "assumes that all members have the authentication mode and certificate of the primary",
       "horizons-protected",
       s ->
           Optional.ofNullable(s.protections().get(s.self()))
@@ -311,13 +311,13 @@ public enum Mutant implements KeeperMutation {
                           it.external()
                               .or(() -> Optional.of(ExternalAccess.parse(ExternalAccess.NONE))))))),
   TAKES_OVER_USERS(
-      "takes over a user that a person has made", "foreign-users-stay", UserViews::allMarked),
+      "takes over a manually created user", "foreign-users-stay", UserViews::allMarked),
   UNREAD_IS_UNDECLARED(
       "assumes that a Secret that it can't read declares nobody",
       "dropped-by-order",
       UserViews::withoutUnusable),
   DROPS_BY_NAME(
-      "applies an old order to a later user of the same name",
+      "applies an old drop request to a later user of the same name",
       "dropped-by-order",
       UserViews::ordersByName),
   PUBLISHES_EARLY(
@@ -351,11 +351,11 @@ public enum Mutant implements KeeperMutation {
       "members-accept-each-other",
       PlanMutation.skipping(TlsUse.of(TlsMode.ALLOW)::equals)),
   SKIPS_THE_TRANSITION(
-      "requires a login without --transitionToAuth first",
+      "requires authentication without --transitionToAuth first",
       "members-accept-each-other",
       PlanMutation.skipping(new LoginStep.ReplacePods(LoginMode.TRANSITION)::equals)),
   LOGS_IN_WITHOUT_A_USER(
-      "gives the sidecars a login before their user exists",
+      "gives the sidecars credentials before their user exists",
       "sidecars-can-log-in",
       PlanMutation.skipping(LoginStep.CreateUser.class::isInstance)),
   RENEWS_A_VOTER(
@@ -391,7 +391,7 @@ public enum Mutant implements KeeperMutation {
       "changes the shards during an operation", "held-clusters-stay", CoordinatorFlaw.HOLD),
 
   TRUSTS_OLD_ORDERS(
-      "sends a command to a router without reading the orders again",
+      "sends a command to a router without rereading the annotations",
       "drained-on-order",
       CoordinatorFlaw.OLD_ORDERS),
 
