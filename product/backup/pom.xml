@@ -11,7 +11,7 @@
   </parent>
   <artifactId>setkeeper-backup</artifactId>
   <name>Setkeeper: backup</name>
-  <description>The backup process, which copies a member, archives the oplog, restores any second of it, and proves that it can.</description>
+  <description>The backup process, which takes base backups, archives the oplog, restores to a point in time, and runs restore tests.</description>
 
   <dependencies>
     <dependency>

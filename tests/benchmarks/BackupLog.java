@@ -6,11 +6,12 @@ import java.util.regex.Pattern;
 
 /** The log of a backup process, which has the times of a copy's steps. */
 record BackupLog(List<String> lines) {
-  static final String DUE = "A copy is due";
+  static final String DUE = "Starting a base backup";
   static final String LOCKED = "locked for";
-  static final String SAVED = "Saved a copy|Saved the snapshot";
-  static final String PROVED = "Proof: ";
-  private static final String FAILED = "No copy: |No proof|Proof FAILED|Copying the files instead";
+  static final String SAVED = "Saved the base backup|Saved the snapshot";
+  static final String PROVED = "Restore test passed: ";
+  private static final String FAILED =
+      "The base backup did not complete: |Restore test skipped|Restore test FAILED|Copying the files instead";
   private static final Pattern TIME =
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d\\.\\d{3})");
 

@@ -38,7 +38,7 @@ public final class Installation {
    */
   static void copy(Path home, Path to) {
     if (!Files.exists(home.resolve(ARGUMENTS))) {
-      throw new BackupFailure("only the program of the image setkeeper/backup can be installed");
+      throw new BackupFailure("the install command works only in the image setkeeper/backup");
     }
     try (Stream<Path> files = Files.walk(home)) {
       for (Path file : files.toList()) {
@@ -51,7 +51,7 @@ public final class Installation {
         }
       }
     } catch (IOException e) {
-      throw new BackupFailure("the program can't be copied to %s: %s".formatted(to, e), e);
+      throw new BackupFailure("the backup binaries can't be copied to %s: %s".formatted(to, e), e);
     }
   }
 }

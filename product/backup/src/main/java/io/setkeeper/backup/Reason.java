@@ -15,7 +15,7 @@ public final class Reason {
   public static String of(Exception e) {
     return switch (e) {
       case MongoCommandException command ->
-          "mongod answers with the error %d %s"
+          "mongod returned error %d %s"
               .formatted(command.getErrorCode(), command.getErrorCodeName());
       case MongoBulkWriteException bulk when !bulk.getWriteErrors().isEmpty() ->
           answered(bulk.getWriteErrors().getFirst().getCode());
@@ -25,6 +25,6 @@ public final class Reason {
   }
 
   private static String answered(int code) {
-    return "mongod answers with the error " + code;
+    return "mongod returned error " + code;
   }
 }

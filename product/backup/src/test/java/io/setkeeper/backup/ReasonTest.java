@@ -15,7 +15,7 @@ class ReasonTest {
             "{ok: 0, code: 11000, codeName: 'DuplicateKey', errmsg: 'dup key: {mail: \"a@b\"}'}");
 
     assertThat(Reason.of(new MongoCommandException(reply, new ServerAddress())))
-        .isEqualTo("mongod answers with the error 11000 DuplicateKey");
+        .isEqualTo("mongod returned error 11000 DuplicateKey");
     assertThat(Reason.of(new BackupFailure("the disk is full"))).isEqualTo("the disk is full");
   }
 }

@@ -23,7 +23,7 @@ class BackupStatusTest {
   @Test
   void aSetOutsideAShardedClusterCanBeRestored() {
     assertThat(sentence("--quiet", false))
-        .startsWith("rs0 can be restored to any second since today 00:01:00 UTC.");
+        .startsWith("rs0 can be restored to any point in time since today 00:01:00 UTC.");
   }
 
   @ParameterizedTest
@@ -32,9 +32,7 @@ class BackupStatusTest {
       String flag, boolean inData) {
     assertThat(sentence(flag, inData))
         .isEqualTo(
-            "rs0 belongs to a sharded cluster, so it can't be restored alone (docs/concepts/backups.md#shards)."
-                + " It is backed up since today 00:01:00 UTC. No proof yet: it follows the second copy."
-                + " No new copy: the disk is full.");
+            "rs0 belongs to a sharded cluster, so it can't be restored alone (docs/concepts/backups.md#shards). It is backed up since today 00:01:00 UTC. No restore test yet: it runs after the second base backup. Backup problem: the disk is full.");
   }
 
   private static String sentence(String flag, boolean shardedData) {

@@ -161,7 +161,7 @@ class BackupIT {
     assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
     assertThat(refused.err())
         .contains("rs0 can't be restored to 3 February 2001 04:05:06")
-        .contains("It can be restored to any second from");
+        .contains("It can be restored to any point in time from");
   }
 
   /** This comes late, so that the proof runs beside the other tests. */
@@ -199,7 +199,7 @@ class BackupIT {
       assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
     }
     assertThat(setkeeper.run("restore", "--to", "2001-02-03 04:05:06").err())
-        .contains("It can be restored to any second from");
+        .contains("It can be restored to any point in time from");
   }
 
   private void awaitTheEndOf(String namespace) {

@@ -180,8 +180,10 @@ class ShardedBankIT {
     String said =
         TestSet.patiently("the proofs")
             .pollInterval(Duration.ofSeconds(10))
-            .until(() -> setkeeper.run("backups").out(), it -> !it.contains("No proof yet of"));
-    assertThat(said).contains("The last proof of every set found identical data");
+            .until(
+                () -> setkeeper.run("backups").out(),
+                it -> !it.contains("No restore test yet for"));
+    assertThat(said).contains("The last restore test of every replica set found identical data");
     TestSet.patiently("the copy and the proof in the history")
         .pollInterval(Duration.ofSeconds(5))
         .until(

@@ -123,7 +123,7 @@ class SnapshotIT {
 
     assertThat(Setkeeper.status(setkeeper).at("/backup/snapshotFault").asString())
         .contains(snapshotClass, "not found");
-    assertThat(setkeeper.run("status").out()).contains("because the VolumeSnapshot has failed");
+    assertThat(setkeeper.run("status").out()).contains("The VolumeSnapshot has failed");
     TestSet.patiently("an Event")
         .until(
             () ->

@@ -51,7 +51,8 @@ class BackupCopyIT {
         MongoClient member = set.client(2)) {
       kill(frozenWithTheLock(2));
       often().until(() -> !isLocked(member));
-      set.awaitBackup(it -> it.path("trouble").asString("").contains("was not completed"));
+      set.awaitBackup(
+          it -> it.path("trouble").asString("").contains("restore test did not finish"));
       for (String step : List.of("oplog=", "copy=", "--replSet")) {
         ProcessHandle backup = process("mongo-2", "backup");
         ProcessHandle child = child(backup, step);

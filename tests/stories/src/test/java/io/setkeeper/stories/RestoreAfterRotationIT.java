@@ -41,7 +41,9 @@ class RestoreAfterRotationIT {
     String said = set.setkeeper().ok("restore", "--to=" + second, "--into=past", "--timeout=3m");
 
     assertThat(said)
-        .contains("Users and passwords are those of that second", "rs0 is healthy: 3 members");
+        .contains(
+            "Users and passwords were restored as they were at the target time",
+            "rs0 is healthy: 3 members");
     assertThat(said.lines().toList().getLast()).startsWith("mongodb://");
     assertThat(set.orders("past")).containsExactly("before");
   }

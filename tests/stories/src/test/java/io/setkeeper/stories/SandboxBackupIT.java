@@ -175,7 +175,7 @@ class SandboxBackupIT {
   void afterAllThatTheNextCopyProvesTheOneBeforeIt() {
     assertThat(set.nextProof()).isEmpty();
     assertThat(set.setkeeper().ok("status"))
-        .contains("to any second since", ", identical.")
+        .contains("to any point in time since", ", identical.")
         .doesNotContain("gap");
   }
 

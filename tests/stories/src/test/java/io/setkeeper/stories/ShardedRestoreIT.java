@@ -65,7 +65,7 @@ class ShardedRestoreIT {
       bank.open();
       bank.moveHalfTo(SECOND);
       assertThat(setkeeper.ok("backup", "now"))
-          .contains("The cluster shop can be restored to any second");
+          .contains("The cluster shop can be restored to any point in time");
       chooseASecondOfTransfers(bank);
     }
     kubectl("annotate", "statefulset/" + SECOND, "setkeeper.io/drain=true");

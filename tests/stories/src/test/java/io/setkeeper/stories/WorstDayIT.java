@@ -108,7 +108,7 @@ class WorstDayIT {
     Run early = laptop.run("restore", "--from", repository, "--to=2001-02-03 04:05:06");
 
     assertThat(wrong.out()).contains("The password for the repository", "is wrong");
-    assertThat(early.out()).contains("It can be restored to any second from");
+    assertThat(early.out()).contains("It can be restored to any point in time from");
     assertThat(List.of(wrong.exitCode(), early.exitCode())).containsOnly(2);
     assertThat(laptop.state()).doesNotExist();
   }

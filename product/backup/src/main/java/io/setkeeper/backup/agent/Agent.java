@@ -50,7 +50,7 @@ public record Agent(Settings settings, Path work) {
         try {
           makeBackups(reports);
         } catch (BackupFailure e) {
-          LOG.error("No backups: {}", e.getMessage());
+          LOG.error("Backups can't start: {}", e.getMessage());
           new Catalogue(reports).cantBegin(String.valueOf(e.getMessage()));
           Thread.sleep(AFTER_FAILURE);
         }
@@ -64,7 +64,8 @@ public record Agent(Settings settings, Path work) {
   private Consumer<Optional<BackupReport>> reports(List<Thread> threads) {
     Optional<URI> sidecar = settings.sidecar();
     if (sidecar.isEmpty()) {
-      LOG.info("The sidecar does not listen, so only this log says how the backups are");
+      LOG.info(
+          "The sidecar's HTTP port is disabled, so the backup status appears only in this log");
       return _ -> {};
     }
     SidecarReporter reporter = new SidecarReporter(sidecar.get());

@@ -38,7 +38,9 @@ final class ArchiveTrouble {
   synchronized void isOver(Step step) {
     if (causes.remove(step) != null) {
       LOG.info(
-          step == Step.SAVING ? "The repository can be used again" : "The oplog is read again");
+          step == Step.SAVING
+              ? "The repository is available again"
+              : "Reading the oplog has resumed");
       report();
     }
   }

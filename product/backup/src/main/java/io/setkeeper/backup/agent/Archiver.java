@@ -118,7 +118,7 @@ final class Archiver {
       try {
         catalogue.begin(repository.list(), role.set());
       } catch (BackupFailure e) {
-        LOG.info("The repository has nothing yet: {}", e.getMessage());
+        LOG.info("The repository can't be listed, and may not exist yet: {}", e.getMessage());
       }
       catalogue.cantBegin(Role.obstacle());
     }

@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 final class Copier {
   private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
   private static final Duration PAUSE = Duration.ofSeconds(5);
-  private static final String UNFINISHED = "the last copy or its proof was not completed";
+  private static final String UNFINISHED =
+      "the last base backup or its restore test did not finish";
 
   private final Settings settings;
   private final MongoClient mongod;
@@ -124,14 +125,16 @@ final class Copier {
         orders.get().filter(at -> DueCopy.isOpen(catalogue.backups(), set, at));
     Optional<Instant> due = open.filter(at -> role.applied().seconds() >= at.getEpochSecond());
     catalogue.hasStep(
-        due.equals(open) ? "" : "Waiting until the member has the writes before " + open.get());
+        due.equals(open)
+            ? ""
+            : "Waiting for the member to replicate the writes before " + open.get());
     return due;
   }
 
   private void report(String trouble) {
     if (!trouble.equals(reported)) {
       reported = trouble;
-      LOG.warn("No copy: {}", trouble);
+      LOG.warn("The base backup did not complete: {}", trouble);
     }
     catalogue.hasTrouble(trouble);
   }
@@ -142,7 +145,7 @@ final class Copier {
     Backups backups = catalogue.backups();
     Optional<String> why =
         order
-            .map(_ -> "it was ordered")
+            .map(_ -> "it was requested")
             .or(() -> DueCopy.why(backups, set, schedule, now))
             .or(() -> Optional.of(UNFINISHED).filter(_ -> retries.isUnfinished()))
             .or(
@@ -161,7 +164,7 @@ final class Copier {
 
   private void copy(String set, String why) throws InterruptedException {
     var _ = role.primary().orElseThrow(() -> new BackupFailure(Role.obstacle()));
-    LOG.info("A copy is due: {}", why);
+    LOG.info("Starting a base backup, because {}", why);
     catalogue.hasStep("Checking the member and the repository");
     checkOptions();
     repository.checkWritable();
@@ -189,7 +192,7 @@ final class Copier {
     var _ = run("fsync");
     BsonTimestamp none = new BsonTimestamp(0);
     if (run("replSetGetStatus").getTimestamp("lastStableRecoveryTimestamp", none).equals(none)) {
-      throw new BackupFailure("mongod has made no stable checkpoint yet");
+      throw new BackupFailure("mongod has not written a stable checkpoint yet");
     }
   }
 

@@ -129,7 +129,7 @@ record CopyAttempt(
           retries.interrupted();
         }
         throw new BackupFailure(
-            "the mongod was unlocked before the copy was complete: " + lock.cause().words());
+            "mongod was unlocked before the base backup was complete: " + lock.cause().words());
       }
       return at;
     }
@@ -152,18 +152,18 @@ record CopyAttempt(
     if (!Poll.of(Duration.ofMillis(200), MAJORITY)
         .until(() -> OplogTail.newest(mongod).filter(it -> it.compareTo(at) >= 0).isPresent())) {
       throw new BackupFailure(
-          "no majority has the last write in the copy after %d minutes"
+          "the last write in the base backup was not majority-committed within %d minutes"
               .formatted(MAJORITY.toMinutes()));
     }
     if (!OplogTail.has(mongod, at)) {
-      throw new BackupFailure("the last write in the copy was rolled back");
+      throw new BackupFailure("the last write in the base backup was rolled back");
     }
   }
 
   /** Takes note that the repository has the copy, and has the oplog archived beyond it. */
   void saved(Copy copy) {
     OpTime at = copy.at();
-    LOG.info("Saved a copy of {}", at.words());
+    LOG.info("Saved the base backup of {}", at.words());
     catalogue.add(copy);
     archiver.hurry(new OpTime(at.term(), at.seconds() + 1, 1));
   }
@@ -172,6 +172,6 @@ record CopyAttempt(
   BackupFailure discard(Copy copy, RuntimeException why) throws InterruptedException {
     catalogue.discard(copy);
     repository.delete(List.of(copy.id()), false);
-    return new BackupFailure("the copy can't be used: " + why.getMessage(), why);
+    return new BackupFailure("the base backup is unusable: " + why.getMessage(), why);
   }
 }

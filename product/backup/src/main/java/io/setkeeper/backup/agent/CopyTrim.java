@@ -37,7 +37,7 @@ record CopyTrim(Path program, Path files) {
       SpaceWatch.of("the backup", files)
           .during(new ShortOplog(program, files, Supervision.logging())::make);
     } catch (BackupFailure | GivenUp e) {
-      throw new BackupFailure("the copy can't be used: " + e.getMessage(), e);
+      throw new BackupFailure("the base backup is unusable: " + e.getMessage(), e);
     }
   }
 }

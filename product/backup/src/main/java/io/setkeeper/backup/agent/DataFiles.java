@@ -71,7 +71,7 @@ final class DataFiles {
       FileTree.delete(folder);
       return Files.createDirectories(folder);
     } catch (IOException e) {
-      throw new BackupFailure("the folder %s can't be used: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be used: %s".formatted(folder, e), e);
     }
   }
 }

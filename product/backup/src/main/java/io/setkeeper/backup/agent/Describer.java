@@ -134,7 +134,8 @@ final class Describer {
     try {
       deleteUnused(all, set);
     } catch (BackupFailure e) {
-      LOG.info("Old descriptions are deleted later: {}", e.getMessage());
+      LOG.info(
+          "Deleting old StatefulSet descriptions failed, and will be retried: {}", e.getMessage());
     }
   }
 
@@ -153,10 +154,12 @@ final class Describer {
   /** Asks the sidecar for the StatefulSet. */
   static String statefulSet(Settings settings) throws IOException {
     URI sidecar =
-        settings.sidecar().orElseThrow(() -> new BackupFailure("the sidecar does not listen"));
+        settings
+            .sidecar()
+            .orElseThrow(() -> new BackupFailure("the sidecar's HTTP port is disabled"));
     SidecarClient.Answer answer = new SidecarClient(sidecar).post(SidecarPaths.STATEFUL_SET, "");
     if (!answer.isOk()) {
-      throw new BackupFailure("the sidecar answers with status " + answer.status());
+      throw new BackupFailure("the sidecar returned HTTP status " + answer.status());
     }
     return answer.text();
   }

@@ -126,7 +126,7 @@ record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
       FileStore disk = Files.getFileStore(existing);
       return disk.getUsableSpace() - (hasReserve(folder) ? reserve(disk.getTotalSpace()) : 0);
     } catch (IOException e) {
-      throw new BackupFailure("the folder %s can't be used: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be used: %s".formatted(folder, e), e);
     }
   }
 
@@ -160,7 +160,7 @@ record DiskSpace(Path work, OptionalLong limit, boolean isInContainer) {
             }
           });
     } catch (IOException e) {
-      throw new BackupFailure("the folder %s can't be read: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be read: %s".formatted(folder, e), e);
     }
     return size.get();
   }

@@ -182,7 +182,7 @@ final class Fetched implements LaterEntries {
   }
 
   private static BackupFailure failure(Copy copy, BackupFailure e) {
-    return failure("the copy of " + copy.at().words(), copy.id(), e);
+    return failure("the base backup of " + copy.at().words(), copy.id(), e);
   }
 
   private static BackupFailure failure(Stretch stretch, BackupFailure e) {

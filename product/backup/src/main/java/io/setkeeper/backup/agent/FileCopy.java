@@ -15,12 +15,12 @@ record FileCopy(Path data, Prover prover, Path folder) implements CopyMethod {
     try {
       Path files = DataFiles.empty(folder);
       CopyAttempt.Moment moment = mirror(attempt, files);
-      attempt.catalogue().hasStep("Removing the archived oplog from the copy");
+      attempt.catalogue().hasStep("Removing the archived oplog from the base backup");
       new CopyTrim(prover.program(), files).trim();
-      attempt.catalogue().hasStep("Saving the copy in the repository");
+      attempt.catalogue().hasStep("Uploading the base backup to the repository");
       Copy copy = attempt.reporting().save(files, attempt.set(), moment.at(), moment.features());
       attempt.saved(copy);
-      attempt.catalogue().hasStep("Proving the copy");
+      attempt.catalogue().hasStep("Running the restore test");
       try {
         prover.prove(copy, files);
       } catch (UnusableCopy e) {

@@ -162,7 +162,7 @@ final class FileMirror {
     private static final long serialVersionUID = 1;
 
     Shortened(Path file) {
-      super(file + " became shorter");
+      super(file + " shrank while it was being copied");
     }
   }
 }

@@ -114,7 +114,9 @@ final class LockWatch {
     } catch (MongoException e) {
       if (!hasWarned && !Thread.currentThread().isInterrupted()) {
         hasWarned = true;
-        LOG.warn("The primary's oplog can't limit the lock now: {}", Reason.of(e));
+        LOG.warn(
+            "The primary's oplog window, which limits the lock's duration, can't be read: {}",
+            Reason.of(e));
       }
     }
   }

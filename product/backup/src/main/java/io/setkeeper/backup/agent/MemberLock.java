@@ -33,10 +33,11 @@ final class MemberLock implements AutoCloseable {
   record Cause(String words, boolean isNeeded) {}
 
   /** The cause while another member is out of service. */
-  static final Cause MEMBER_NEEDED = new Cause("the set can't do without this member now", true);
+  static final Cause MEMBER_NEEDED =
+      new Cause("the replica set needs this member for its majority", true);
 
   private static final Cause VOTE_NEEDED =
-      new Cause("the primary is gone, and the election needs this member's vote", true);
+      new Cause("the primary is unavailable, and the election needs this member's vote", true);
 
   private final MongoClient client;
   private final BackupLock lock;
@@ -44,7 +45,7 @@ final class MemberLock implements AutoCloseable {
   private final Thread watch;
   private boolean held = true;
   private volatile boolean lost;
-  private volatile Cause cause = new Cause("somebody else has unlocked it", false);
+  private volatile Cause cause = new Cause("another client ran fsyncUnlock", false);
 
   /**
    * Locks the mongod.
@@ -98,7 +99,7 @@ final class MemberLock implements AutoCloseable {
       lost = true;
       try {
         var _ = release();
-        LOG.warn("Unlocked before the copy was complete: {}", why.words());
+        LOG.warn("Unlocked mongod before the base backup was complete: {}", why.words());
       } catch (MongoException e) {
         LOG.warn("The mongod can't be unlocked yet: {}", e.getMessage());
       }

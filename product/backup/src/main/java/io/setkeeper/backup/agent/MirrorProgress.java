@@ -39,7 +39,7 @@ final class MirrorProgress implements FileMirror.Progress {
   public boolean goesOn(long doneBytes, long allBytes) {
     if (space.isOver()) {
       DiskSpace.ofProcess()
-          .check(folder, Math.max(0, allBytes - doneBytes), "the rest of the copy");
+          .check(folder, Math.max(0, allBytes - doneBytes), "the rest of the base backup");
       space = Poll.of(SPACE, SPACE);
     }
     if (report.isOver()) {

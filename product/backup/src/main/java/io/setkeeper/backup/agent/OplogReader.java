@@ -104,7 +104,7 @@ final class OplogReader {
     OpTime begin = last.or(() -> OplogTail.newest(mongod)).orElse(OpTime.NONE);
     try (OplogTail tail = OplogTail.open(mongod, begin)) {
       if (last.isEmpty()) {
-        LOG.info("The archive of the oplog begins");
+        LOG.info("Oplog archiving has started");
       } else if (!begin.equals(tail.begin())) {
         spool.gap();
         LOG.warn(
@@ -142,7 +142,8 @@ final class OplogReader {
   private boolean hasRoom() {
     long left = room.getAsLong();
     if (left < 0 && !isTight) {
-      LOG.warn("The disk is nearly full: entries that can't be saved now wait in mongod's oplog");
+      LOG.warn(
+          "The disk is nearly full, so entries that can't be uploaded remain only in mongod's oplog");
     }
     isTight = left < 0;
     if (!isTight || spool.unsaved() < spool.fileSize()) {

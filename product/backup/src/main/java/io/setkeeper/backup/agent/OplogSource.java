@@ -67,12 +67,13 @@ record OplogSource(
     MongoClient client = connect.apply(primary);
     try {
       if (OplogTail.has(client, entry)) {
-        LOG.info("This member is behind, so the archive reads the oplog of {}", primary);
+        LOG.info("This member is lagging, so the oplog is archived from {}", primary);
         return Optional.of(
             new Chosen(client, () -> ahead.get().equals(Optional.of(primary)), client::close));
       }
     } catch (MongoException e) {
-      LOG.warn("This member is behind, and {} can't be read: {}", primary, Reason.of(e));
+      LOG.warn(
+          "This member is lagging, and the oplog of {} can't be read: {}", primary, Reason.of(e));
     }
     client.close();
     return Optional.empty();

@@ -77,11 +77,12 @@ record Prover(
     Optional<Plan> plan = awaitPlan(copy);
     if (plan.isEmpty()) {
       // That says nothing of the backups that are there. The next copy is compared with this one.
-      LOG.warn("No proof: the archived oplog does not lead from an earlier copy to this one");
+      LOG.warn(
+          "Restore test skipped: the oplog archive has a gap between the previous base backup and this one");
       return;
     }
     if (!opens(plan.get().copy())) {
-      LOG.warn("No proof: this release of mongod can't open the copy before this one");
+      LOG.warn("Restore test skipped: this MongoDB version can't open the previous base backup");
       return;
     }
     conclude(copy, begun, compare(plan.get(), expected, bytes));
@@ -91,9 +92,10 @@ record Prover(
     Instant ended = Instant.now();
     note(copy.set(), new ProofResult(ended, Duration.between(begun, ended), fault));
     if (fault.isEmpty()) {
-      LOG.info("Proof: the copy before this one and the archived oplog give identical data");
+      LOG.info(
+          "Restore test passed: the previous base backup and the archived oplog give identical data");
     } else {
-      LOG.error("Proof FAILED: {}", fault);
+      LOG.error("Restore test FAILED: {}", fault);
     }
   }
 
@@ -102,7 +104,7 @@ record Prover(
     try {
       catalogue.add(repository.save(set, result));
     } catch (BackupFailure e) {
-      LOG.warn("The result of the proof is not saved: {}", e.getMessage());
+      LOG.warn("The result of the restore test can't be saved: {}", e.getMessage());
       catalogue.add(new Proof("", set, result));
     }
   }
@@ -128,8 +130,8 @@ record Prover(
       Fetched parts = new Fetched(repository, plan, folder.resolve("oplog"));
       long files = Math.max(bytes, parts.copyBytes()) + Fetched.JOURNAL;
       DiskSpace.ofProcess()
-          .check(folder, files + parts.oplogBytes() + parts.partBytes(), "the proof");
-      SpaceWatch.of("the proof", folder).during(() -> parts.fetchCopy(restored));
+          .check(folder, files + parts.oplogBytes() + parts.partBytes(), "the restore test");
+      SpaceWatch.of("the restore test", folder).during(() -> parts.fetchCopy(restored));
       LongAccumulator peak = new LongAccumulator(Math::max, 0);
       Runnable measure = () -> peak.accumulate(DiskSpace.used(restored));
       SortedSet<String> different =
@@ -191,7 +193,7 @@ record Prover(
       Path files, OpTime at, LaterEntries later, boolean validates, Runnable measure)
       throws InterruptedException {
     List<Fingerprint> result = new ArrayList<>();
-    SpaceWatch.of("the proof", files)
+    SpaceWatch.of("the restore test", files)
         .during(() -> result.add(recover(files, at, later, validates)), measure);
     return result.getFirst();
   }
@@ -203,7 +205,7 @@ record Prover(
       try {
         if (!IndexBuilds.finish(mongod, INDEXED)) {
           throw new GivenUp(
-              "an index build has not ended after %d hours".formatted(INDEXED.toHours()));
+              "an index build did not finish within %d hours".formatted(INDEXED.toHours()));
         }
         if (validates) {
           restoration.validate(mongod);

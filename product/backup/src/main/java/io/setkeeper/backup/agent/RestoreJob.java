@@ -56,7 +56,11 @@ import java.util.stream.Stream;
  * @param out receives a line for each step
  */
 public record RestoreJob(Settings settings, Path work, Consumer<String> out) {
-  /** The message if this mongod can't open the copy. The release that can follows. */
+  /**
+   * The message if this mongod can't open the base backup, followed by the version that can. The
+   * CLI of any version recognizes this text, {@link #OTHER_DATA} and {@link #HAS_DATA}, so they
+   * must not change.
+   */
   public static final String OTHER_RELEASE = "the copy for that second needs MongoDB ";
 
   /** The variable with a name that no other restore has. */
@@ -87,14 +91,14 @@ public record RestoreJob(Settings settings, Path work, Consumer<String> out) {
     try {
       takeVolume(data);
       if (!host.host().startsWith(settings.pod() + ".")) {
-        out.accept("This member copies the data of " + host);
+        out.accept("This member gets its data by initial sync from " + host);
         return;
       }
       Files.createDirectories(data);
       if (settings.isRestored()) {
         if (Files.exists(mark) && ClusterAddresses.in(settings.environment()).isPresent()) {
           throw new BackupFailure(
-              "the restore of this volume has not ended, so its files may have the original cluster's addresses. Give the member an empty volume");
+              "the restore of this volume did not finish, so its files may contain the original cluster's addresses. Give the member an empty volume");
         }
         Files.deleteIfExists(mark);
         out.accept("The replica set was restored before");
@@ -178,7 +182,7 @@ public record RestoreJob(Settings settings, Path work, Consumer<String> out) {
         if (!mayBeUnproved || plan.equals(plans.getLast()) || !mayOlderCopyHelp(e)) {
           throw e;
         }
-        out.accept("Taking an older copy, because " + e.getMessage());
+        out.accept("Falling back to an older base backup, because " + e.getMessage());
         clear(data, data.resolve(MARK));
         try {
           apply(
@@ -241,7 +245,9 @@ public record RestoreJob(Settings settings, Path work, Consumer<String> out) {
     Plan plan = plans.getFirst();
     checkRelease(plan.copy());
     Instant copied = Instant.ofEpochSecond(plan.copy().at().seconds());
-    out.accept("Fetching the copy of %s, and the oplog since".formatted(text.words(copied)));
+    out.accept(
+        "Fetching the base backup of %s and the oplog that follows it"
+            .formatted(text.words(copied)));
     Path data = settings.data();
     Fetched fetched = new Fetched(repository, plan, work.resolve("oplog"));
     try {
@@ -254,7 +260,7 @@ public record RestoreJob(Settings settings, Path work, Consumer<String> out) {
       if (plans.size() == 1 || !mayOlderCopyHelp(e)) {
         throw e;
       }
-      out.accept("Taking an older copy instead of " + e.getMessage());
+      out.accept("Falling back to an older base backup instead of " + e.getMessage());
       clear(data, data.resolve(MARK));
       try {
         return fetch(repository, plans.subList(1, plans.size()), text);

@@ -49,10 +49,7 @@ final class RestoreRoom {
     long free = space.room(data);
     if (needed > free) {
       throw new GivenUp(
-          ("the restore needs %d MB on the member's volume (%d MB for the copy, %d MB for the oplog"
-                  + " since), and %d MB are free. Restore to a larger volume (--storage SIZE), or to"
-                  + " a second that is closer to a copy. The oplog may need less once it is"
-                  + " compressed. %s")
+          "the restore needs %d MB on the member's volume (%d MB for the base backup, %d MB for the oplog since), and %d MB are free. Restore to a larger volume (--storage SIZE), or choose a target time soon after a base backup. The oplog may need less space once it is compressed. %s"
               .formatted(
                   megabytes(needed),
                   megabytes(copy),
@@ -128,8 +125,7 @@ final class RestoreRoom {
       }
       if (files + oplog + Fetched.JOURNAL > volume) {
         return Optional.of(
-            ("a restore to %s needs %d MB (%d MB of it for the oplog), and a member's volume has %d"
-                    + " MB. Enlarge the volumes, or copy more often (the chart's backup.every)")
+            "a restore to %s needs %d MB (%d MB of it for the oplog), and a member's volume has %d MB. Enlarge the volumes, or take base backups more often (the chart's backup.every)"
                 .formatted(
                     Instant.ofEpochSecond(plan.limit().second()),
                     megabytes(files + oplog + Fetched.JOURNAL),

@@ -41,7 +41,11 @@ final class Role {
               .flatMap(in -> in.config().replicaSetId());
     }
     String now =
-        seen.map(in -> CopySource.of(in).map(this::named).orElseGet(() -> "Nobody: " + obstacle()))
+        seen.map(
+                in ->
+                    CopySource.of(in)
+                        .map(this::named)
+                        .orElseGet(() -> "No member can take backups: " + obstacle()))
             .orElse("Waiting for this pod's mongod to be a member of a replica set");
     if (!now.equals(reported)) {
       reported = now;
@@ -51,8 +55,8 @@ final class Role {
 
   private String named(Member member) {
     return isOwn(member)
-        ? "This process makes the backups"
-        : "The backups are made beside " + member.host();
+        ? "This pod takes the backups"
+        : "Backups are taken from the member " + member.host();
   }
 
   private boolean isOwn(Member member) {
@@ -76,8 +80,7 @@ final class Role {
 
   /** Why no member can be copied. */
   static String obstacle() {
-    return "a copy needs a healthy secondary without which the set still has a majority: 3 members"
-        + " with data, or one without a vote";
+    return "a base backup needs a healthy secondary that the replica set does not need for its majority. Run 3 members with data, or add a non-voting member";
   }
 
   /** The set's primary if the files of this pod's mongod may be copied now; otherwise empty. */

@@ -22,7 +22,8 @@ final class SetArchive {
 
   private static final Duration SAVE = Duration.ofMinutes(1);
   private static final Duration STRETCH = Duration.ofHours(1);
-  private static final String EFFECT = "The oplog is archived only here";
+  private static final String EFFECT =
+      "The oplog can't be uploaded, and is buffered on this pod's disk";
 
   private final String set;
   private final Spool spool;

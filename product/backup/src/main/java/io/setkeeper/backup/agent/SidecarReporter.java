@@ -56,7 +56,7 @@ final class SidecarReporter {
       failures = fault.isPresent() ? failures + 1 : 0;
       if (fault.isPresent()) {
         if (failures == FAILURES_TO_TELL) {
-          LOG.warn("The sidecar does not take the report on the backups: {}", fault.get());
+          LOG.warn("The backup status can't be sent to the sidecar: {}", fault.get());
         }
         Thread.sleep(PAUSE);
         news.release();
@@ -79,7 +79,7 @@ final class SidecarReporter {
               .status();
       return status == HttpURLConnection.HTTP_OK
           ? Optional.empty()
-          : Optional.of("it answers with status " + status);
+          : Optional.of("it returned HTTP status " + status);
     } catch (IOException e) {
       return Optional.of(e.toString());
     }

@@ -18,7 +18,7 @@ record SnapshotClient(Optional<URI> sidecar) implements Function<SnapshotRequest
   @Override
   public SnapshotAnswer apply(SnapshotRequest request) {
     if (sidecar.isEmpty()) {
-      return SnapshotAnswer.failed("the sidecar does not listen: SETKEEPER_HTTP_PORT is 0");
+      return SnapshotAnswer.failed("the sidecar's HTTP port is disabled: SETKEEPER_HTTP_PORT is 0");
     }
     try {
       return read(new SidecarClient(sidecar.get()).post(SnapshotRequest.PATH, request.text()));
@@ -32,7 +32,7 @@ record SnapshotClient(Optional<URI> sidecar) implements Function<SnapshotRequest
       case HttpURLConnection.HTTP_OK -> SnapshotAnswer.parse(answer.text());
       case HttpURLConnection.HTTP_NOT_FOUND ->
           SnapshotAnswer.failed("the sidecar is too old for snapshots: update its image");
-      default -> SnapshotAnswer.failed("the sidecar answers with status " + answer.status());
+      default -> SnapshotAnswer.failed("the sidecar returned HTTP status " + answer.status());
     };
   }
 }

@@ -98,13 +98,13 @@ final class SnapshotCopy implements CopyMethod {
         attempt.whileLocked(goesOn -> steps.await(Step.CUT, snapshotClass, goesOn::getAsBoolean));
     OpTime at = moment.at();
     attempt.archiver().hurry(new OpTime(at.term(), at.seconds() + 1, 1));
-    attempt.catalogue().hasStep("Waiting for a volume with the snapshot");
+    attempt.catalogue().hasStep("Waiting for a volume to be provisioned from the VolumeSnapshot");
     steps.await(Step.READY, List.of());
     List<String> start = new ArrayList<>(List.of(Long.toString(leastBytes)));
     start.addAll(new SnapshotJob(attempt.set(), at, moment.features(), volume).arguments());
     steps.await(Step.START, start);
-    LOG.info("A pod saves and proves the snapshot");
-    attempt.catalogue().hasStep("A pod saves and proves the snapshot");
+    LOG.info("Uploading and verifying the VolumeSnapshot in a separate pod");
+    attempt.catalogue().hasStep("Uploading and verifying the VolumeSnapshot in a separate pod");
     SnapshotResults results = new SnapshotResults(attempt, at);
     try {
       var _ = steps.await(Step.FINISH, List.of(), results::lookForCopy);
@@ -113,7 +113,8 @@ final class SnapshotCopy implements CopyMethod {
       results.read();
       if (results.hasCopy()) {
         // A copy of the files would lock the member for long, and save the same again.
-        throw new BackupFailure("the snapshot is saved, but not proved: " + e.getMessage(), e);
+        throw new BackupFailure(
+            "the VolumeSnapshot was uploaded, but not verified: " + e.getMessage(), e);
       }
       throw e;
     }

@@ -88,10 +88,10 @@ public record SnapshotJob(String set, OpTime at, Optional<MongoVersion> features
           .prove(copy, files);
     } catch (UnusableCopy e) {
       repository.delete(List.of(copy.id()), false);
-      throw new BackupFailure("the copy can't be used: " + e.getMessage(), e);
+      throw new BackupFailure("the base backup is unusable: " + e.getMessage(), e);
     }
     if (catalogue.backups().proofs().stream().anyMatch(proof -> proof.id().isEmpty())) {
-      throw new BackupFailure("the result of the proof can't be saved");
+      throw new BackupFailure("the result of the restore test can't be saved");
     }
   }
 

@@ -35,7 +35,7 @@ final class SnapshotResults {
       try {
         read();
       } catch (BackupFailure e) {
-        LOG.warn("The repository can't be searched for the new copy: {}", e.getMessage());
+        LOG.warn("The repository can't be checked for the new base backup: {}", e.getMessage());
       }
       looked = Instant.now();
     }

@@ -75,7 +75,9 @@ record SnapshotSteps(Function<SnapshotRequest, SnapshotAnswer> sidecar, String a
   boolean remove() {
     SnapshotAnswer answer = ask(Step.REMOVE, List.of());
     if (answer.state() == State.FAILED) {
-      LOG.warn("The objects of a snapshot can't be looked for or deleted: {}", answer.detail());
+      LOG.warn(
+          "The temporary objects of a VolumeSnapshot backup can't be listed or deleted: {}",
+          answer.detail());
     }
     return answer.state() != State.TROUBLED;
   }

@@ -29,7 +29,7 @@ record UnprovedBackups(Repository repository, Backups own, Path folder, Predicat
     List<String> damage = new ArrayList<>();
     for (Plan plan : own.unproved(upTo)) {
       try {
-        SpaceWatch.of("the proof", DataFiles.empty(folder))
+        SpaceWatch.of("the restore test", DataFiles.empty(folder))
             .during(() -> damage(plan).ifPresent(damage::add));
       } catch (GivenUp noSpace) {
         return Optional.of(

@@ -29,18 +29,18 @@ public final class DueCopy {
   public static Optional<String> why(Backups backups, String set, Schedule schedule, Instant now) {
     Optional<Copy> newest = backups.newest(set);
     if (newest.isEmpty()) {
-      return Optional.of("there is none of this replica set");
+      return Optional.of("this replica set has none yet");
     }
     Copy copy = newest.get();
     if (backups.archived(set).filter(to -> to.compareTo(backups.reach(copy)) > 0).isPresent()) {
-      return Optional.of("the archive of the oplog has a gap after the last one");
+      return Optional.of("the oplog archive has a gap after the last one");
     }
     Instant taken = Instant.ofEpochSecond(copy.at().seconds());
     if (taken.plus(IDLE).isBefore(schedule.latest(now))) {
-      return Optional.of("the last one is of " + taken);
+      return Optional.of("the last one dates from " + taken);
     }
     return backups.proofOf(copy).isEmpty() && !taken.plus(FIRST_PROOF).isAfter(now)
-        ? Optional.of("the first proof needs a second one")
+        ? Optional.of("the first restore test needs a second one")
         : Optional.empty();
   }
 

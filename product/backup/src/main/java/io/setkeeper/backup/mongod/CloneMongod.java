@@ -154,7 +154,7 @@ public final class CloneMongod implements AutoCloseable {
     if (!process.isAlive()) {
       reader.join();
       throw new BackupFailure(
-          "the mongod on the copied files ended with exit code %d: %s"
+          "the temporary mongod stopped with exit code %d: %s"
               .formatted(process.exitValue(), log.fault()));
     }
   }
@@ -187,8 +187,7 @@ public final class CloneMongod implements AutoCloseable {
   public void checkProgress() {
     if (watchdog.hasKilled()) {
       throw new GivenUp(
-          ("the mongod on the copied files has made no progress for %s. Check the disk and the"
-                  + " memory limit of the container")
+          "the temporary mongod has made no progress for %s. Check the disk and the memory limit of the container"
               .formatted(DurationText.exact(patience)));
     }
   }
@@ -214,7 +213,7 @@ public final class CloneMongod implements AutoCloseable {
     checkProgress();
     if (code != 0) {
       throw new BackupFailure(
-          "the mongod on the copied files did not end well, but with exit code %d: %s"
+          "the temporary mongod did not shut down cleanly (exit code %d): %s"
               .formatted(code, log.fault()));
     }
   }

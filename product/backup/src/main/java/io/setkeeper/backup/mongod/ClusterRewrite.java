@@ -97,7 +97,7 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
         Optional.ofNullable(versions.find(Filters.eq("shardIdentity")).first())
             .flatMap(it -> to.insteadOf(it.getString(CONFIG_SERVERS).getValue()));
     if (!config.equals(Optional.of(to.config()))) {
-      throw new GivenUp(UNSAFE + set + " was none of its shards");
+      throw new GivenUp(UNSAFE + set + " was not one of its shards");
     }
   }
 
@@ -109,7 +109,7 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
       shard.replace(CONFIG_VERSION, new BsonInt64(-1));
       if (BsonBoolean.TRUE.equals(shard.remove("draining"))) {
         out.accept(
-            "The shard %s was being drained. In the restored cluster, it stays"
+            "The shard %s was being drained at the target time. It remains a shard of the restored cluster"
                 .formatted(shard.getString("_id").getValue()));
       }
       shards.replaceOne(Filters.eq(shard.get("_id")), shard);
@@ -125,7 +125,7 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
           new UpdateOptions().upsert(true));
     } else if (settings.find(Filters.and(balancer, Filters.eq("stopped", true))).first() != null) {
       out.accept(
-          "The balancer was off at that second, and stays off. To start it: sh.startBalancer()");
+          "The balancer was off at the target time, and stays off. To start it: sh.startBalancer()");
     }
   }
 

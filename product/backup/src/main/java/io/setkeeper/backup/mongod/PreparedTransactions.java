@@ -82,7 +82,7 @@ final class PreparedTransactions {
       in.readFully(reply);
       return new RawBsonDocument(reply);
     } catch (IOException e) {
-      throw new MongoException("the mongod on the copied files does not answer: " + e, e);
+      throw new MongoException("the temporary mongod does not respond: " + e, e);
     }
   }
 }

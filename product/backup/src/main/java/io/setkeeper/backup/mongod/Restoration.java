@@ -209,7 +209,7 @@ public record Restoration(Path program, Path files, Supervision supervision) {
         alone.client().getDatabase("local").getCollection("system.replset", BsonDocument.class);
     BsonDocument config = configs.find().first();
     if (config == null) {
-      throw new BackupFailure("the copied files are those of no replica set");
+      throw new BackupFailure("the base backup contains no replica set configuration");
     }
     configs.replaceOne(new BsonDocument("_id", config.get("_id")), change.apply(config));
     return config.getString("_id").getValue();

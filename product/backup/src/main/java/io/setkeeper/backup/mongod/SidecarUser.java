@@ -29,7 +29,8 @@ import org.bson.BsonValue;
  */
 public record SidecarUser(CloneMongod recovered) {
   private static final String EXTERNAL = "$external";
-  private static final String AS_THEN = "Users and passwords are those of that second";
+  private static final String AS_THEN =
+      "Users and passwords were restored as they were at the target time";
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /**
@@ -54,18 +55,18 @@ public record SidecarUser(CloneMongod recovered) {
     if (found.isEmpty()) {
       BsonDocument create = about("createUser", user).append("roles", root());
       change(database, database.equals(EXTERNAL) ? create : withPassword(create, user));
-      changes.add("was created with its present login and the role root");
+      changes.add("was created with its current credentials and the role root");
     } else {
       if (!database.equals(EXTERNAL) && !accepts(user)) {
         change(database, withPassword(about("updateUser", user), user));
-        changes.add("has its present password");
+        changes.add("keeps its current password");
       }
       if (!mayReconfigure(found.getFirst().asDocument())) {
         change(database, about("grantRolesToUser", user).append("roles", root()));
-        changes.add("got the role root");
+        changes.add("was granted the role root");
       }
     }
-    String others = hasUsers ? AS_THEN : "The replica set had no users at that second";
+    String others = hasUsers ? AS_THEN : "The replica set had no users at the target time";
     return Optional.of(
         changes.isEmpty()
             ? others

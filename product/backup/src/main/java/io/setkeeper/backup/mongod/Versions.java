@@ -30,7 +30,7 @@ public final class Versions {
       throw new BackupFailure("mongod can't be started: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new BackupFailure("interrupted while mongod was asked for its release", e);
+      throw new BackupFailure("interrupted while reading the version of mongod", e);
     }
   }
 

@@ -42,14 +42,15 @@ public record ReportText(Instant now, ZoneId zone) {
    */
   public String of(String set, BackupReport report) {
     if (report.isNone()) {
-      return "No process has reported on the backups of %s yet.".formatted(set);
+      return "The backup status of %s has not been reported yet.".formatted(set);
     }
     if (report.window().isEmpty()) {
-      String why = report.trouble().isEmpty() ? "the first copy is on its way" : report.trouble();
+      String why =
+          report.trouble().isEmpty() ? "the first base backup has not finished" : report.trouble();
       return "%s can't be restored yet: %s.%s%s"
           .formatted(set, why, withoutSnapshot(report), underWay(report));
     }
-    return "%s can be restored to any second %s.%s%s%s%s"
+    return "%s can be restored to any point in time %s.%s%s%s%s"
         .formatted(
             set,
             seconds(report.window().get()),
@@ -72,7 +73,7 @@ public record ReportText(Instant now, ZoneId zone) {
   }
 
   private String trouble(BackupReport report) {
-    return (report.trouble().isEmpty() ? "" : " No new copy: %s.".formatted(report.trouble()))
+    return (report.trouble().isEmpty() ? "" : " Backup problem: %s.".formatted(report.trouble()))
         + withoutSnapshot(report)
         + underWay(report);
   }
@@ -82,7 +83,7 @@ public record ReportText(Instant now, ZoneId zone) {
     String step = report.progress().step();
     return step.isEmpty() || report.at().plus(SILENCE).isBefore(now)
         ? ""
-        : " A copy is under way: %s%s.%s"
+        : " A base backup is in progress: %s%s.%s"
             .formatted(
                 step.substring(0, 1).toLowerCase(Locale.ROOT),
                 step.substring(1),
@@ -100,7 +101,7 @@ public record ReportText(Instant now, ZoneId zone) {
   private static String withoutSnapshot(BackupReport report) {
     return report.snapshotFault().isEmpty()
         ? ""
-        : " The files are copied, because the VolumeSnapshot has failed: %s."
+        : " The VolumeSnapshot has failed, so the data files are copied instead: %s."
             .formatted(report.snapshotFault());
   }
 
@@ -111,7 +112,7 @@ public record ReportText(Instant now, ZoneId zone) {
 
   private String seconds(Window window) {
     return hasStopped(window, now)
-        ? words(window) + "; the archive of the oplog has stopped there"
+        ? words(window) + "; oplog archiving stopped at that time"
         : "since " + words(Instant.ofEpochSecond(window.from()));
   }
 
@@ -120,12 +121,12 @@ public record ReportText(Instant now, ZoneId zone) {
         .proof()
         .map(
             proof ->
-                " Last proof: %s, in %s, %s."
+                " Last restore test: %s, in %s, %s."
                     .formatted(
                         words(proof.ended()),
                         DurationText.exact(proof.took()),
                         proof.fault().isEmpty() ? "identical" : "FAILED: " + proof.fault()))
-        .orElse(" No proof yet: it follows the second copy.");
+        .orElse(" No restore test yet: it runs after the second base backup.");
   }
 
   /**
@@ -142,10 +143,10 @@ public record ReportText(Instant now, ZoneId zone) {
             .map(
                 left ->
                     left.isPositive()
-                        ? "About %s left, judging by the last proof"
+                        ? "About %s left, based on the last restore test"
                             .formatted(DurationText.exact(left))
-                        : "It takes longer than the last proof")
-            .orElse("No proof says how long a restore takes");
+                        : "The restore is taking longer than the last restore test")
+            .orElse("The remaining time is unknown without a successful restore test");
   }
 
   /** The last of the earlier replica sets, the newest first. */
@@ -159,7 +160,7 @@ public record ReportText(Instant now, ZoneId zone) {
                         .formatted(set.id(), words(set.seconds())))
             .collect(Collectors.joining());
     int more = sets.size() - MOST_EARLIER;
-    return more > 0 ? "%s The JSON of status names %d more.".formatted(named, more) : named;
+    return more > 0 ? "%s The JSON output of status lists %d more.".formatted(named, more) : named;
   }
 
   /** The end of the window before the last one, unless an earlier replica set has ended there. */
@@ -186,7 +187,7 @@ public record ReportText(Instant now, ZoneId zone) {
     List<Window> own = report.windows().stream().filter(it -> it.to() > earlierUntil).toList();
     return own.size() < 2
         ? ""
-        : " Older copies go back to %s%s."
+        : " Older base backups go back to %s%s."
             .formatted(
                 words(Instant.ofEpochSecond(own.getFirst().from())),
                 own.size() == BackupReport.MOST ? " or further" : "");
@@ -203,7 +204,7 @@ public record ReportText(Instant now, ZoneId zone) {
     }
     return windows.isEmpty()
         ? "There is no complete backup yet. Check again in a minute: setkeeper status"
-        : "It can be restored to any second "
+        : "It can be restored to any point in time "
             + windows.stream().map(this::words).collect(Collectors.joining(", and "));
   }
 

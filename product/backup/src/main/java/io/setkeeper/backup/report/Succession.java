@@ -92,7 +92,7 @@ public record Succession(EarlierSet earlier, EarlierSet newest, long began) {
   }
 
   private String newestName() {
-    return newest.id().isEmpty() ? "the present replica set" : "the replica set " + newest.id();
+    return newest.id().isEmpty() ? "the current replica set" : "the replica set " + newest.id();
   }
 
   private static String end(EarlierSet set, ReportText text, boolean isToRead) {

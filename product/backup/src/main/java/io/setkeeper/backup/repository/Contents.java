@@ -39,7 +39,7 @@ public final class Contents {
     try (Stream<Path> files = Files.walk(folder)) {
       return BYTES + files.filter(Files::isRegularFile).mapToLong(it -> it.toFile().length()).sum();
     } catch (IOException | UncheckedIOException e) {
-      throw new BackupFailure("the folder %s can't be read: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be read: %s".formatted(folder, e), e);
     }
   }
 

@@ -90,7 +90,7 @@ public record Inventory(Repository repository) {
     try {
       Files.writeString(folder.resolve(file), content);
     } catch (IOException e) {
-      throw new BackupFailure("the folder %s can't be used: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be used: %s".formatted(folder, e), e);
     }
   }
 

@@ -141,7 +141,7 @@ public final class Repository {
       // The tags have everything, but restic saves no empty folder.
       Files.writeString(files.resolve("result"), result.fault());
     } catch (IOException e) {
-      throw new BackupFailure("the folder %s can't be used: %s".formatted(files, e), e);
+      throw new BackupFailure("the directory %s can't be used: %s".formatted(files, e), e);
     }
     return new Proof(save(files, set, Snapshots.proof(result)), set, result);
   }
@@ -214,7 +214,7 @@ public final class Repository {
     try {
       return Files.createDirectories(folder);
     } catch (IOException e) {
-      throw new BackupFailure("the folder %s can't be created: %s".formatted(folder, e), e);
+      throw new BackupFailure("the directory %s can't be created: %s".formatted(folder, e), e);
     }
   }
 }

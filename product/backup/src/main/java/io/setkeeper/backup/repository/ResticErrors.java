@@ -98,17 +98,14 @@ final class ResticErrors {
     Matcher key = OTHER_KEY.matcher(errors);
     String own;
     if (UNPARSED.matcher(errors).find()) {
-      own = "its address is no URL: percent-encode the user and the password in it";
+      own = "its address is not a valid URL: percent-encode the user and the password in it";
     } else if (key.find()) {
       own =
-          ("its key %s does not open its config. If the folder keys has several files, two"
-                  + " processes have created the repository at once: move that key out of the"
-                  + " folder. Otherwise the file config is damaged")
+          "its key %s does not open its config. If its keys directory has several files, two processes created the repository at the same time: move that key out of the directory. Otherwise the config file is damaged"
               .formatted(key.group(1));
     } else if (errors.contains(ONLY_KEYS)) {
       own =
-          "it has a key, but no file config. If it has no data either, its creation was"
-              + " interrupted: delete its folder keys";
+          "it has a key, but no config file. If it has no data either, its creation was interrupted: delete its keys directory";
     } else if (errors.contains(UNKNOWN_CA)) {
       own =
           "its server has a "
@@ -125,7 +122,7 @@ final class ResticErrors {
     own = PASSWORD.matcher(own).replaceAll("$1:***@");
     String line = FRAME.matcher(own).replaceAll("").strip().replaceAll("\\s+", " ");
     return line.isEmpty()
-        ? "restic ended with exit code " + code
+        ? "restic failed with exit code " + code
         : line.substring(0, Math.min(line.length(), LONGEST));
   }
 }

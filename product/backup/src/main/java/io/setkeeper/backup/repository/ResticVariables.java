@@ -31,10 +31,16 @@ record ResticVariables(Map<String, String> all) {
           new Feature("assuming a role", "RESTIC_AWS_ASSUME_ROLE_ARN", "s3:", 17, 0, List.of()),
           new Feature(
               "Azure workload identity", "AZURE_FEDERATED_TOKEN_FILE", "azure:", 16, 0, AZURE_KEYS),
-          new Feature("an identity of Azure", "AZURE_CLIENT_ID", "azure:", 16, 0, AZURE_KEYS),
+          new Feature("an Azure identity", "AZURE_CLIENT_ID", "azure:", 16, 0, AZURE_KEYS),
           new Feature(
-              "another cloud of Azure", "AZURE_ENDPOINT_SUFFIX", "azure:", 16, 0, List.of()),
-          new Feature("a login by variables", "RESTIC_REST_USERNAME", "rest:", 16, 1, List.of()));
+              "a non-default Azure cloud", "AZURE_ENDPOINT_SUFFIX", "azure:", 16, 0, List.of()),
+          new Feature(
+              "authentication with environment variables",
+              "RESTIC_REST_USERNAME",
+              "rest:",
+              16,
+              1,
+              List.of()));
 
   /**
    * Something that restic can do from release 0.minor.patch on.

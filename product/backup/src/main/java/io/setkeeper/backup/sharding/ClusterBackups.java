@@ -79,7 +79,7 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
     }
     if (!lacking.isEmpty()) {
       return Optional.of(
-          "the backups of %s lack that second".formatted(String.join(", ", lacking)));
+          "the backups of %s do not cover the target time".formatted(String.join(", ", lacking)));
     }
     return Optional.of("it had no shard yet").filter(_ -> shards.isEmpty());
   }
@@ -153,21 +153,23 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
             : Optional.of("there is no recent backup of " + String.join(", ", behind));
     if (windows.isEmpty()) {
       return "The cluster %s can't be restored yet: %s."
-          .formatted(topology.cluster(), trouble.orElse("its sets have no second in common"));
+          .formatted(
+              topology.cluster(),
+              trouble.orElse("the backups of its replica sets have no point in time in common"));
     }
-    return "The cluster %s can be restored to any second %s%s. %s."
+    return "The cluster %s can be restored to any point in time %s%s. %s."
         .formatted(
             topology.cluster(),
             text.words(windows.getLast()),
-            trouble.map(", and to no later one: "::concat).orElse(""),
+            trouble.map(", but not to a later time: "::concat).orElse(""),
             proof()
                 .map(
                     it ->
                         it.fault().isEmpty()
-                            ? "The last proof of every set found identical data, the oldest "
+                            ? "The last restore test of every replica set found identical data; the oldest ran "
                                 + text.words(it.ended())
-                            : "A proof FAILED: " + it.fault())
-                .orElse("No proof yet of " + String.join(", ", unproved())));
+                            : "A restore test FAILED: " + it.fault())
+                .orElse("No restore test yet for " + String.join(", ", unproved())));
   }
 
   private List<String> unproved() {

@@ -293,7 +293,7 @@ class ProofIT {
       assertThat(nextProof(set)).startsWith("the archived oplog").endsWith("is identical");
 
       inOplog.flip();
-      assertThat(nextProof(set)).startsWith("the copy of " + first.at().words());
+      assertThat(nextProof(set)).startsWith("the base backup of " + first.at().words());
 
       set.repository().delete(List.of(first.id()), false);
       assertThat(nextProof(set)).isEmpty();

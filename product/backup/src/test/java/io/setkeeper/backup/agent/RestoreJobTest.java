@@ -100,7 +100,7 @@ class RestoreJobTest {
     Files.writeString(folder.resolve("WiredTiger"), "new");
 
     assertThat(run("mongo-1", "ours", ""))
-        .containsExactly("This member copies the data of mongo-0.mongo:27017");
+        .containsExactly("This member gets its data by initial sync from mongo-0.mongo:27017");
     assertThat(run("mongo-0", "ours", ""))
         .containsExactly("The volume has the data of this restore");
   }
@@ -111,7 +111,7 @@ class RestoreJobTest {
     complete = "complete";
 
     assertThat(run("mongo-1", "ours", "initiated"))
-        .containsExactly("This member copies the data of mongo-0.mongo:27017");
+        .containsExactly("This member gets its data by initial sync from mongo-0.mongo:27017");
     assertThat(run("mongo-0", "ours", "initiated"))
         .containsExactly("The replica set was restored before");
   }
@@ -157,6 +157,6 @@ class RestoreJobTest {
     complete = "";
 
     assertThat(run("mongo-3", "ours", "initiated"))
-        .containsExactly("This member copies the data of mongo-0.mongo:27017");
+        .containsExactly("This member gets its data by initial sync from mongo-0.mongo:27017");
   }
 }

@@ -18,7 +18,7 @@ class DueCopyTest {
   @Test
   void aSetWithoutACopyGetsOneAtOnce() {
     assertThat(DueCopy.why(Backups.NONE, SET, DAILY, Instant.parse("2026-12-17T12:00:00Z")))
-        .contains("there is none of this replica set");
+        .contains("this replica set has none yet");
   }
 
   @Test
@@ -56,7 +56,7 @@ class DueCopyTest {
             List.of(archive("11:59:00", "12:11:00"), archive("12:30:00", "12:31:00")));
 
     assertThat(DueCopy.why(gap, SET, DAILY, Instant.parse("2026-12-17T12:31:00Z")))
-        .contains("the archive of the oplog has a gap after the last one");
+        .contains("the oplog archive has a gap after the last one");
   }
 
   private static Copy copy(String id, String time) {

@@ -49,7 +49,8 @@ class EarlierSetIT {
           .containsExactly(BackedUpMongod.SET);
 
       lost.restore(last, folder.resolve("volume"));
-      assertThat(lost.said()).anyMatch(line -> line.startsWith("Taking an older copy"));
+      assertThat(lost.said())
+          .anyMatch(line -> line.startsWith("Falling back to an older base backup"));
       assertThat(BackedUpMongod.orders(folder.resolve("volume")))
           .containsExactly("copied", "archived");
 

@@ -69,7 +69,8 @@ class ShardIT {
         assertThatThrownBy(() -> set.restore(second, volume)).hasMessage(ShardedData.REFUSED);
         assertThat(volume.toFile().list()).containsExactly("setkeeper-restore");
       }
-      assertThat(set.said()).noneMatch(line -> line.startsWith("Taking an older copy"));
+      assertThat(set.said())
+          .noneMatch(line -> line.startsWith("Falling back to an older base backup"));
       assertThat(wasContacted(cluster)).isFalse();
     }
   }

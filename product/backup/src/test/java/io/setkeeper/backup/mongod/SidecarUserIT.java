@@ -34,12 +34,12 @@ class SidecarUserIT {
           .contains("had no users", "keeper was created");
       run(mongod, "{createUser: 'shop', pwd: 'then', roles: []}");
       assertThat(admit(user, Credentials.of("keeper", "first")))
-          .isEqualTo("Users and passwords are those of that second");
+          .isEqualTo("Users and passwords were restored as they were at the target time");
       assertThat(admit(user, Credentials.of("keeper", "second")))
-          .endsWith("keeper has its present password");
+          .endsWith("keeper keeps its current password");
       assertThat(admit(user, Credentials.of("keeper", "second"))).doesNotContain("keeper");
       assertThat(admit(user, Credentials.of("shop", "then")))
-          .endsWith("user shop got the role root");
+          .endsWith("user shop was granted the role root");
 
       Credentials certificate =
           new Credentials("CN=keeper,O=shop", "", "admin", Optional.of("MONGODB-X509"));

@@ -33,6 +33,6 @@ class WatchdogTest {
   void aMongodThatLogsStepsMayTakeLonger() {
     String steps = "for i in 1 2 3 4 5; do echo '\"ctx\":\"initandlisten\"'; sleep 1; done; exit 7";
 
-    assertThatThrownBy(() -> start(steps)).hasMessageContaining("ended with exit code 7");
+    assertThatThrownBy(() -> start(steps)).hasMessageContaining("stopped with exit code 7");
   }
 }

@@ -39,8 +39,7 @@ class ReportTextTest {
   void provedBackups() {
     assertThat(TEXT.of("rs0", PROVED))
         .isEqualTo(
-            "rs0 can be restored to any second since 10 December 2026 03:00:12 UTC."
-                + " Last proof: today 03:41:00 UTC, in 4 min 12 s, identical.");
+            "rs0 can be restored to any point in time since 10 December 2026 03:00:12 UTC. Last restore test: today 03:41:00 UTC, in 4 min 12 s, identical.");
   }
 
   @Test
@@ -53,10 +52,9 @@ class ReportTextTest {
 
     assertThat(TEXT.of("rs0", report))
         .endsWith(
-            "A copy is under way: copying the files. It has locked mongo-2 since today 08:59:00 UTC,"
-                + " so drains, rollouts and the index build on shop.orders wait.");
+            "A base backup is in progress: copying the files. It has locked mongo-2 since today 08:59:00 UTC, so drains, rollouts and the index build on shop.orders wait.");
     assertThat(new ReportText(NOW.plusSeconds(600), ZoneOffset.UTC).of("rs0", report))
-        .doesNotContain("under way", "locked");
+        .doesNotContain("in progress", "locked");
   }
 
   @Test
@@ -70,7 +68,7 @@ class ReportTextTest {
             "");
 
     assertThat(TEXT.of("rs0", failed))
-        .endsWith("Last proof: today 09:00:00 UTC, in 9 s, FAILED: shop.orders differ.");
+        .endsWith("Last restore test: today 09:00:00 UTC, in 9 s, FAILED: shop.orders differ.");
   }
 
   @Test
@@ -79,14 +77,13 @@ class ReportTextTest {
 
     assertThat(later.of("rs0", PROVED))
         .startsWith(
-            "rs0 can be restored to any second from 10 December 2026 03:00:12 UTC to today 08:59:20 UTC;"
-                + " the archive of the oplog has stopped there.");
+            "rs0 can be restored to any point in time from 10 December 2026 03:00:12 UTC to today 08:59:20 UTC; oplog archiving stopped at that time.");
   }
 
   @Test
   void noBackupYet() {
     assertThat(TEXT.of("rs0", nothing("")))
-        .isEqualTo("rs0 can't be restored yet: the first copy is on its way.");
+        .isEqualTo("rs0 can't be restored yet: the first base backup has not finished.");
     assertThat(TEXT.of("rs0", nothing("the disk is full")))
         .isEqualTo("rs0 can't be restored yet: the disk is full.");
   }
@@ -94,7 +91,7 @@ class ReportTextTest {
   @Test
   void beforeTheFirstReportNothingIsKnown() {
     assertThat(TEXT.of("rs0", BackupReport.NONE))
-        .isEqualTo("No process has reported on the backups of rs0 yet.");
+        .isEqualTo("The backup status of rs0 has not been reported yet.");
   }
 
   @Test
@@ -129,15 +126,15 @@ class ReportTextTest {
     assertThat(TEXT.of("rs0", after(5)))
         .containsSubsequence("set4", "set3", "set2")
         .doesNotContain("set1")
-        .endsWith("The JSON of status names 2 more.");
+        .endsWith("The JSON output of status lists 2 more.");
   }
 
   @Test
   void aRestoreIsExpectedToTakeAsLongAsTheLastProof() {
     assertThat(ReportText.estimate(PROVED.proof(), Duration.ofSeconds(30)))
-        .isEqualTo("30 s so far. About 3 min 42 s left, judging by the last proof");
+        .isEqualTo("30 s so far. About 3 min 42 s left, based on the last restore test");
     assertThat(ReportText.estimate(PROVED.proof(), Duration.ofMinutes(5)))
-        .endsWith("longer than the last proof");
+        .endsWith("longer than the last restore test");
   }
 
   /** The text for a report that has passed through the sidecar. */
@@ -163,7 +160,7 @@ class ReportTextTest {
     Window older = new Window(0, 7);
 
     assertThat(keeping(7, older, List.of()))
-        .endsWith("identical. Older copies go back to 1 January 1970 00:00:00 UTC.");
+        .endsWith("identical. Older base backups go back to 1 January 1970 00:00:00 UTC.");
     assertThat(keeping(8, older, List.of())).contains("The archive has a gap");
     assertThat(keeping(7, older, List.of(new EarlierSet("lost", older)))).doesNotContain("Older");
   }
@@ -174,7 +171,7 @@ class ReportTextTest {
         IntStream.range(0, 40).mapToObj(i -> new Window(60L * i, 60L * i + 7)).toList();
 
     assertThat(TEXT.instead(windows))
-        .startsWith("It can be restored to any second from 1 January 1970 00:36:00 UTC")
+        .startsWith("It can be restored to any point in time from 1 January 1970 00:36:00 UTC")
         .endsWith(
             "go back to 1 January 1970 00:00:00 UTC or further. List them: setkeeper backups");
   }

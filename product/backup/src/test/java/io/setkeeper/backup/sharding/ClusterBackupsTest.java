@@ -50,7 +50,7 @@ class ClusterBackupsTest {
             second ->
                 backups().obstacle(second).isEmpty()
                     == windows.stream().anyMatch(it -> it.has(second)));
-    assertThat(backups().obstacle(210)).contains("the backups of b lack that second");
+    assertThat(backups().obstacle(210)).contains("the backups of b do not cover the target time");
   }
 
   @Test
@@ -74,9 +74,10 @@ class ClusterBackupsTest {
 
   @Test
   void theProofsOfThePresentSetsSpeakForTheCluster() {
-    assertThat(sentence()).contains("The last proof of every set found identical data");
+    assertThat(sentence())
+        .contains("The last restore test of every replica set found identical data");
     sets.put("b", saved(230, 990, "shop.orders differ"));
-    assertThat(sentence()).contains("A proof FAILED: b: shop.orders differ");
+    assertThat(sentence()).contains("A restore test FAILED: b: shop.orders differ");
   }
 
   @Test
@@ -84,7 +85,7 @@ class ClusterBackupsTest {
     look(502, "", shard("b", 400), shard("c", 500));
 
     assertThat(sentence())
-        .contains("to today 00:08:19 UTC, and to no later one: there is no recent backup of c");
+        .contains("to today 00:08:19 UTC, but not to a later time: there is no recent backup of c");
   }
 
   private String sentence() {

@@ -33,7 +33,7 @@ class BackupReportTest {
     BackupReport report =
         FULL.with(
             new CopyProgress(
-                "Proving the copy",
+                "Running the restore test",
                 Optional.of(new CopyProgress.Lock("db-2", NOW, NOW.plusSeconds(3), false, "")),
                 Optional.of(new CopyProgress.Failure(NOW, "no space"))));
 

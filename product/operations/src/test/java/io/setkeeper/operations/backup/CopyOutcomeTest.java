@@ -54,7 +54,7 @@ class CopyOutcomeTest {
   void aSavedCopyIsNotDoneBeforeItsProofAndItsOplog() {
     BackupReport saved = report(1002, 900, "", "");
 
-    assertThat(said(saved.with(CopyProgress.NONE.withStep("Proving the copy")), 0))
+    assertThat(said(saved.with(CopyProgress.NONE.withStep("Running the restore test")), 0))
         .isEqualTo("waits: UNDER_WAY");
     assertThat(said(report(1020, 1030, "", ""), 0)).isEqualTo("waits: NOT_ARCHIVED");
     assertThat(said(report(1002, 1030, "", ""), 0)).isEqualTo("done: [COPIED, PROVED]");

@@ -199,7 +199,7 @@ class ClusterPlanTest {
             new BackupReport(NOW, daily, Optional.empty(), Optional.empty(), "").json());
 
     assertThat(plan(request(4001))).map(it -> it.original().name()).contains("shop-shard-1");
-    assertRefused(request(4017), "the backups of shop-shard-1 lack that second");
+    assertRefused(request(4017), "the backups of shop-shard-1 do not cover the target time");
   }
 
   @Test

@@ -44,7 +44,7 @@ class ClusterStatusTest {
             "cluster/orders is healthy: 3 shards, 2 routers",
             "orders-shard-2   draining   123 GiB   41",
             "41 chunks (2 jumbo) and 1 database left",
-            "can be restored to any second");
+            "can be restored to any point in time");
     JsonNode json = ClusterJson.of(cluster.status());
     assertThat(json.at("/shards/2/remaining/jumboChunks").asInt()).isEqualTo(2);
     assertThat(json.at("/backup/restorable/to").asLong()).isEqualTo(MadeUpSet.NOW.getEpochSecond());
