@@ -1,5 +1,7 @@
 package io.setkeeper.stories;
 
+import io.setkeeper.testkit.Printed;
+import io.setkeeper.testkit.Shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -87,10 +89,8 @@ class ConversionIT {
       String said = setkeeper.ok("drain", "shard", "shop", "--timeout=3m");
 
       assertThat(said).contains("2 databases left", "has left cluster/shop", "pvc/data-shop-0");
-      Pattern.compile("kubectl (delete .* -n default)")
-          .matcher(said)
-          .results()
-          .forEach(it -> kubectl(it.group(1).split(" ", -1)));
+      Printed.commands(said, "kubectl delete").forEach(Shell.of(setkeeper)::ok);
+      assertThat(kubectl("get", "statefulsets,pvc", "-o=name").lines()).doesNotContain("statefulset.apps/shop", "persistentvolumeclaim/data-shop-0");
       assertThat(new Bank(ann).audit())
           .isEqualTo(
               new Bank.Audit(
