@@ -1,7 +1,5 @@
 package io.setkeeper.stories;
 
-import io.setkeeper.testkit.Printed;
-import io.setkeeper.testkit.Shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,12 +11,13 @@ import io.setkeeper.testkit.Bank;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -90,7 +89,8 @@ class ConversionIT {
 
       assertThat(said).contains("2 databases left", "has left cluster/shop", "pvc/data-shop-0");
       Printed.commands(said, "kubectl delete").forEach(Shell.of(setkeeper)::ok);
-      assertThat(kubectl("get", "statefulsets,pvc", "-o=name").lines()).doesNotContain("statefulset.apps/shop", "persistentvolumeclaim/data-shop-0");
+      assertThat(kubectl("get", "statefulsets,pvc", "-o=name").lines())
+          .doesNotContain("statefulset.apps/shop", "persistentvolumeclaim/data-shop-0");
       assertThat(new Bank(ann).audit())
           .isEqualTo(
               new Bank.Audit(

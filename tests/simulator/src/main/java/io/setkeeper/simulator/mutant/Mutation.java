@@ -7,6 +7,7 @@ import io.setkeeper.simulator.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.ResourceBundle;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -14,6 +15,9 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Mutation {
   /** The number of seeds within which each mutant must be detected. */
   public static final long SEEDS = 2_000;
+
+  private static final ResourceBundle KNOWN =
+      ResourceBundle.getBundle(Mutation.class.getPackageName() + ".seeds");
 
   private Mutation() {}
 
@@ -25,8 +29,22 @@ public final class Mutation {
    */
   public record Verdict(Mutant mutant, Optional<Result> caught, long run) {}
 
-  /** Runs seeds from 1 on every core, until one detects the mutant. */
+  /** Tries the seed that has detected the mutant before, and searches if it no longer does. */
   public static Verdict check(Mutant mutant) throws InterruptedException {
+    Optional<Result> caught =
+        knownSeed(mutant).map(seed -> run(mutant, seed)).filter(result -> isCaught(mutant, result));
+    return caught.isPresent() ? new Verdict(mutant, caught, 1) : search(mutant);
+  }
+
+  private static Optional<Long> knownSeed(Mutant mutant) {
+    String name = mutant.name();
+    return KNOWN.containsKey(name)
+        ? Optional.of(Long.valueOf(KNOWN.getString(name)))
+        : Optional.empty();
+  }
+
+  /** Runs seeds from 1 on every core, until one detects the mutant. */
+  private static Verdict search(Mutant mutant) throws InterruptedException {
     AtomicLong next = new AtomicLong(1);
     AtomicLong run = new AtomicLong();
     AtomicReference<Optional<Result>> caught = new AtomicReference<>(Optional.empty());
@@ -39,10 +57,7 @@ public final class Mutation {
                   () -> {
                     long seed;
                     while (caught.get().isEmpty() && (seed = next.getAndIncrement()) <= SEEDS) {
-                      Result result =
-                          mutant.coordinator() == CoordinatorFlaw.NONE
-                              ? Simulation.run(seed, mutant, Trace.silent())
-                              : Simulation.runSharding(seed, mutant);
+                      Result result = run(mutant, seed);
                       run.incrementAndGet();
                       if (isCaught(mutant, result)) {
                         caught.compareAndSet(Optional.empty(), Optional.of(result));
@@ -54,6 +69,12 @@ public final class Mutation {
       thread.join();
     }
     return new Verdict(mutant, caught.get(), run.get());
+  }
+
+  private static Result run(Mutant mutant, long seed) {
+    return mutant.coordinator() == CoordinatorFlaw.NONE
+        ? Simulation.run(seed, mutant, Trace.silent())
+        : Simulation.runSharding(seed, mutant);
   }
 
   private static boolean isCaught(Mutant mutant, Result result) {
