@@ -1,4 +1,4 @@
-# Has the same name and volume binding mode as the default class of kind.
+# Has the same name and volume binding mode as the default class of kind. Its volumes can grow, as those of a cloud.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
@@ -6,6 +6,7 @@ metadata:
   annotations: {storageclass.kubernetes.io/is-default-class: "true"}
 provisioner: e2e.setkeeper/folder
 volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true
 ---
 # Its volumes can have snapshots. They are all on one disk of the first node.
 apiVersion: storage.k8s.io/v1

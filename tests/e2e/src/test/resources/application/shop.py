@@ -1,10 +1,17 @@
-"""An application that knows only its connection Secret. It prints how each attempt ends."""
+"""An application that knows only its connection Secret.
 
+shop.py             tries what it may and may not do, and prints how each attempt ends
+shop.py write NAME  inserts documents until it is stopped, and prints the result of each write
+"""
+
+import itertools
 import os
 import re
+import sys
+import time
 
 from pymongo import MongoClient
-from pymongo.errors import OperationFailure, ServerSelectionTimeoutError
+from pymongo.errors import OperationFailure, PyMongoError, ServerSelectionTimeoutError
 
 
 def attempt(name, uri, work, seconds=120):
@@ -34,10 +41,28 @@ def order(client):
     return "committed in " + shop.name
 
 
-if __name__ == "__main__":
-    uri = os.environ["MONGODB_URI"]
+def write(uri, name):
+    visits = MongoClient(uri, appname=name).get_default_database().visits
+    for number in itertools.count():
+        begun = time.monotonic()
+        try:
+            visits.insert_one({"_id": f"{name}/{number}"})
+            print(f"acknowledged {name}/{number} {(time.monotonic() - begun) * 1000:.0f}", flush=True)
+        except PyMongoError as error:
+            print(f"failed {name}/{number} at {time.strftime('%T')}: {error!r}", flush=True)
+        time.sleep(0.2)
+
+
+def explore(uri):
     attempt("transaction", uri, order)
     attempt("orders", uri, count)
     attempt("another database", uri, lambda client: client.bank.accounts.find_one())
-    attempt("without login", re.sub("//[^@]*@", "//", uri), count)
+    attempt("without credentials", re.sub("//[^@]*@", "//", uri), count)
     attempt("without TLS", re.sub("&tlsCAFile=[^&]*", "", uri).replace("tls=true", "tls=false"), count, seconds=1)
+
+
+if __name__ == "__main__":
+    if sys.argv[1:2] == ["write"]:
+        write(os.environ["MONGODB_URI"], sys.argv[2])
+    else:
+        explore(os.environ["MONGODB_URI"])

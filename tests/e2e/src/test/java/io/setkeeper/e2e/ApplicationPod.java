@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,18 +23,25 @@ record ApplicationPod(TestSet set) {
       seccompProfile: {type: RuntimeDefault}
       """;
 
-  /** Makes the image of Debian's Python, and loads it into the node. */
+  /** Builds the image, and loads it into the node. */
   void loadImage(Path folder) {
     String tarball = folder.resolve("shop.tar").toString();
     Path script = Checkout.ROOT.resolve("tests/e2e/src/test/resources/application/image.py");
-    Run.ok(List.of("/usr/bin/python3", "-B", script.toString(), IMAGE, tarball));
+    Run.ok(List.of(Need.PYMONGO.program().toString(), "-B", script.toString(), IMAGE, tarball));
     Run.ok(List.of(set.target().node().orElseThrow().script().toString(), "load", tarball));
   }
 
-  /** Runs a pod whose spec has these lines until it ends, and returns its log. */
-  List<String> run(String name, String lines) {
+  /** The lines that the documentation gives for the spec of an application's pod. */
+  static String documented() {
+    return new Page("docs/deploy/create.md").block("yaml", "shop-app-connection");
+  }
+
+  /** Creates a pod whose spec has these lines. */
+  void start(String name, String lines, List<String> arguments) {
     PodSpec spec = Serialization.unmarshal(lines, PodSpec.class);
     spec.setRestartPolicy("Never");
+    spec.setTerminationGracePeriodSeconds(1L);
+    spec.getContainers().getFirst().setArgs(arguments);
     spec.setAutomountServiceAccountToken(false);
     spec.getContainers().getFirst().setImage(IMAGE);
     spec.getContainers()
@@ -41,6 +49,11 @@ record ApplicationPod(TestSet set) {
         .setSecurityContext(Serialization.unmarshal(RESTRICTED, SecurityContext.class));
     set.apply(
         new PodBuilder().withNewMetadata().withName(name).endMetadata().withSpec(spec).build());
+  }
+
+  /** Runs a pod whose spec has these lines until it exits, and returns its log. */
+  List<String> run(String name, String lines) {
+    start(name, lines, List.of());
     TestSet.patiently("the end of pod " + name)
         .until(() -> set.pod(name).getStatus().getPhase().matches("Succeeded|Failed"));
     return set.client()

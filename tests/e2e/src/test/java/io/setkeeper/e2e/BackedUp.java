@@ -2,6 +2,7 @@ package io.setkeeper.e2e;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
@@ -73,7 +74,11 @@ final class BackedUp {
 
   /** Returns the newest report on the backups, which is on a pod. */
   static JsonNode report(TestSet set) {
-    return set.pods().stream()
+    return report(set.pods());
+  }
+
+  static JsonNode report(List<Pod> pods) {
+    return pods.stream()
         .map(pod -> pod.getMetadata().getAnnotations().getOrDefault("setkeeper.io/backup", "{}"))
         .map(JsonMapper.shared()::readTree)
         .max(Comparator.comparingLong(report -> report.path("at").asLong(0)))

@@ -2,12 +2,15 @@ package io.setkeeper.e2e;
 
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.S3Server;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +23,7 @@ final class Bucket implements AutoCloseable {
 
   private final S3Server server = S3Server.start();
   private final int port = URI.create(server.endpoint()).getPort();
-  private final String password = UUID.randomUUID().toString();
+  private String password = UUID.randomUUID().toString();
   private final List<Background> relays;
 
   Bucket(Node node, Path folder) {
@@ -52,6 +55,22 @@ final class Bucket implements AutoCloseable {
     Map<String, String> variables = new HashMap<>(server.variables(NAME));
     variables.putAll(Map.of("RESTIC_REPOSITORY", addressInCluster(), "RESTIC_PASSWORD", password));
     return variables;
+  }
+
+  /**
+   * Adds the keys of the storage to the Secrets of {@code create --backup}, and learns the password
+   * from them.
+   */
+  void addKeysTo(Path secrets) throws IOException {
+    password =
+        Files.readString(secrets).replaceFirst("(?s).*RESTIC_PASSWORD: \"?([^\"\\s]+).*", "$1");
+    String keys =
+        forWriting().entrySet().stream()
+            .filter(it -> it.getKey().startsWith("AWS_"))
+            .map(it -> "  %s: '%s'\n".formatted(it.getKey(), it.getValue()))
+            .collect(Collectors.joining());
+    Files.writeString(
+        secrets, Files.readString(secrets).replaceFirst("  RESTIC_REPOSITORY", keys + "$0"));
   }
 
   /** The password, and keys that may only read. */

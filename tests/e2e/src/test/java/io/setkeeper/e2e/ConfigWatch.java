@@ -36,7 +36,7 @@ final class ConfigWatch implements AutoCloseable {
 
   private ConfigWatch(TestSet set) {
     this.set = set;
-    this.mongods = new Mongods(set.client(), set.login());
+    this.mongods = set.mongods().copy();
   }
 
   static ConfigWatch start(TestSet set) {

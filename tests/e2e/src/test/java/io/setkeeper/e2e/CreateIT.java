@@ -8,15 +8,10 @@ import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
-import io.setkeeper.testkit.Run;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,12 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A newcomer's way from nothing to an application that logs in, with the commands of the README.
  */
+@Tag("long")
 @Tag("cluster")
-@Needs(Need.KUBECTL)
+@Needs(Need.PYMONGO)
 @ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.NODE, ClusterNeeds.Thing.POD_SECURITY})
 class CreateIT {
   private static final String APPLICATION =
-      "/usr/bin/python3 '%s'"
+      "python-current '%s'"
           .formatted(Checkout.ROOT.resolve("tests/e2e/src/test/resources/application/shop.py"));
 
   private final Target target = Target.fromProperties();
@@ -37,44 +33,6 @@ class CreateIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void aPodWithOnlyItsConnectionSecretCommitsOverTlsAndOthersAreRefused() throws IOException {
-    try (TestSet set = TestSet.in(target, "created", "shop")) {
-      String said = followTheReadme(set, "");
-      String lines = block("README.md", "yaml", "shop-app-connection");
-      assertThat(said).contains(lines.indent(2));
-      ApplicationPod application = new ApplicationPod(set);
-      application.loadImage(folder);
-
-      assertThat(application.run("app", lines))
-          .containsExactly(
-              "transaction: committed in shop",
-              "orders: 1",
-              "another database: Unauthorized",
-              "without login: Unauthorized",
-              "without TLS: no server");
-
-      Path file = folder.resolve("shop/statefulset.yaml");
-      Files.writeString(
-          file, Files.readString(file).replace("users: shop-app", "users: shop-app,reports"));
-      type(set, block("docs/security/users.md", "sh", "secret generic reports"));
-      TestSet.patiently("the second connection Secret")
-          .until(
-              () ->
-                  set.client()
-                      .secrets()
-                      .inNamespace(set.namespace())
-                      .withName("reports-connection")
-                      .get()
-                      .getData()
-                      .containsKey("uri"));
-
-      assertThat(application.run("reports", lines.replace("shop-app", "reports")))
-          .startsWith("transaction: Unauthorized", "orders: 1");
-    }
-  }
-
-  @Test
-  @Tag("long")
   void theVerbsOfDayTwoNeedNoVariablesAndAnotherApplyUndoesNoRotation() throws IOException {
     try (TestSet set = TestSet.in(target, "created-day-two", "shop")) {
       followTheReadme(set, " --kubernetes 1.32");
@@ -96,7 +54,6 @@ class CreateIT {
   }
 
   @Test
-  @Tag("long")
   @Needs({Need.RESTIC, Need.S3})
   void aSetWithBackupsIsRestoredWithItsUser() throws IOException {
     try (Bucket bucket = new Bucket(target.node().orElseThrow(), folder);
@@ -104,14 +61,7 @@ class CreateIT {
       String commands = readme(set, " --backup " + bucket.addressInCluster());
       int second = commands.indexOf('\n');
       type(set, commands.substring(0, second));
-      Path secrets = folder.resolve("shop/private/secrets.yaml");
-      String keys =
-          bucket.forWriting().entrySet().stream()
-              .filter(it -> it.getKey().startsWith("AWS_"))
-              .map(it -> "  %s: '%s'\n".formatted(it.getKey(), it.getValue()))
-              .collect(Collectors.joining());
-      Files.writeString(
-          secrets, Files.readString(secrets).replaceFirst("  RESTIC_REPOSITORY", keys + "$0"));
+      bucket.addKeysTo(folder.resolve("shop/private/secrets.yaml"));
       type(set, commands.substring(second));
       Cli setkeeper = Setkeeper.of(set);
       Setkeeper.awaitHealthy(setkeeper);
@@ -137,7 +87,6 @@ class CreateIT {
   }
 
   @Test
-  @Tag("long")
   void aShardedClusterServesItsApplicationAndGrowsWithTheSameCertificate() throws IOException {
     try (TestSet set = TestSet.in(target, "created-sharded", "shop-config")) {
       String commands = readme(set, " --shards 1 --replicas 1 --routers 1");
@@ -165,12 +114,12 @@ class CreateIT {
                       .orElse(""),
               report -> report.matches("(.*\"active\"){2}.*"));
 
-      assertThat(application.run("app", block("README.md", "yaml", "shop-app-connection")))
+      assertThat(application.run("app", ApplicationPod.documented()))
           .containsExactly(
               "transaction: committed in shop",
               "orders: 1",
               "another database: Unauthorized",
-              "without login: Unauthorized",
+              "without credentials: Unauthorized",
               "without TLS: no server");
       String sharding =
           "import os, pymongo; print(pymongo.MongoClient(os.environ['MONGODB_URI']).admin"
@@ -178,7 +127,7 @@ class CreateIT {
       assertThat(
               type(
                   set,
-                  "setkeeper connect -n shop --login -- /usr/bin/python3 -c \"%s\""
+                  "setkeeper connect -n shop --login -- python-current -c \"%s\""
                       .formatted(sharding)))
           .contains("shop.carts");
     }
@@ -196,8 +145,9 @@ class CreateIT {
    * restricted namespace.
    */
   private String readme(TestSet set, String options) throws IOException {
-    String commands = block("README.md", "sh", "setkeeper create shop");
-    assertThat(block("README.zh-CN.md", "sh", "setkeeper create shop")).isEqualTo(commands);
+    String commands = new Page("README.md").block("sh", "setkeeper create shop");
+    assertThat(new Page("README.zh-CN.md").block("sh", "setkeeper create shop"))
+        .isEqualTo(commands);
     assertThat(commands).contains("kubectl create namespace shop\n");
     return commands
         .replaceFirst(
@@ -213,28 +163,6 @@ class CreateIT {
   }
 
   private String type(TestSet set, String commands) {
-    String script =
-        commands
-            .replace("-n shop", "-n " + set.namespace())
-            .replaceAll("(?m)^(\\./)?setkeeper ", "\"\\$0\" ");
-    Map<String, String> variables =
-        Map.of("KUBECONFIG", target.kubeconfig().toString(), "XDG_STATE_HOME", folder.toString());
-    return Run.of(
-            folder,
-            variables,
-            List.of("sh", "-ec", script, Checkout.ROOT.resolve("setkeeper").toString()))
-        .succeeded()
-        .out();
-  }
-
-  /** The block of code in a page that has a text. */
-  private static String block(String page, String language, String text) throws IOException {
-    return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-        .matcher(Files.readString(Checkout.ROOT.resolve(page)))
-        .results()
-        .map(found -> found.group(1))
-        .filter(block -> block.contains(text))
-        .findFirst()
-        .orElseThrow();
+    return Terminal.open(set, folder).type(commands);
   }
 }

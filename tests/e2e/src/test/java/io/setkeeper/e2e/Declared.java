@@ -2,6 +2,8 @@ package io.setkeeper.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.setkeeper.testkit.Cli;
@@ -9,8 +11,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.bson.Document;
 
@@ -89,15 +93,21 @@ record Declared(TestSet set, Path folder) {
     return set.mongods().run(set.pod(set.primary()), command);
   }
 
-  /** What people can read without a right for Secrets: pods, Events and the sidecars' logs. */
   String published() {
-    StringBuilder all = new StringBuilder(set.pods().toString());
+    return published(set, set.pods());
+  }
+
+  /** What people can read without permissions for Secrets: pods, Events and the sidecars' logs. */
+  static String published(TestSet set, List<Pod> pods) {
+    StringBuilder all = new StringBuilder(pods.toString());
     all.append(set.client().v1().events().inNamespace(set.namespace()).list().getItems());
-    set.pods()
-        .forEach(
-            pod ->
-                all.append(
-                    set.client().pods().resource(pod).inContainer("mongo-sidecar").getLog()));
+    for (Pod pod : pods) {
+      Containers.statuses(pod)
+          .map(ContainerStatus::getName)
+          .filter(Set.of("mongo-sidecar", "setkeeper")::contains)
+          .forEach(
+              name -> all.append(set.client().pods().resource(pod).inContainer(name).getLog()));
+    }
     return all.toString();
   }
 }

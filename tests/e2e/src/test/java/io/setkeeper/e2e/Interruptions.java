@@ -13,22 +13,26 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What can interrupt a command that replaces pods: it is killed, and a member does not start. */
-record Interruptions(TestSet set) {
-  private static final String WHY = "Insufficient memory";
+record Interruptions(TestSet set, Cli setkeeper) {
+  private static final String WHY = "Insufficient ephemeral-storage";
 
-  /** New pods ask for more memory than any node has. */
-  private static final LimitRange TOO_MUCH_MEMORY =
+  /** New pods ask for more disk space than any node has. */
+  private static final LimitRange TOO_MUCH_DISK =
       new LimitRangeBuilder()
           .withNewMetadata()
-          .withName("too-much-memory")
+          .withName("too-much-disk")
           .endMetadata()
           .withNewSpec()
           .addNewLimit()
           .withType("Container")
-          .addToDefaultRequest("memory", new Quantity("100Ti"))
+          .addToDefaultRequest("ephemeral-storage", new Quantity("100Ti"))
           .endLimit()
           .endSpec()
           .build();
+
+  Interruptions(TestSet set) {
+    this(set, Setkeeper.direct(set));
+  }
 
   /**
    * Interrupts a command, and then lets it finish its work. A sandbox starts every pod, whatever it
@@ -37,12 +41,11 @@ record Interruptions(TestSet set) {
    * @return the output of the last call
    */
   String survivedBy(String... words) throws IOException {
-    Cli setkeeper = Setkeeper.direct(set);
     set.awaitReady(3);
     if (set.target().sandbox().isPresent()) {
       setkeeper.killAt("Replacing the ", words);
     } else {
-      holdUpTheFirstPod(setkeeper, words);
+      holdUpTheFirstPod(words);
     }
     return setkeeper.ok(words);
   }
@@ -51,9 +54,9 @@ record Interruptions(TestSet set) {
    * Runs a command twice. The first call is killed while it waits for a pod that does not start.
    * The second one must stop there, and say why. Then the pod gets a successor that starts.
    */
-  private void holdUpTheFirstPod(Cli setkeeper, String... words) throws IOException {
+  private void holdUpTheFirstPod(String... words) throws IOException {
     List<String> before = set.uids();
-    set.apply(TOO_MUCH_MEMORY);
+    set.apply(TOO_MUCH_DISK);
     try {
       setkeeper.killAt(WHY, words);
 
@@ -62,7 +65,7 @@ record Interruptions(TestSet set) {
       assertThat(stopped.err()).contains(WHY, "the same command");
       assertThat(stopped.exitCode()).isNotZero();
     } finally {
-      set.client().resource(TOO_MUCH_MEMORY).inNamespace(set.namespace()).delete();
+      set.client().resource(TOO_MUCH_DISK).inNamespace(set.namespace()).delete();
     }
     List<Pod> replaced =
         set.pods().stream().filter(pod -> !before.contains(pod.getMetadata().getUid())).toList();

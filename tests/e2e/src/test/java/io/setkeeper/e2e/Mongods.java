@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bson.Document;
@@ -30,6 +31,7 @@ final class Mongods implements AutoCloseable {
 
   private final KubernetesClient client;
   private final String login;
+  private final Consumer<MongoClientSettings.Builder> security;
   private final Map<String, Way> open = new HashMap<>();
 
   /** The connection to one incarnation of a pod. */
@@ -49,8 +51,16 @@ final class Mongods implements AutoCloseable {
    * @param login {@code USER:PASSWORD}; empty if no login is required
    */
   Mongods(KubernetesClient client, String login) {
+    this(client, login, _ -> {});
+  }
+
+  /**
+   * @param security adds credentials or TLS whenever a connection is opened
+   */
+  Mongods(KubernetesClient client, String login, Consumer<MongoClientSettings.Builder> security) {
+    this.security = security;
     this.client = client;
-    this.login = login.isEmpty() ? "" : login + "@";
+    this.login = login;
   }
 
   /**
@@ -102,7 +112,17 @@ final class Mongods implements AutoCloseable {
 
   /** Runs a command on this pod's mongod. */
   Document run(Pod pod, Document command) {
-    return way(pod).mongo().getDatabase("admin").runCommand(command);
+    return database(pod, "admin").runCommand(command);
+  }
+
+  /** A database of this pod's mongod or mongos. */
+  MongoDatabase database(Pod pod, String name) {
+    return way(pod).mongo().getDatabase(name);
+  }
+
+  /** Other connections with the same settings, for another thread. */
+  Mongods copy() {
+    return new Mongods(client, login, security);
   }
 
   private Way way(Pod pod) {
@@ -112,12 +132,15 @@ final class Mongods implements AutoCloseable {
   private Way open(Pod pod) {
     LocalPortForward forward = client.pods().resource(pod).portForward(PORT);
     String address = "127.0.0.1:" + forward.getLocalPort();
+    MongoClientSettings.Builder settings = MongoClientSettings.builder();
+    security.accept(settings);
     MongoClient mongo =
         MongoClients.create(
-            MongoClientSettings.builder()
+            settings
                 .applyConnectionString(
                     new ConnectionString(
-                        "mongodb://%s%s/?directConnection=true".formatted(login, address)))
+                        "mongodb://%s%s/?directConnection=true"
+                            .formatted(login.isEmpty() ? "" : login + "@", address)))
                 // With this name, `setkeeper tls` does not count the tests among the clients.
                 .applicationName("setkeeper-e2e")
                 .applyToClusterSettings(

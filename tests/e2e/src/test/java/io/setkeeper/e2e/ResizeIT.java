@@ -2,9 +2,6 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -67,6 +64,7 @@ class ResizeIT {
   }
 
   @Test
+  @Tag("sandbox")
   @Order(1)
   @ClusterNeeds(ClusterNeeds.Thing.GROWTH)
   void volumesGrowAndTheNewStatefulSetTakesOverTheRunningPods() throws Exception {
@@ -104,7 +102,7 @@ class ResizeIT {
   void whereVolumesCantGrowTheMembersMoveOntoNewOnesWhichMayBeSmaller() throws Exception {
     allowGrowth(false);
     Map<String, Integer> ids = set.ids();
-    List<String> claims = claimUids();
+    List<String> claims = new Volumes(set).claimUids();
 
     Run refused = setkeeper.run("resize", "--storage", "400Gi");
     assertThat(refused.exitCode()).isEqualTo(2);
@@ -122,40 +120,13 @@ class ResizeIT {
 
     set.awaitWhole(3, 3);
     assertThat(set.ids()).isEqualTo(ids);
-    allHave("50Gi");
-    assertThat(claimUids()).doesNotContainAnyElementsOf(claims);
+    new Volumes(set).allHave("50Gi");
+    assertThat(new Volumes(set).claimUids()).doesNotContainAnyElementsOf(claims);
   }
 
-  /** Checks that a growth replaces the StatefulSet, and neither pods nor claims. */
   private void growsUnderItsPods(String size, Story growth) throws Exception {
-    List<String> pods = set.uids();
-    List<String> claims = claimUids();
-    List<String> revisions = revisions(set);
-    String former = set.statefulSet().get().getMetadata().getUid();
-
-    Story.underAWriter(set, "volumes of " + size, growth);
-
-    StatefulSet now = set.statefulSet().get();
-    assertThat(now.getMetadata().getUid()).isNotEqualTo(former);
-    TestSet.patiently("the new StatefulSet owns the pods").until(() -> owns(now, set.pods()));
-    assertThat(set.uids()).isEqualTo(pods);
-    assertThat(claimUids()).isEqualTo(claims);
-    assertThat(revisions(set)).isEqualTo(revisions);
-    allHave(size);
-  }
-
-  private void allHave(String size) {
-    assertThat(claims(set)).extracting(ResizeIT::capacity).containsExactly(size, size, size);
-    assertThat(set.client().apps().statefulSets().inNamespace(set.namespace()).list().getItems())
-        .hasSize(1);
-    assertThat(set.statefulSet().get().getSpec().getVolumeClaimTemplates())
-        .extracting(
-            claim -> String.valueOf(claim.getSpec().getResources().getRequests().get("storage")))
-        .containsExactly(size);
-  }
-
-  private List<String> claimUids() {
-    return claims(set).stream().map(claim -> claim.getMetadata().getUid()).sorted().toList();
+    new Volumes(set)
+        .growUnderTheirPods(size, () -> Story.underAWriter(set, "volumes of " + size, growth));
   }
 
   /** Writes the set's StorageClass, which has the cluster's provisioner. */
@@ -203,27 +174,5 @@ class ResizeIT {
         .filter(it -> it.getMetadata().getUid().equals(former))
         .filter(it -> it.getMetadata().getDeletionTimestamp() == null)
         .isEmpty();
-  }
-
-  private static boolean owns(StatefulSet set, List<Pod> pods) {
-    return pods.stream()
-        .allMatch(
-            pod ->
-                pod.getMetadata().getOwnerReferences().stream()
-                    .anyMatch(owner -> owner.getUid().equals(set.getMetadata().getUid())));
-  }
-
-  private static List<String> revisions(TestSet set) {
-    return set.pods().stream()
-        .map(pod -> pod.getMetadata().getLabels().get("controller-revision-hash"))
-        .toList();
-  }
-
-  private static List<PersistentVolumeClaim> claims(TestSet set) {
-    return set.client().persistentVolumeClaims().inNamespace(set.namespace()).list().getItems();
-  }
-
-  private static String capacity(PersistentVolumeClaim claim) {
-    return String.valueOf(claim.getStatus().getCapacity().get("storage"));
   }
 }

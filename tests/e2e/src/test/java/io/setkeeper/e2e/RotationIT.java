@@ -22,7 +22,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tests of {@code setkeeper rotate}, in a set with a key file, a login and TLS. */
+/**
+ * The tests of {@code setkeeper rotate}, in a set with a key file, authentication and TLS. On a
+ * real cluster, {@link LifecycleIT} replaces those with the tag {@code sandbox}.
+ */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(2)
@@ -52,6 +55,7 @@ class RotationIT {
 
   /** The clients' connections live for a moment only, so they log in all the time. */
   @Test
+  @Tag("sandbox")
   @Order(0)
   void aDeclaredUserGetsAnotherPasswordWithoutAFailedLogin(@TempDir Path folder) throws Exception {
     String[] rotate = {"rotate", "password", "--user", "shop"};
@@ -97,6 +101,7 @@ class RotationIT {
   }
 
   @Test
+  @Tag("sandbox")
   @Order(1)
   void theMembersGetAnotherKeyInSpiteOfInterruptions() throws Exception {
     Story.underAWriter(
@@ -111,6 +116,7 @@ class RotationIT {
 
   /** The command's own login is the one whose password changes. */
   @Test
+  @Tag("sandbox")
   @Order(2)
   void aRotationToAGivenPasswordThatWasKilledGoesOn(@TempDir Path folder) throws Exception {
     String next = "battery-staple";

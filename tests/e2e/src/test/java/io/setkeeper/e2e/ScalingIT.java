@@ -14,6 +14,7 @@ class ScalingIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
+  @Tag("long")
   @Tag("releases")
   @Tag("standin")
   void fromThreeToFiveAndBackNoWriteFailsAndRemainingMembersKeepTheirIds() throws Exception {

@@ -3,6 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.mongodb.MongoClientSettings;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionFactory;
 
@@ -42,12 +44,21 @@ final class TestSet implements AutoCloseable {
   private final String login;
 
   private TestSet(Target target, String namespace, String name, String login) {
+    this(target, namespace, name, login, _ -> {});
+  }
+
+  private TestSet(
+      Target target,
+      String namespace,
+      String name,
+      String login,
+      Consumer<MongoClientSettings.Builder> security) {
     this.target = target;
     this.namespace = namespace;
     this.name = name;
     this.login = login;
     this.client = target.client();
-    this.mongods = new Mongods(client, login);
+    this.mongods = new Mongods(client, login, security);
   }
 
   /** Creates an empty namespace for a set. */
@@ -58,8 +69,7 @@ final class TestSet implements AutoCloseable {
   /** Creates an empty namespace for a set whose mongods require a login, {@code USER:PASSWORD}. */
   static TestSet in(Target target, String namespace, String name, String login) {
     TestSet set = new TestSet(target, namespace, name, login);
-    set.removeNamespace();
-    set.awaitNoNamespace();
+    set.deleteNamespace();
     set.client
         .resource(
             new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
@@ -78,6 +88,14 @@ final class TestSet implements AutoCloseable {
    */
   TestSet as(String other) {
     return new TestSet(target, namespace, name, other);
+  }
+
+  /**
+   * Returns the same set with credentials and TLS for its mongods. The caller closes only one of
+   * both.
+   */
+  TestSet securedBy(Consumer<MongoClientSettings.Builder> security) {
+    return new TestSet(target, namespace, name, login, security);
   }
 
   /** Returns another set of the same namespace. The caller closes only one of both. */
@@ -307,7 +325,9 @@ final class TestSet implements AutoCloseable {
     client.namespaces().withName(namespace).delete();
   }
 
-  private void awaitNoNamespace() {
+  /** Deletes the namespace with all data, and waits until it is gone. */
+  void deleteNamespace() {
+    removeNamespace();
     patiently("namespace " + namespace + " is gone")
         .until(() -> client.namespaces().withName(namespace).get() == null);
   }

@@ -201,6 +201,7 @@ class TlsIT {
   }
 
   @Test
+  @Tag("sandbox")
   @Order(9)
   void aRenewedCertificateIsLoadedWithoutARestart() throws Exception {
     String[] rotate = {"rotate", "certificates"};

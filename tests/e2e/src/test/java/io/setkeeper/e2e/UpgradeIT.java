@@ -82,6 +82,7 @@ class UpgradeIT {
   }
 
   @Test
+  @Tag("long")
   @Order(2)
   void anUpgradeThatWasInterruptedGoesOnAndKeepsTheFormerFeatures() throws Exception {
     Story.underAWriter(
@@ -95,7 +96,6 @@ class UpgradeIT {
   }
 
   @Test
-  @Tag("long")
   @Order(3)
   void theMembersGoBackToTheFormerReleaseInSpiteOfInterruptions() throws Exception {
     // This has nothing to do if the test before has run.
@@ -112,6 +112,7 @@ class UpgradeIT {
   }
 
   @Test
+  @Tag("long")
   @Order(4)
   void oneCommandLeadsThroughAllReleasesAndThenThereIsNoWayBack() throws Exception {
     List<String> names = releases.names();
@@ -165,7 +166,7 @@ class UpgradeIT {
     }
   }
 
-  private static void runs(TestSet set, String release, String features) {
+  static void runs(TestSet set, String release, String features) {
     assertThat(set.pods())
         .extracting(
             pod -> set.mongods().run(pod, new Document("buildInfo", 1)).getString("version"))

@@ -1,0 +1,147 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.testkit.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+
+/**
+ * The files from which the owner installs the reference set, and which stay in Git. They differ
+ * from the documented ones only in images and scheduling, and have the test's bucket.
+ */
+sealed interface Installation {
+  Page DISASTER = new Page("docs/backup/disaster-recovery.md");
+  String SCHEDULING =
+      """
+      nodeSelector: {e2e.setkeeper/worker: "true"}
+      tolerations: [{key: e2e.setkeeper/worker, operator: Exists}]
+      """;
+
+  /** Writes the files, and installs them into an empty namespace. */
+  void install(Target target) throws IOException;
+
+  /** Checks the files against the running set, and applies them again. */
+  void applyAgain();
+
+  /** The value of {@code -f} with which a command edits the files. */
+  String files();
+
+  /** Creates the Secrets that the owner has kept outside the Kubernetes cluster. */
+  void createSecrets();
+
+  /** Applies the files to a restored set whose StatefulSets were deleted. */
+  void takeOver();
+
+  /**
+   * The output of {@code setkeeper create}.
+   *
+   * @param options further options of that command
+   */
+  record Created(Terminal terminal, Bucket bucket, String options) implements Installation {
+    private static final Page README = new Page("README.md");
+
+    @Override
+    public void install(Target target) throws IOException {
+      String create = "setkeeper create shop";
+      assertThat(new Page("README.zh-CN.md").block("sh", create))
+          .isEqualTo(README.block("sh", create));
+      String said =
+          terminal.type(
+              README.command(create).replaceAll(" --(image|backup) \\S+", "")
+                  + " --image %s --mongodb %s --cpu 50m --backup %s %s"
+                      .formatted(
+                          target.keeperImage(),
+                          target.mongodImage(),
+                          bucket.addressInCluster(),
+                          options));
+      assertThat(said).contains(ApplicationPod.documented().indent(2));
+      Path directory = terminal.shell().directory().resolve(files());
+      bucket.addKeysTo(directory.resolve("private/secrets.yaml"));
+      try (var manifests = Files.newDirectoryStream(directory, "*.yaml")) {
+        for (Path file : manifests) {
+          Files.writeString(
+              file,
+              Files.readString(file)
+                  .replaceAll("(?m)^ {6}containers:", SCHEDULING.indent(6) + "$0"));
+        }
+      }
+      terminal.type(README.command("kubectl create -f"));
+      terminal.type(README.command("kubectl apply"));
+    }
+
+    @Override
+    public void applyAgain() {
+      assertThat(
+              terminal.type(
+                  new Page("docs/deploy/gitops.md").command("setkeeper check shop .*--context")))
+          .contains("No faults found");
+      assertThat(terminal.type(README.command("kubectl apply")))
+          .doesNotContain("secret/shop-auth", "secret/shop-tls");
+    }
+
+    @Override
+    public String files() {
+      return "shop";
+    }
+
+    @Override
+    public void createSecrets() {
+      terminal.type(DISASTER.command("kubectl create -f"));
+    }
+
+    @Override
+    public void takeOver() {
+      terminal.type(DISASTER.command("kubectl apply"));
+    }
+  }
+
+  /** A release of the Helm chart with its values for production. */
+  record Chart(Terminal terminal, Bucket bucket) implements Installation {
+    private static final Page HELM = new Page("docs/deploy/helm.md");
+
+    @Override
+    public void install(Target target) throws IOException {
+      String values =
+          Files.readString(Checkout.ROOT.resolve("deploy/chart/values-production.yaml"))
+              .replace("\nmongod:\n", "\nmongod:\n  image: %s\n".formatted(target.mongodImage()))
+              .replace("\nkeeper:\n", "\nkeeper:\n  image: %s\n".formatted(target.keeperImage()))
+              .replace("\nbackup:\n", "\nbackup:\n  secret: shop-backup\n")
+              .replace("cpu: 500m", "cpu: 50m")
+              .replace("database: app", "database: shop");
+      Files.writeString(terminal.shell().directory().resolve(files()), values + SCHEDULING);
+      createSecrets();
+      terminal.type(HELM.command("helm install shop"));
+    }
+
+    @Override
+    public void applyAgain() {
+      terminal.type(HELM.command("helm upgrade shop .*-f values.yaml$"));
+      assertThat(
+              terminal.type(
+                  "helm get manifest shop -n shop >rendered.yaml\nsetkeeper check rendered.yaml -n shop --context prod"))
+          .contains("No faults found");
+    }
+
+    @Override
+    public String files() {
+      return "values.yaml";
+    }
+
+    @Override
+    public void createSecrets() {
+      terminal.type(
+          "kubectl create secret generic shop-backup -n shop"
+              + bucket.forWriting().entrySet().stream()
+                  .map(entry -> " --from-literal=" + entry)
+                  .collect(Collectors.joining()));
+    }
+
+    @Override
+    public void takeOver() {
+      terminal.type(DISASTER.command("helm install"));
+    }
+  }
+}

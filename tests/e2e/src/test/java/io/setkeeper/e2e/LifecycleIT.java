@@ -1,0 +1,456 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.MongoCollection;
+import io.setkeeper.testkit.Authority;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Printed;
+import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * The life of the reference set: three members on three nodes, with authentication, TLS and backups
+ * to S3. Its owner types only the commands of the documentation and of the messages. Its
+ * application has only the connection Secret, and writes all the time.
+ *
+ * <p>{@code -De2e.lifecycle=chart} installs it with Helm, and {@code -De2e.lifecycle=sharded} as a
+ * sharded cluster.
+ */
+@Tag("cluster")
+@Needs({Need.PYMONGO, Need.RESTIC, Need.S3, Need.MONGODUMP, Need.HELM_3})
+@ClusterNeeds({
+  ClusterNeeds.Thing.WORKERS,
+  ClusterNeeds.Thing.RELEASES,
+  ClusterNeeds.Thing.BACKUPS,
+  ClusterNeeds.Thing.POD_SECURITY
+})
+@ResourceLock(Nodes.LOCK)
+@Order(-1)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class LifecycleIT {
+  private static final String VARIANT = System.getProperty("e2e.lifecycle", "create");
+  private static final boolean IS_SHARDED = VARIANT.equals("sharded");
+  private static final String ROTATION = "security/rotation";
+  private static final String UPGRADE = "operate/upgrade-mongodb";
+
+  private final Target target = Target.fromProperties();
+  private final String lastImage =
+      target.releaseImages().isEmpty() ? "" : target.releaseImages().getLast();
+  private String formerImage;
+  private Nodes nodes;
+  private Bucket bucket;
+  private ReferenceSet shop;
+  private TestSet set;
+  private Terminal terminal;
+  private Installation installation;
+  private Application application;
+  private Optional<String> failedStep = Optional.empty();
+
+  @BeforeAll
+  void install(@TempDir Path directory) throws IOException {
+    formerImage = target.releaseImages().reversed().get(1);
+    nodes = Nodes.up();
+    bucket = new Bucket(target.node().orElseThrow(), directory);
+    shop =
+        ReferenceSet.of(
+            TestSet.in(target, "lifecycle-" + VARIANT, IS_SHARDED ? "shop-shard-0" : "shop"));
+    set = shop.members();
+    terminal = Terminal.open(set, directory);
+    application = new Application(set);
+    installation =
+        switch (VARIANT) {
+          case "create" -> new Installation.Created(terminal, bucket, "");
+          case "sharded" -> new Installation.Created(terminal, bucket, "--shards 1");
+          case "chart" -> new Installation.Chart(terminal, bucket);
+          default ->
+              throw new IllegalArgumentException("-De2e.lifecycle takes create, chart or sharded");
+        };
+    restrictPods();
+    installation.install(target.withMongod(formerImage));
+    new ApplicationPod(set).loadImage(directory);
+    awaitHealthy();
+    var _ = application.start();
+  }
+
+  @AfterAll
+  void remove() {
+    try (Nodes _ = nodes;
+        Bucket _ = bucket;
+        TestSet _ = set) {
+      if (failedStep.isPresent()) {
+        System.out.println(status().all());
+      }
+    }
+  }
+
+  @Test
+  @Order(1)
+  void aPodWithOnlyItsConnectionSecretCommitsOverTlsAndOthersAreRefused() throws Exception {
+    step(
+        "installation",
+        () -> {
+          assertThat(set.pods())
+              .map(nodes::nodeOf)
+              .containsExactlyInAnyOrderElementsOf(nodes.names());
+          assertThat(new ApplicationPod(set).run("first-order", ApplicationPod.documented()))
+              .containsExactly(
+                  "transaction: committed in shop",
+                  "orders: 1",
+                  "another database: Unauthorized",
+                  "without credentials: Unauthorized",
+                  "without TLS: no server");
+          if (VARIANT.equals("create")) {
+            addAUserWhoMayOnlyRead();
+          }
+        });
+  }
+
+  private void addAUserWhoMayOnlyRead() throws IOException {
+    Path file = terminal.shell().directory().resolve("shop/statefulset.yaml");
+    Files.writeString(
+        file, Files.readString(file).replace("users: shop-app", "users: shop-app,reports"));
+    terminal.type(new Page("docs/security/users.md").block("sh", "secret generic reports"));
+    TestSet.patiently("the second connection Secret")
+        .until(() -> !shop.secret("reports-connection", "uri").isEmpty());
+    assertThat(
+            new ApplicationPod(set)
+                .run("reports", ApplicationPod.documented().replace("shop-app", "reports")))
+        .startsWith("transaction: Unauthorized", "orders: 1");
+  }
+
+  @Test
+  @Order(2)
+  void itScalesToFiveAndBackAndTheRemainingMembersKeepTheirIds() throws Exception {
+    step(
+        "scale",
+        () -> {
+          Map<String, Integer> ids = set.ids();
+          String scale = forTheMembers(documented("operate/routine-tasks", "setkeeper scale"));
+          try (ConfigWatch watch = ConfigWatch.start(set)) {
+            terminal.type(scale.replaceFirst("--replicas.\\d+", "--replicas=5"));
+            watch.awaitAtRest(5, 5);
+            applyAgain();
+            terminal.type(scale.replaceFirst("--replicas.\\d+", "--replicas=3"));
+            watch.awaitAtRest(3, 3);
+            assertThat(watch.violations()).isEmpty();
+          }
+          assertThat(set.ids()).isEqualTo(ids);
+        });
+  }
+
+  @Test
+  @Order(3)
+  void thePrimarysNodeDiesAndThePrintedCommandReplacesItsMember() throws Exception {
+    step(
+        "dead node",
+        () -> {
+          NodeFailure failure = NodeFailure.ofThePrimary(nodes, set);
+          application.awaitWrites();
+          terminal.type(failure.advice("setkeeper replace pod/" + failure.pod()));
+          assertThat(failure.isSurvived()).contains(NodeFailure.INITIAL_SYNC);
+        });
+  }
+
+  @Test
+  @Order(4)
+  void theVolumesGrowUnderTheRunningPodsAlthoughTheCommandIsKilled() throws Exception {
+    step(
+        "resize",
+        () -> {
+          Cli resize =
+              terminal.command(
+                  forTheMembers(documented("operate/storage", "setkeeper resize"))
+                      .replaceFirst("\\d+Gi", "200Gi"));
+          new Volumes(set)
+              .growUnderTheirPods(
+                  "200Gi",
+                  () -> {
+                    resize.killAt(set.name() + "-1");
+                    resize.ok();
+                  });
+          assertThat(resize.ok()).contains("There is nothing to do");
+        });
+  }
+
+  @Test
+  @Order(5)
+  void theKeyFileAndAllPasswordsAreRotatedInSpiteOfInterruptions() throws Exception {
+    step(
+        "key file and passwords",
+        () -> {
+          rotateTheApplicationsPassword();
+          String key = shop.secret("shop-auth", "key");
+          assertThat(interrupted(documented(ROTATION, "rotate key-file")))
+              .contains("has begun already", "with the new key");
+          assertThat(shop.secret("shop-auth", "key")).doesNotContain(key);
+          rotateTheSidecarsPassword();
+        });
+  }
+
+  private void rotateTheApplicationsPassword() {
+    String password = shop.secret("shop-app", "password");
+    Cli rotate = terminal.command(documented(ROTATION, "rotate password .*--user shop-app"));
+    Cli finish =
+        terminal.command(documented(ROTATION, "rotate password (?=.*--user shop-app).*--finish"));
+    rotate.killAt("Wrote the user");
+    assertThat(rotate.ok()).contains("has begun already");
+    String next = application.start();
+
+    Run early = finish.run();
+    assertThat(early.err())
+        .contains("shop-app@shop", "(%s)".formatted(application.oldest()))
+        .doesNotContain("(%s)".formatted(next));
+    assertThat(early.exitCode()).isEqualTo(2);
+
+    application.stop();
+    finish.killAt("Ordered");
+    assertThat(finish.ok()).contains("shop-app-alt@shop is the only user");
+    assertThat(shop.database("admin").getCollection("system.users").distinct("user", String.class))
+        .contains("shop-app-alt")
+        .doesNotContain("shop-app");
+    assertThat(Declared.published(set, shop.pods()))
+        .contains("Dropping user shop-app@shop")
+        .doesNotContain(password, shop.secret("shop-app", "password"));
+  }
+
+  private void rotateTheSidecarsPassword() throws IOException {
+    String next = "battery-staple";
+    Cli rotate =
+        terminal
+            .command(documented(ROTATION, "rotate password (?!.*--user)") + " --password-stdin")
+            .reading(
+                Files.writeString(terminal.shell().directory().resolve("password"), next + "\n"));
+    rotate.killAt("Replacing the pods");
+    assertThat(rotate.run().succeeded().all())
+        .contains("has begun already", "with the new password")
+        .doesNotContain(next);
+    assertThat(shop.secret("shop-auth", "password")).isEqualTo(next);
+  }
+
+  @Test
+  @Order(6)
+  void aRenewedCertificateIsLoadedWithoutARestartOfAMember() throws Exception {
+    step(
+        "certificate",
+        () -> {
+          Map<String, String> members = shop.containers();
+          members.keySet().removeIf(name -> name.startsWith("shop-router"));
+          assertThat(terminal.type(documented(ROTATION, "rotate certificates")))
+              .contains("show the new certificate");
+          assertThat(shop.containers()).containsAllEntriesOf(members);
+        });
+  }
+
+  @Test
+  @Order(7)
+  void theCaIsReplacedWithOneRestartOfTheApplication() throws Exception {
+    step(
+        "CA",
+        () -> {
+          String former = shop.secret("shop-tls", "ca.crt").strip();
+          terminal.type(documented(ROTATION, "rotate certificates .*--new-ca"));
+          application.restart();
+          terminal.type(documented(ROTATION, "rotate certificates"));
+          assertThat(shop.secret("shop-tls", "ca.crt")).doesNotContain(former);
+        });
+  }
+
+  @Test
+  @Order(8)
+  void aForeignCaInTheSecretIsNamedAndThePrintedCommandsUndoIt() throws Exception {
+    step(
+        "foreign CA",
+        () -> {
+          Authority foreign = Authority.named("foreign");
+          String certificate =
+              foreign.memberPem("*.%s.%s.svc.cluster.local".formatted(set.name(), set.namespace()));
+          var _ =
+              set.client()
+                  .secrets()
+                  .inNamespace(set.namespace())
+                  .withName("shop-tls")
+                  .edit(
+                      it ->
+                          it.edit()
+                              .withStringData(
+                                  Map.of("ca.crt", foreign.pem(), "tls-combined.pem", certificate))
+                              .build());
+          String secondary = set.name() + (set.primary().endsWith("-1") ? "-0" : "-1");
+          set.delete(secondary);
+
+          String said =
+              TestSet.patiently("the diagnosis")
+                  .pollInterval(Duration.ofSeconds(5))
+                  .until(
+                      () -> status().out(),
+                      out -> out.contains("TLS handshakes with %s fail".formatted(secondary)));
+          assertThat(said).contains("secret/shop-tls").doesNotContain("DOWN", "recover-from");
+          application.awaitWrites();
+          terminal.type(Printed.command(said, "setkeeper rotate certificates"));
+          terminal.type(Printed.command(said, "kubectl delete pod"));
+        });
+  }
+
+  @Test
+  @Order(9)
+  void anInterruptedUpgradeResumesAndBackupsWorkWithTheNewVersion() throws Exception {
+    step(
+        "upgrade",
+        () -> {
+          String former = formerImage.replaceFirst(".*:", "");
+          String next = lastImage.replaceFirst(".*:", "");
+          String said =
+              interrupted(
+                  documented(UPGRADE, "upgrade (?!.*--dry-run).*--to")
+                      .replaceFirst("--to \\S+", "--to " + next));
+          UpgradeIT.runs(set, next, former);
+          applyAgain();
+
+          assertThat(terminal.type(Printed.command(said, "setkeeper upgrade", "--finish")))
+              .contains("with all its features");
+          UpgradeIT.runs(set, next, next);
+          assertThat(terminal.run(documented(UPGRADE, "--back")).err()).contains("no way back");
+          applyAgain();
+          terminal.type(documented("backup/configure", "setkeeper backup now"));
+        });
+  }
+
+  @Test
+  @Order(10)
+  void aDroppedCollectionIsCopiedBackFromThePast() throws Exception {
+    step(
+        "past data",
+        () -> {
+          MongoCollection<Document> orders = shop.database("shop").getCollection("orders");
+          List<Document> before = orders.find().into(new ArrayList<>());
+          Instant time = Instant.now().minusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+          orders.drop();
+
+          terminal.type(
+              new Page("docs/backup/restore.md")
+                  .block("sh", "mongorestore")
+                  .replaceFirst("'\\d{4}-[^']*'", time.toString()));
+
+          assertThat(orders.find()).isNotEmpty().containsExactlyElementsOf(before);
+        });
+  }
+
+  @Test
+  @Order(11)
+  void theNamespaceIsLostAndTheSetReturnsFromItsRepository() throws Exception {
+    step(
+        "lost namespace",
+        () -> {
+          application.stop();
+          shop.awaitArchive(Instant.now());
+          set.deleteNamespace();
+
+          terminal.type(Installation.DISASTER.command("kubectl create namespace"));
+          restrictPods();
+          installation.createSecrets();
+          String said =
+              terminal
+                  .with(bucket.forReading())
+                  .type(
+                      Installation.DISASTER
+                          .command("setkeeper restore --from .*--into shop")
+                          .replaceFirst(
+                              "--from \\S+",
+                              "--from %s --repository-in-cluster %s"
+                                  .formatted(bucket.address(), bucket.addressInCluster())));
+          terminal.type(Printed.command(said, "kubectl delete statefulset"));
+          installation.takeOver();
+          awaitHealthy();
+          var _ = application.start();
+        });
+  }
+
+  /**
+   * Runs a step, and then checks what must hold after each. After a failure, the later steps fail
+   * at once.
+   */
+  private void step(String name, Story step) throws Exception {
+    assertThat(failedStep).as("an earlier step that failed").isEmpty();
+    failedStep = Optional.of(name);
+    Instant begun = Instant.now();
+    step.play();
+    Instant finished = Instant.now();
+
+    applyAgain();
+    Map<String, String> containers = shop.containers();
+    shop.awaitArchive(finished);
+    application.awaitWrites();
+    assertThat(application.missingIn(shop.database("shop"))).as("lost writes").isEmpty();
+    assertThat(shop.containers()).isEqualTo(containers);
+
+    System.out.printf(
+        "Figures: %s, %s: %d s, longest stall %d ms%n",
+        VARIANT,
+        name,
+        Duration.between(begun, finished).toSeconds(),
+        application.takeLongestStall().toMillis());
+    failedStep = Optional.empty();
+  }
+
+  private void applyAgain() {
+    awaitHealthy();
+    List<String> declared = shop.declared();
+    installation.applyAgain();
+    assertThat(shop.declared()).as("replicas and pod templates after an apply").isEqualTo(declared);
+  }
+
+  private void awaitHealthy() {
+    shop.awaitRollouts();
+    terminal.type("setkeeper status -n shop --wait --timeout 10m");
+  }
+
+  private Run status() {
+    return terminal.run("setkeeper status -n shop");
+  }
+
+  private void restrictPods() {
+    terminal.type("kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted");
+  }
+
+  private String interrupted(String command) throws IOException {
+    TestSet first = IS_SHARDED ? set.beside("shop-config") : set;
+    return new Interruptions(first, terminal.command(command)).survivedBy();
+  }
+
+  /** A command from a page in {@code docs/}, for the files of this installation. */
+  private String documented(String page, String regex) {
+    return new Page("docs/%s.md".formatted(page))
+        .command(regex)
+        .replace("statefulset/shop", IS_SHARDED ? "cluster/shop" : "statefulset/shop")
+        .replace("-f shop", "-f " + installation.files());
+  }
+
+  /** In a sharded cluster, a command for one replica set must name it. */
+  private String forTheMembers(String command) {
+    return command.replace("cluster/shop", "statefulset/" + set.name());
+  }
+}

@@ -1,0 +1,48 @@
+package io.setkeeper.e2e;
+
+import io.setkeeper.testkit.Checkout;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A page of the documentation, as a source of commands.
+ *
+ * @param path relative to the checkout
+ */
+record Page(String path) {
+  /** The first code block in a language that contains a text. */
+  String block(String language, String text) {
+    return blocks(language)
+        .filter(block -> block.contains(text))
+        .findFirst()
+        .orElseThrow(() -> lacks(text));
+  }
+
+  /** The first line of shell code in which a regular expression is found, without its comment. */
+  String command(String regex) {
+    return blocks("sh")
+        .flatMap(block -> block.replace("\\\n", "").lines())
+        .map(line -> line.replaceFirst("\\s+# .*", "").strip())
+        .filter(Pattern.compile(regex).asPredicate())
+        .findFirst()
+        .orElseThrow(() -> lacks(regex));
+  }
+
+  private Stream<String> blocks(String language) {
+    try {
+      return Pattern.compile("(?s)```" + language + "\n(.*?) *```")
+          .matcher(Files.readString(Checkout.ROOT.resolve(path)))
+          .results()
+          .map(found -> found.group(1));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private AssertionError lacks(String text) {
+    return new AssertionError("%s has no code with '%s'".formatted(path, text));
+  }
+}

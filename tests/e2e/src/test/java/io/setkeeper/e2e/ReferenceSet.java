@@ -1,0 +1,179 @@
+package io.setkeeper.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoCredential;
+import com.mongodb.client.MongoDatabase;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The test's own view of a set named {@code shop} that requires authentication and TLS. It reads
+ * Kubernetes and the mongods, not the CLI's output.
+ *
+ * @param members the replica set, or the shard of a sharded cluster
+ */
+record ReferenceSet(TestSet members) {
+  /**
+   * Connects with the credentials and the CA that the Secrets have at the time of each connection.
+   */
+  static ReferenceSet of(TestSet members) {
+    return new ReferenceSet(members.securedBy(new ReferenceSet(members)::secure));
+  }
+
+  private void secure(MongoClientSettings.Builder settings) {
+    settings.credential(
+        MongoCredential.createCredential(
+            secret("shop-auth", "username"),
+            "admin",
+            secret("shop-auth", "password").toCharArray()));
+    settings.applyToSslSettings(
+        tls ->
+            tls.enabled(true)
+                .invalidHostNameAllowed(true)
+                .context(trusting(secret("shop-tls", "ca.crt"))));
+  }
+
+  private static SSLContext trusting(String pem) {
+    try {
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(null, null);
+      for (Certificate ca :
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
+        store.setCertificateEntry("ca-" + store.size(), ca);
+      }
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init(store);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** An entry of a Secret; empty if the Secret lacks it. */
+  String secret(String name, String key) {
+    var data =
+        members
+            .client()
+            .secrets()
+            .inNamespace(members.namespace())
+            .withName(name)
+            .require()
+            .getData();
+    return new String(Base64.getDecoder().decode(data.getOrDefault(key, "")), UTF_8);
+  }
+
+  /** A database on a router, or else on the primary. */
+  MongoDatabase database(String name) {
+    return members
+        .mongods()
+        .database(
+            members.findPod("shop-router-0").orElseGet(() -> members.pod(members.primary())), name);
+  }
+
+  private List<StatefulSet> statefulSets() {
+    return members
+        .client()
+        .apps()
+        .statefulSets()
+        .inNamespace(members.namespace())
+        .list()
+        .getItems();
+  }
+
+  /** The pods of all StatefulSets. */
+  List<Pod> pods() {
+    return members
+        .client()
+        .pods()
+        .inNamespace(members.namespace())
+        .withLabel("statefulset.kubernetes.io/pod-name")
+        .list()
+        .getItems();
+  }
+
+  /** Waits until every StatefulSet has just the pods that it declares, and all are ready. */
+  void awaitRollouts() {
+    TestSet.patiently("the rollouts")
+        .until(() -> statefulSets().stream().allMatch(ReferenceSet::isRolledOut));
+  }
+
+  private static boolean isRolledOut(StatefulSet set) {
+    var status = set.getStatus();
+    return set.getMetadata().getGeneration().equals(status.getObservedGeneration())
+        && Stream.of(status.getReplicas(), status.getReadyReplicas(), status.getUpdatedReplicas())
+            .allMatch(set.getSpec().getReplicas()::equals);
+  }
+
+  /** The IDs of all containers, by pod and name. A restart changes one. */
+  Map<String, String> containers() {
+    Map<String, String> ids = new TreeMap<>();
+    for (Pod pod : pods()) {
+      Containers.statuses(pod)
+          .forEach(
+              it -> ids.put(pod.getMetadata().getName() + "/" + it.getName(), it.getContainerID()));
+    }
+    return ids;
+  }
+
+  /** The replicas and pod templates that the StatefulSets declare, as YAML. */
+  List<String> declared() {
+    return statefulSets().stream()
+        .map(StatefulSet::getSpec)
+        .map(spec -> Serialization.asYaml(List.of(spec.getReplicas(), spec.getTemplate())))
+        .toList();
+  }
+
+  /**
+   * Waits until every replica set can be restored to any time from its first backup up to this one.
+   */
+  void awaitArchive(Instant time) {
+    statefulSets().stream()
+        .filter(set -> !set.getSpec().getVolumeClaimTemplates().isEmpty())
+        .map(set -> set.getMetadata().getName())
+        .forEach(
+            name -> {
+              JsonNode report =
+                  TestSet.patiently("the oplog archive of " + name)
+                      .until(
+                          () ->
+                              BackedUp.report(
+                                  pods().stream()
+                                      .filter(
+                                          pod ->
+                                              pod.getMetadata().getName().matches(name + "-\\d+"))
+                                      .toList()),
+                          it ->
+                              it.path("windows")
+                                  .valueStream()
+                                  .anyMatch(
+                                      window ->
+                                          window.path("to").asLong() >= time.getEpochSecond()));
+              assertThat(report.path("windows"))
+                  .as("an archive without a gap: %s", report)
+                  .hasSize(1);
+              assertThat(report.at("/proof/fault").asString("")).as("the restore test").isEmpty();
+            });
+  }
+}

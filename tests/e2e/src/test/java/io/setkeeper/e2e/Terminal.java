@@ -1,0 +1,73 @@
+package io.setkeeper.e2e;
+
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The shell of a set's owner on {@code e2e/cluster}, with {@code kubectl} and {@code helm}. It
+ * replaces the namespace {@code shop} and the context {@code prod} of the documentation with those
+ * of the test.
+ */
+record Terminal(Shell shell, String namespace) {
+  private static final String CONTEXT = "setkeeper-e2e";
+
+  static Terminal open(TestSet set, Path directory) {
+    Map<String, String> variables =
+        Map.of(
+            "KUBECONFIG",
+            set.target().kubeconfig().toString(),
+            "SETKEEPER_CLUSTER",
+            String.valueOf(set.target().kubeconfig().getParent()),
+            "XDG_STATE_HOME",
+            directory.toString());
+    return new Terminal(new Shell(Cli.launcher().with(variables), directory), set.namespace());
+  }
+
+  /** The same terminal after these variables were exported. */
+  Terminal with(Map<String, String> variables) {
+    return new Terminal(new Shell(shell.setkeeper().with(variables), shell.directory()), namespace);
+  }
+
+  /** Runs commands that must all succeed, and returns their output on both streams. */
+  String type(String commands) {
+    return run(commands).succeeded().all();
+  }
+
+  /** Runs commands until one fails. */
+  Run run(String commands) {
+    String programs =
+        """
+        kubectl() { '%s/e2e/cluster' kubectl "$@"; }
+        helm() { helm3 "$@"; }
+        """
+            .formatted(Checkout.ROOT);
+    Run run = shell.run(programs + adapted(commands));
+    return new Run(List.of(adapted(commands)), run.exitCode(), run.out(), run.err());
+  }
+
+  /**
+   * A command line of {@code setkeeper} without quotes, for a test that interrupts it or appends
+   * options.
+   */
+  Cli command(String line) {
+    List<String> words = Stream.of(adapted(line).split(" +", -1)).skip(1).toList();
+    return new Cli(
+        () -> shell.setkeeper().builder(words).directory(shell.directory().toFile()),
+        List.of(),
+        Run.LONG);
+  }
+
+  private String adapted(String commands) {
+    return commands
+        .replaceAll("(-n|--into|namespace) shop(?![\\w-])", "$1 " + namespace)
+        .replace("--context prod", "--context " + CONTEXT)
+        .replace("./setkeeper ", "setkeeper ")
+        .replace(" deploy/chart", " '%s'/deploy/chart".formatted(Checkout.ROOT));
+  }
+}

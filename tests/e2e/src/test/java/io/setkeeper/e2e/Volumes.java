@@ -1,0 +1,74 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+
+/** The PVCs of a set with three members. */
+record Volumes(TestSet set) {
+  /** Checks that a growth replaces the StatefulSet, and neither pods nor PVCs. */
+  void growUnderTheirPods(String size, Story growth) throws Exception {
+    List<String> pods = set.uids();
+    List<String> claims = claimUids();
+    List<String> revisions = revisions();
+    String former = set.statefulSet().get().getMetadata().getUid();
+
+    growth.play();
+
+    StatefulSet now = set.statefulSet().get();
+    assertThat(now.getMetadata().getUid()).isNotEqualTo(former);
+    TestSet.patiently("the new StatefulSet owns the pods").until(() -> owns(now, set.pods()));
+    assertThat(set.uids()).isEqualTo(pods);
+    assertThat(claimUids()).isEqualTo(claims);
+    assertThat(revisions()).isEqualTo(revisions);
+    allHave(size);
+  }
+
+  void allHave(String size) {
+    assertThat(claims()).extracting(Volumes::capacity).containsExactly(size, size, size);
+    assertThat(set.client().apps().statefulSets().inNamespace(set.namespace()).list().getItems())
+        .filteredOn(it -> it.getMetadata().getName().startsWith(set.name()))
+        .hasSize(1);
+    assertThat(set.statefulSet().get().getSpec().getVolumeClaimTemplates())
+        .extracting(
+            claim -> String.valueOf(claim.getSpec().getResources().getRequests().get("storage")))
+        .containsExactly(size);
+  }
+
+  List<String> claimUids() {
+    return claims().stream().map(claim -> claim.getMetadata().getUid()).sorted().toList();
+  }
+
+  private static boolean owns(StatefulSet set, List<Pod> pods) {
+    return pods.stream()
+        .allMatch(
+            pod ->
+                pod.getMetadata().getOwnerReferences().stream()
+                    .anyMatch(owner -> owner.getUid().equals(set.getMetadata().getUid())));
+  }
+
+  private List<String> revisions() {
+    return set.pods().stream()
+        .map(pod -> pod.getMetadata().getLabels().get("controller-revision-hash"))
+        .toList();
+  }
+
+  private List<PersistentVolumeClaim> claims() {
+    return set
+        .client()
+        .persistentVolumeClaims()
+        .inNamespace(set.namespace())
+        .list()
+        .getItems()
+        .stream()
+        .filter(claim -> claim.getMetadata().getName().matches(".*-" + set.name() + "-[0-2]"))
+        .toList();
+  }
+
+  private static String capacity(PersistentVolumeClaim claim) {
+    return String.valueOf(claim.getStatus().getCapacity().get("storage"));
+  }
+}
