@@ -61,7 +61,7 @@ mongod:
   # Additional arguments for mongod, such as ["--wiredTigerCacheSizeGB", "2"].
   args: []
   # Whether mongod gets two parameters with which a secondary soon gives up a primary whose machine has died
-  # (docs/node-failure.md). A parameter of the same name in `args` wins.
+  # (docs/concepts/failover.md). A parameter of the same name in `args` wins.
   failoverParameters: true
   # Whether mongod uses IPv6, too (--ipv6). It must, if the pods' first or only address is IPv6 (docs/deploy/networking.md#ipv6).
   ipv6: false
@@ -86,7 +86,7 @@ keeper:
   # Whether Setkeeper runs as a native sidecar, which starts before mongod and ends after it: "auto" (if the API server
   # is Kubernetes 1.32 or later, so that every node is 1.29 or later), "always" or "never".
   nativeSidecar: auto
-  # Additional settings, as environment variables (docs/reference.md), such as {SETKEEPER_LOG_FORMAT: json}.
+  # Additional settings, as environment variables (docs/reference/sidecar.md), such as {SETKEEPER_LOG_FORMAT: json}.
   env: {}
   resources: {}
 
@@ -258,7 +258,7 @@ commonLabels: {}
 commonAnnotations: {}
 
 statefulSet:
-  # Annotations of the StatefulSet, such as {setkeeper.io/election-timeout: 5s} (docs/reference.md#annotations).
+  # Annotations of the StatefulSet, such as {setkeeper.io/election-timeout: 5s} (docs/reference/sidecar.md#annotations).
   annotations: {}
 
 service:

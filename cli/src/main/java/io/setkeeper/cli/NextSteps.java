@@ -180,7 +180,7 @@ record NextSteps(NewSet set, SetFolder folder, String cluster) {
     }
     if (set.sharding().isPresent()) {
       notes.add(
-          "A collection stays on one shard until you shard it: docs/sharding.md#choose-a-shard-key");
+          "A collection stays on one shard until you shard it: docs/sharding/create.md#choose-a-shard-key");
       notes.add("To grow later: setkeeper add shard -f " + ShellWord.of(folder.path().toString()));
     }
     return notes;

@@ -13,7 +13,7 @@ const FAULTS = [
 ];
 
 const SLOW_FAILOVER = 'An unresponsive primary stalls writes for 10 to 25 s here: a set on one node keeps MongoDB’s timeouts. '
-  + 'On several nodes, the sidecars shorten them (docs/node-failure.md).';
+  + 'On several nodes, the sidecars shorten them (docs/concepts/failover.md).';
 
 export function playgroundPanel({ answer: { detail }, playground, choices, route, connection }) {
   const { writer, cutOff = [], collection } = playground ?? {};
