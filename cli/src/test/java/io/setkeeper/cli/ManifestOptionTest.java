@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.cli.manifest.EditedFiles;
 import io.setkeeper.cli.manifest.PrintedChange;
+import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.operations.rotate.RotationReason;
 import io.setkeeper.testkit.Printed;
 import java.io.IOException;
@@ -234,6 +237,37 @@ class ManifestOptionTest {
     assertThat(shop.text(SECRETS)).isEqualTo(before);
     assertThat(files.remaining(RotationReason.UPDATE_SECRET.with("key", "shop-auth", "")))
         .isPresent();
+  }
+
+  @Test
+  void aConversionGivesTheManifestItsRoleAndMovesTheUsers() throws IOException {
+    EditedFiles files = files(Aspect.SHARDING);
+    shop.replace("\"--keyFile\"", "\"--shardsvr\",\"--keyFile\"");
+    shop.change(
+        "StatefulSet shop",
+        it -> {
+          Json.with(it, "metadata", "labels").put(ClusterAnnotations.LABEL, "shop");
+          Json.with(it, "metadata", "annotations").remove(UserAnnotations.USERS);
+        });
+    Files.writeString(
+        shop.directory.resolve("shop-config.yaml"),
+        new UserObjects("shop", "shop-config").connectionSecret("shop-app"));
+
+    files.changed();
+
+    assertThat(shop.text(FILE))
+        .contains("- shop\n        - \"--shardsvr\"\n        #", "setkeeper.io/cluster: shop")
+        .doesNotContain("setkeeper.io/users:");
+    assertThat(shop.text("access.yaml")).doesNotContain("kind: Secret");
+  }
+
+  @Test
+  void aStoppedSetKeepsValuesThatTheChartAccepts() throws IOException {
+    Path values = shop.asRelease("replicas: 3\n");
+
+    assertThat(shop.run("scale", "sts/shop", "--replicas=0", "-f", values.toString()).out())
+        .contains("no value for 0 replicas");
+    assertThat(values).hasContent("replicas: 3\n");
   }
 
   @Test

@@ -92,6 +92,16 @@ class ShardedManifestsTest {
   }
 
   @Test
+  void theConfigServersDoNotInheritTheNewSizeOfTheShards() throws IOException {
+    Path values = shop.asRelease("replicas: 3\n");
+    shop.change("StatefulSet shop-shard-1", it -> Json.with(it, "spec").put("replicas", 1));
+
+    var _ = shop.run("scale", "sts/shop-shard-0", "--replicas=1", "-f", values.toString());
+
+    assertThat(values).hasContent("replicas: 1\nsharding:\n  configServers:\n    replicas: 3\n");
+  }
+
+  @Test
   void theValueOfAllShardsDoesNotFollowOneOfThem() throws IOException {
     Path values = shop.asRelease("replicas: 3\n");
 

@@ -15,6 +15,7 @@ import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -48,22 +49,22 @@ public record LiveSets(
   /** The patch of the chart's values for some of the sets. */
   Patch values(JsonNode document, List<? extends JsonNode> sets) {
     Patch patch = new Patch(document);
-    sets.forEach(it -> aspects.forEach(new ChartValues(patch, it, this)::copy));
+    for (JsonNode set : sets) {
+      aspects.forEach(new ChartValues(patch, set, this)::copy);
+      sharingValues(set, ClusterRole.CONFIG)
+          .forEach(it -> aspects.forEach(new ChartValues(patch, it, this)::keepApartFromShards));
+    }
     return patch;
   }
 
-  /**
-   * Why the chart's values can't describe a set; empty if they can. All shards share their number
-   * of members and their volume size, so a new value would change the others too.
-   */
+  /** Why the chart's values can't describe a set; empty if they can. */
   Optional<String> valuesObstacle(JsonNode set) {
-    if (!isShard(set) || !(aspects.contains(Aspect.REPLICAS) || aspects.contains(Aspect.STORAGE))) {
-      return Optional.empty();
+    if (aspects.contains(Aspect.REPLICAS) && new StatefulSetObject(set).replicas() == 0) {
+      return Optional.of(
+          "The chart has no value for 0 replicas. helm upgrade keeps the pods stopped until the value changes");
     }
     JsonNode wanted = values(Json.object(), List.of(set)).result();
-    return kube.list(Kind.STATEFUL_SET, namespace).stream()
-        .filter(it -> isShard(it) && !Json.name(it).equals(Json.name(set)))
-        .filter(it -> ChartValues.release(it).equals(ChartValues.release(set)))
+    return sharingValues(set, ClusterRole.SHARD)
         .filter(it -> !values(Json.object(), List.of(it)).result().equals(wanted))
         .map(it -> "statefulset/" + Json.name(it))
         .reduce((all, one) -> all + ", " + one)
@@ -72,8 +73,21 @@ public record LiveSets(
                 ::concat);
   }
 
-  private boolean isShard(JsonNode set) {
+  /** The other parts of a release that a shard's number of members or its volumes would affect. */
+  private Stream<JsonNode> sharingValues(JsonNode set, ClusterRole role) {
+    if (!is(set, ClusterRole.SHARD)
+        || !(aspects.contains(Aspect.REPLICAS) || aspects.contains(Aspect.STORAGE))) {
+      return Stream.empty();
+    }
+    return kube.list(Kind.STATEFUL_SET, namespace).stream()
+        .filter(it -> is(it, role) && !Json.name(it).equals(Json.name(set)))
+        .filter(
+            it -> new StatefulSetObject(it).cluster().equals(new StatefulSetObject(set).cluster()))
+        .filter(it -> ChartValues.release(it).equals(ChartValues.release(set)));
+  }
+
+  private boolean is(JsonNode set, ClusterRole role) {
     return new StatefulSetObject(set).cluster().isPresent()
-        && template(set).role().equals(Optional.of(ClusterRole.SHARD));
+        && template(set).role().equals(Optional.of(role));
   }
 }

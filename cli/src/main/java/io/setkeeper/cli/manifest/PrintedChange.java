@@ -9,6 +9,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.rule.Yaml;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.ApiRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,16 @@ public final class PrintedChange implements ManifestSync {
 
   @Override
   public List<String> finish() {
+    try {
+      return lines();
+    } catch (ApiRefusal e) {
+      // The change has been made, and may need fewer permissions than its description.
+      return List.of(
+          "Update your manifests or Helm values. The change can't be shown: " + e.getMessage());
+    }
+  }
+
+  private List<String> lines() {
     Map<Boolean, List<ObjectNode>> ofChart =
         live.reader().get().stream().collect(Collectors.partitioningBy(ChartValues::isOfChart));
     return Stream.concat(

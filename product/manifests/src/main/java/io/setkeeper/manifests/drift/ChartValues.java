@@ -7,6 +7,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.rule.ClaimClasses;
+import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
@@ -48,6 +49,25 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
       case AUTHENTICATION -> pod.server().ifPresent(it -> authentication(pod, it));
       case SHARDING -> role.ifPresent(_ -> set("/sharding/converted", true));
       case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS -> {}
+    }
+  }
+
+  /**
+   * Gives the StatefulSet, the config servers, a value of its own where it would otherwise inherit
+   * a different one from the shards.
+   */
+  public void keepApartFromShards(Aspect aspect) {
+    StatefulSetObject set = new StatefulSetObject(statefulSet);
+    String section = section(ClusterRole.CONFIG);
+    int inherited = Math.min(ClusterParts.CONFIG_SERVERS, patch.result().path("replicas").asInt(0));
+    if (aspect == Aspect.REPLICAS && set.replicas() > 0 && set.replicas() != inherited) {
+      copy(aspect);
+    }
+    if (aspect == Aspect.STORAGE) {
+      set.claimTemplates().stream()
+          .map(it -> ClaimClasses.of(it).orElse(""))
+          .filter(it -> !it.equals(Json.text(patch.result(), "storage", "className")))
+          .forEach(it -> set(section + "/storage/className", it));
     }
   }
 
