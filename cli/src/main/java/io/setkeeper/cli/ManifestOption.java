@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 final class ManifestOption {
   @Option(
       names = {"-f", "--filename"},
-      paramLabel = "FILE|DIRECTORY",
+      paramLabel = "FILE|DIR",
       description =
           "Makes the same change in these manifests, or in this Helm values file. Comments are kept. Can be repeated.")
   private List<String> paths = List.of();
