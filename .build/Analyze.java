@@ -44,6 +44,8 @@ class Analyze {
                 "--class-path=" + classPath,
                 "-d",
                 "target/analyzed-classes",
+                // Error Prone looks for NullAway only on this path.
+                "--processor-path=" + System.getProperty("java.class.path"),
                 "-proc:none",
                 "-Werror",
                 "-XDcompilePolicy=simple",
