@@ -60,7 +60,7 @@ final class UpgradeVerb implements Callable<Integer> {
 
   @Option(
       names = "--via",
-      paramLabel = "RELEASE=IMAGE",
+      paramLabel = "VERSION=IMAGE",
       description =
           "The image for an intermediate version, such as 7.0=registry/mongo:7.0-ubi9. It can be"
               + " repeated. By default, the current image with another tag.")

@@ -168,7 +168,7 @@ class BackupIT {
   @Test
   @Order(5)
   void everyProofFindsIdenticalDataAndSoDoesThatOfAnOrderedCopy() {
-    assertThat(setkeeper.ok("backup", "now")).contains("Its proof found identical data");
+    assertThat(setkeeper.ok("backup", "now")).contains("The restore test found identical data");
     TestSet.patiently("a proof that began after the failover")
         .until(
             () -> report().path("proof"),

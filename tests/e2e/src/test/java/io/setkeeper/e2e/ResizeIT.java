@@ -106,7 +106,7 @@ class ResizeIT {
 
     Run refused = setkeeper.run("resize", "--storage", "400Gi");
     assertThat(refused.exitCode()).isEqualTo(2);
-    assertThat(refused.err()).contains("can't grow", "--new-volumes");
+    assertThat(refused.err()).contains("can't be expanded", "--new-volumes");
 
     Story.underAWriter(
         set,

@@ -68,16 +68,17 @@ class RotationIT {
 
     try (Writer former = loggingIn(declared.awaitRoute("shop-app", "shop"), "former")) {
       setkeeper.killAt("Wrote the user", rotate);
-      assertThat(setkeeper.ok(rotate)).contains("has begun already", "has the new login");
+      assertThat(setkeeper.ok(rotate))
+          .contains("is already in progress", "has the credentials of the new user");
       try (Writer next = loggingIn(declared.awaitRoute("shop-app", "shop-alt"), "next")) {
         Run early = setkeeper.run(finish);
         assertThat(early.err())
-            .contains("still logged in as shop@story", "(former)")
+            .contains("still authenticated as shop@story", "(former)")
             .doesNotContain("(next)");
         assertThat(early.exitCode()).isEqualTo(2);
         assertFlawless("the former login", former);
 
-        setkeeper.killAt("Ordered", finish);
+        setkeeper.killAt("Asked the sidecar", finish);
         assertThat(setkeeper.ok(finish)).contains("shop-alt@story is the only user");
         assertFlawless("the new login", next);
       }
@@ -109,7 +110,7 @@ class RotationIT {
         "another key file",
         () ->
             assertThat(new Interruptions(set).survivedBy("rotate", "key-file"))
-                .contains("has begun already", "with the new key"));
+                .contains("is already in progress", "with the new key"));
 
     set.awaitWhole(3, 3);
   }
@@ -136,7 +137,7 @@ class RotationIT {
           String said = result.out() + result.err();
           assertThat(result.exitCode()).as(said).isZero();
           assertThat(said)
-              .contains("has begun already", "with the new password")
+              .contains("is already in progress", "with the new password")
               .doesNotContain(next);
         });
 
@@ -155,7 +156,7 @@ class RotationIT {
         "another password",
         () ->
             assertThat(new Interruptions(set).survivedBy("rotate", "password"))
-                .contains("has begun already", "with the new password"));
+                .contains("is already in progress", "with the new password"));
 
     set.awaitWhole(3, 3);
   }

@@ -128,7 +128,7 @@ class UpgradeIT {
         });
 
     runs(set, last, last);
-    assertThat(setkeeper.run("upgrade", "--back").err()).contains("no way back");
+    assertThat(setkeeper.run("upgrade", "--back").err()).contains("Can't roll back");
   }
 
   /** Only a sandbox has the image without a tag, and one for an exact version. */

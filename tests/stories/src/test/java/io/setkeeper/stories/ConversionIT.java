@@ -83,7 +83,8 @@ class ConversionIT {
       assertThat(refused("drain", "shard", "shop")).contains("no other shard");
 
       addShard(routed);
-      assertThat(setkeeper.ok("drain", "shard", "shop", "--dry-run")).contains("1. Give the order");
+      assertThat(setkeeper.ok("drain", "shard", "shop", "--dry-run"))
+          .contains("1. Request the drain");
       setkeeper.killAt("Draining shard", "drain", "shard", "shop");
       String said = setkeeper.ok("drain", "shard", "shop", "--timeout=3m");
 

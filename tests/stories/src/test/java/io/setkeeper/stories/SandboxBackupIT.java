@@ -113,7 +113,7 @@ class SandboxBackupIT {
         .forEach(ProcessHandle::destroyForcibly);
 
     assertThat(BackedUpSet.awaitLine(killed, "setkeeper: "))
-        .contains("the container restore ended with exit code 137");
+        .contains("the container restore exited with code 137");
     assertThat(killed.waitFor()).isEqualTo(2);
     await()
         .atMost(TIMEOUT)

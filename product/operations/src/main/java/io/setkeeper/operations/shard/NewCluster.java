@@ -102,7 +102,7 @@ record NewCluster(ObjectNode set, PodTemplate template, int routers, List<JsonNo
         .remove(List.of(Conversion.MARK, ClusterAnnotations.DIRECT_CLIENTS));
     return new PartFile(
         Json.name(set) + ".yaml",
-        "# The first shard. It replaces the StatefulSet in your former manifests.\n"
+        "# The first shard. It replaces the StatefulSet in your previous manifests.\n"
             + Yaml.block(kept)
             + "\n");
   }
