@@ -18,6 +18,8 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.NamespaceObjects;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.SetReader;
+import io.setkeeper.status.diagnosis.DiagnosisReader;
+import io.setkeeper.status.diagnosis.Target;
 import io.setkeeper.status.explain.ExplainJson;
 import io.setkeeper.status.explain.ExplainText;
 import io.setkeeper.status.explain.SetExplanation;
@@ -93,7 +95,7 @@ final class ExplainVerb implements Callable<Integer> {
 
   private static Explained ofCluster(SetOption.OpenedCluster opened) {
     try (ClusterStatusReader reader = opened.statusReader()) {
-      ClusterStatus status = reader.read();
+      ClusterStatus status = reader.diagnose();
       Scope scope =
           NamespaceObjects.of(
               opened.kube(), status.cluster(), "namespace " + status.cluster().namespace());
@@ -112,6 +114,9 @@ final class ExplainVerb implements Callable<Integer> {
     List<Problem> problems = new ArrayList<>();
     try (SetReader reader = SetReader.open(opened.kube(), opened.place(), set, access)) {
       snapshot = reader.snapshot();
+      problems.addAll(
+          new DiagnosisReader(opened.kube(), opened.place(), set.namespace())
+              .read(List.of(set), Target.of(snapshot, reader::send), Instant.now()));
       if (reader.lacksLogin()) {
         problems.add(LoginProblem.of(set));
       }

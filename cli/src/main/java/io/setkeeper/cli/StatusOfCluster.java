@@ -22,7 +22,7 @@ record StatusOfCluster(StatusVerb.Format format, WaitOption waiting, Streams str
     try (ClusterStatusReader reader = opened.statusReader()) {
       ClusterStatus status =
           waiting.read(
-              reader::read, ClusterStatus::healthy, ClusterStatus::obstacle, streams.err());
+              reader::diagnose, ClusterStatus::healthy, ClusterStatus::obstacle, streams.err());
       if (format == StatusVerb.Format.json) {
         streams.println(ClusterJson.of(status).toPrettyString());
       } else {
@@ -43,7 +43,7 @@ record StatusOfCluster(StatusVerb.Format format, WaitOption waiting, Streams str
     ObjectNode printed = Json.object();
     try (ClusterStatusReader reader = opened.statusReader()) {
       while (!streams.out().checkError()) {
-        ClusterStatus status = reader.read();
+        ClusterStatus status = reader.diagnose();
         if (format == StatusVerb.Format.table) {
           display.show(status);
         } else if (!ClusterJson.of(status).equals(printed)) {

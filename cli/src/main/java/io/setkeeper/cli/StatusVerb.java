@@ -82,7 +82,7 @@ final class StatusVerb implements Callable<Integer> {
     try (StatusReader observer = opened.statusReader()) {
       StatusSnapshot snapshot =
           waiting.read(
-              observer::read,
+              observer::diagnose,
               it -> it.status().healthy(),
               it -> it.status().obstacle(),
               streams.err());
@@ -114,7 +114,7 @@ final class StatusVerb implements Callable<Integer> {
         printed = Optional.of(snapshot.status());
       }
       Thread.sleep(PAUSE);
-      snapshot = observer.read();
+      snapshot = observer.diagnose();
     }
   }
 }

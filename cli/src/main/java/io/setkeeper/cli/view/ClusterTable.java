@@ -45,12 +45,8 @@ public final class ClusterTable {
         .ifPresent(
             it -> lines.add("No shard is added or drained until this operation ends: " + it));
     ClusterWarnings warnings = new ClusterWarnings(status);
-    warnings
-        .risks()
-        .forEach(
-            it ->
-                lines.addAll(
-                    List.of(colours.waiting("Warning: " + it.cause()), "  " + it.remedy())));
+    lines.addAll(Table.warnings(status.backupWarnings(), colours));
+    lines.addAll(Table.warnings(warnings.risks(), colours));
     Exposure.line(warnings.open()).ifPresent(lines::add);
     status.config().ifPresent(it -> lines.addAll(UserOutput.lines(it.status().users())));
     lines.addAll(advice);

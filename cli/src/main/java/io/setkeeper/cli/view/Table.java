@@ -43,6 +43,7 @@ public final class Table {
       lines.add(colours.waiting(Changes.health(snapshot)));
     }
     ProblemText.of(snapshot.status().problems()).forEach(text -> lines.addAll(text.lines()));
+    snapshot.status().backup().ifPresent(it -> lines.addAll(warnings(it.warnings(), colours)));
     snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
     Exposure.line(snapshot.status().open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(snapshot.status().users()));
@@ -58,6 +59,13 @@ public final class Table {
         .or(snapshot::connection)
         .ifPresent(lines::add);
     return List.copyOf(lines);
+  }
+
+  /** A line for each warning, with its remedy below it. */
+  static List<String> warnings(List<ProblemText> all, Colours colours) {
+    return all.stream()
+        .flatMap(it -> Stream.of(colours.waiting("Warning: " + it.cause()), "  " + it.remedy()))
+        .toList();
   }
 
   private static String waiting(StatusSnapshot snapshot) {

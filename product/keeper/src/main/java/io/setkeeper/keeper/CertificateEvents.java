@@ -44,6 +44,14 @@ final class CertificateEvents {
         "{} has read its renewed certificate, which is valid until {}", subject(), next.until());
   }
 
+  void untrusted(Instant now) {
+    report(
+        "certificate-untrusted",
+        "The CA in the TLS Secret has not signed the certificate that %s is using. A pod that restarts will fail the TLS handshake with it. Do not restart any pod yet. For the remedy, run setkeeper status"
+            .formatted(server),
+        now);
+  }
+
   private String subject() {
     return Character.toUpperCase(server.charAt(0)) + server.substring(1);
   }

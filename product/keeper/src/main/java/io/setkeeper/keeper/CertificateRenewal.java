@@ -28,6 +28,10 @@ final class CertificateRenewal implements ControlLoop.Listener {
   private final InstantSource clock;
   private final CertificateEvents events;
   private volatile boolean mayChange;
+
+  /** Whether the sidecar has a CA file that can verify the members' certificates. */
+  private boolean hasCa;
+
   private Optional<CertificateView> inFile = Optional.empty();
   private Instant nextAttempt = Instant.MIN;
   private Duration pause = SHORTEST_PAUSE;
@@ -81,6 +85,10 @@ final class CertificateRenewal implements ControlLoop.Listener {
     Instant now = clock.instant();
     Optional<CertificateView> file = readFile.get();
     if (!file.equals(inFile)) {
+      if (inFile.isPresent()
+          && !file.flatMap(CertificateView::authority).equals(inFile.get().authority())) {
+        var _ = served.readAgain(now); // it was verified with the former CA file
+      }
       inFile = file;
       nextAttempt = now;
       pause = SHORTEST_PAUSE;
@@ -89,6 +97,11 @@ final class CertificateRenewal implements ControlLoop.Listener {
   }
 
   private void act(CertificateView certificate, Instant now) {
+    hasCa |= certificate.authority().isPresent();
+    if (hasCa && certificate.authority().isEmpty()) {
+      events.untrusted(now);
+      return;
+    }
     switch (CertificateCheck.of(certificate, inFile, now)) {
       case CertificateCheck.Valid valid -> {}
       case CertificateCheck.Renewed(CertificateView next) -> {

@@ -113,6 +113,11 @@ record ControllerWiring(
       listeners.add(readinessReporter(health));
       listeners.add((step, begun) -> reportEnd(step, cluster));
       listeners.add(loginReporter(mongods, meters));
+      listeners.add(
+          new AccessReporter(
+              podEvents::record,
+              AccessReporter.advice(scope.namespace(), scope.statefulSet()),
+              steady));
       if (settings.access().tls().isPresent()) {
         CertificateRenewal renewal = certificateRenewal(mongods, meters);
         listeners.add(renewal);
@@ -279,6 +284,13 @@ record ControllerWiring(
   private UserCreation userCreation(Mongods mongods) {
     return new UserCreation(
         () -> mongods.lacksUser(settings.ownMongod()),
-        () -> mongods.ensureUser(settings.ownMongod()));
+        () -> mongods.ensureUser(settings.ownMongod()),
+        text ->
+            podEvents.record(
+                new EventRecorder.Note(
+                    true,
+                    "login-refused",
+                    text
+                        + AccessReporter.advice(settings.namespace(), set.scope().statefulSet()))));
   }
 }

@@ -45,6 +45,11 @@ record CoordinatorWiring(
     listeners.add(metrics);
     listeners.add(users);
     listeners.add(
+        new AccessReporter(
+            events::record,
+            ". For the remedy, run setkeeper status for the sharded cluster",
+            steady));
+    listeners.add(
         new ClusterReporter(
             events::record,
             history,

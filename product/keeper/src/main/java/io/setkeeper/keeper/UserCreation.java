@@ -5,8 +5,10 @@ import io.setkeeper.core.reconcile.Reconciliation;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.loop.ControlLoop;
+import io.setkeeper.mongodb.AccessFailure;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,13 +23,16 @@ final class UserCreation implements ControlLoop.Listener {
 
   private final BooleanSupplier lacksUser;
   private final Supplier<Outcome> create;
+  private final Consumer<String> writeEvent;
   private String lastReported = "";
 
   /**
    * @param lacksUser whether this pod's mongod requires login and has no user at all
    * @param create creates the user from the settings on this pod's mongod
+   * @param writeEvent writes the Event about a rejected password; it does not block
    */
-  UserCreation(BooleanSupplier lacksUser, Supplier<Outcome> create) {
+  UserCreation(BooleanSupplier lacksUser, Supplier<Outcome> create, Consumer<String> writeEvent) {
+    this.writeEvent = writeEvent;
     this.lacksUser = lacksUser;
     this.create = create;
   }
@@ -53,8 +58,12 @@ final class UserCreation implements ControlLoop.Listener {
   }
 
   private void report(Outcome outcome) {
+    boolean isRejected =
+        outcome instanceof Outcome.Refused(String why) && AccessFailure.kindOf(why).isPresent();
     String text =
         switch (outcome) {
+          case Outcome.Refused(String why) when isRejected ->
+              "MongoDB rejects the sidecar's password: " + why;
           case Outcome.Done done -> "Created the first user of this set";
           case Outcome.Stale(String why) -> "Waiting to create the first user of this set: " + why;
           case Outcome.Refused(String why) -> "Can't create the first user of this set: " + why;
@@ -63,7 +72,12 @@ final class UserCreation implements ControlLoop.Listener {
         };
     if (!text.equals(lastReported)) {
       lastReported = text;
-      log.info("{}", text);
+      if (isRejected) {
+        log.warn("{}", text);
+        writeEvent.accept(text);
+      } else {
+        log.info("{}", text);
+      }
     }
   }
 }

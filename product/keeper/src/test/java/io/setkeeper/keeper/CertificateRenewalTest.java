@@ -151,4 +151,24 @@ class CertificateRenewalTest {
                 assertThat(event.text())
                     .contains("valid until 2026-12-03T07:00:00Z", "still has the same one"));
   }
+
+  @Test
+  void anotherCaInTheSecretIsReportedAtOnceAndIsNotLoaded() {
+    pass(Sets.statefulSet());
+    renewal.check();
+
+    inFile = signedBy(NEW, Optional.of("another"));
+    served = Optional.of(signedBy(OLD, Optional.empty()));
+    looksFor(Duration.ofMinutes(2));
+
+    assertThat(events)
+        .extracting(EventRecorder.Note::rule)
+        .containsExactly("certificate-untrusted");
+    assertThat(attempts).isZero();
+  }
+
+  private static CertificateView signedBy(CertificateView view, Optional<String> ca) {
+    return new CertificateView(
+        view.fingerprint(), view.subject(), view.names(), ca, view.from(), view.until());
+  }
 }

@@ -12,6 +12,7 @@ import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,14 +22,17 @@ import org.junit.jupiter.api.Test;
 
 class UserCreationTest {
   private int created;
+  private Outcome outcome = new Outcome.Done();
+  private final List<String> events = new ArrayList<>();
   private boolean lacksUser = true;
   private final UserCreation creation =
       new UserCreation(
           () -> lacksUser,
           () -> {
             created++;
-            return new Outcome.Done();
-          });
+            return outcome;
+          },
+          events::add);
 
   private void pass(StatefulSetView set, Mongod own) {
     creation.taken(
@@ -93,5 +97,17 @@ class UserCreationTest {
     pass(new StatefulSetView.Known("default", "mongo", 3, 0, false, false, paused), locked());
     pass(new StatefulSetView.Unknown("the API server is away"), locked());
     assertThat(created).isZero();
+  }
+
+  @Test
+  void aRejectedPasswordIsOneEventAlthoughTheKeyFileWorks() {
+    pass(Sets.statefulSet(), locked());
+    assertThat(events).isEmpty();
+
+    outcome = new Outcome.Refused("the set has users, so the key file is used instead");
+    pass(Sets.statefulSet(), locked());
+    pass(Sets.statefulSet(), locked());
+
+    assertThat(events).singleElement().asString().contains("rejects the sidecar's password");
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
@@ -19,6 +20,20 @@ final class CertificateProbe {
   /** Returns the certificate; empty if the mongod does not show one in time. */
   static Optional<CertificateView> read(
       MongodAddress target, TlsSettings settings, Timeouts timeouts) {
+    try {
+      Optional<CertificateText> chain = chain(target, settings, timeouts);
+      return chain.isEmpty()
+          ? Optional.empty()
+          : CertificateReader.view(
+              List.copyOf(chain.get().certificates()), CertificateReader.trusted(settings));
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the certificate with those of its intermediate CAs, whether it is trusted or not. */
+  static Optional<CertificateText> chain(
+      MongodAddress target, TlsSettings settings, Timeouts timeouts) {
     try (Socket plain = new Socket()) {
       plain.connect(
           new InetSocketAddress(target.address().host(), target.address().port()),
@@ -26,9 +41,12 @@ final class CertificateProbe {
       plain.setSoTimeout((int) timeouts.answer().toMillis());
       try (SSLSocket socket =
           new TlsSockets(settings.acceptingAnyServer()).over(plain, target.name())) {
-        return CertificateReader.view(
-            List.of(socket.getSession().getPeerCertificates()),
-            CertificateReader.trusted(settings));
+        StringBuilder text = new StringBuilder();
+        for (Certificate certificate : socket.getSession().getPeerCertificates()) {
+          text.append(Pem.of("CERTIFICATE", certificate.getEncoded()).text());
+        }
+        return Optional.of(
+            new CertificateText("The certificate of " + target.name(), text.toString()));
       }
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       return Optional.empty();

@@ -112,6 +112,18 @@ public record CertificateText(String name, String text) {
     }
   }
 
+  /**
+   * Whether a CA in this text has signed another text's first certificate. False if either is
+   * invalid.
+   */
+  public boolean trusts(CertificateText issued) {
+    try {
+      return issued.view(this).authority().isPresent();
+    } catch (IllegalArgumentException invalid) {
+      return false;
+    }
+  }
+
   /** A short hash of the certificates. */
   public String hash() {
     try {

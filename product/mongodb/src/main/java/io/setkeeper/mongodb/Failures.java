@@ -178,14 +178,16 @@ final class Failures {
                 closed ->
                     unreached.overTls()
                         ? tlsFails(closed)
-                        : "it closes connections without an answer: if it requires TLS, set"
+                        : AccessFailure.NO_TLS
+                            + ": if it requires TLS, set"
                             + " MONGO_SSL_ENABLED to true")
         : Optional.empty();
   }
 
   private static String tlsFails(Throwable how) {
-    return "TLS failed (%s): check that it uses TLS, and whether it requires a client certificate (MONGO_TLS_CERT)"
-        .formatted(how.getMessage());
+    return AccessFailure.TLS_FAILED
+        + " (%s): check that it uses TLS, and whether it requires a client certificate (MONGO_TLS_CERT)"
+            .formatted(how.getMessage());
   }
 
   /**

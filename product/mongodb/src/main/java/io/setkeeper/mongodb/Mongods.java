@@ -308,6 +308,20 @@ public final class Mongods implements AutoCloseable {
                 new MongodAddress(address, nameOf.apply(address)), settings, timeouts));
   }
 
+  /** Reads the certificates that a server presents. This needs no CA, and sends no credentials. */
+  public Optional<CertificateText> servedChain(HostPort address) {
+    return CertificateProbe.chain(
+        new MongodAddress(address, nameOf.apply(address)),
+        tls.map(TlsContext::settings).orElse(TlsSettings.DEFAULT),
+        timeouts);
+  }
+
+  /** Whether a server rejects these credentials. They are tried on a separate connection. */
+  public boolean rejects(HostPort address, Credentials tried) {
+    return Users.isRejected(
+        new MongodAddress(address, nameOf.apply(address)), timeouts, tried, tls);
+  }
+
   /** Reads the certificate in the file of the TLS settings; empty if there is none. */
   public Optional<CertificateView> certificateInFile() {
     return tls.flatMap(context -> CertificateReader.inFile(context.settings()));

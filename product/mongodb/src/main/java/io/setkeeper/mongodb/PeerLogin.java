@@ -84,8 +84,8 @@ final class PeerLogin implements AutoCloseable {
   MongoSecurityException refused(boolean norUser) {
     return KeyFile.unusable(
         norUser
-            ? "it accepts neither the sidecar's user nor the key in " + file
-            : "it does not accept the key in " + file);
+            ? AccessFailure.WRONG_USER_AND_KEY + " in " + file
+            : AccessFailure.WRONG_KEY + " in " + file);
   }
 
   /** Ends the session. The next command begins with the first key. */

@@ -42,6 +42,18 @@ public record TlsSettings(
     return new TlsSettings(ca, certificate, key, keyPassword, Optional.empty(), true, true);
   }
 
+  /** The settings of a client that has only a CA file. */
+  public static TlsSettings trusting(Path ca) {
+    return new TlsSettings(
+        Optional.of(ca),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        false);
+  }
+
   /** The same settings, with any host name in the server's certificate. */
   TlsSettings acceptingAnyHostname() {
     return new TlsSettings(ca, certificate, key, keyPassword, crl, allowInvalidCertificates, true);

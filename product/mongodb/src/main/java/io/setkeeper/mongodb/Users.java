@@ -1,11 +1,16 @@
 package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
+import com.mongodb.client.MongoClient;
+import com.mongodb.event.ServerListener;
 import io.setkeeper.core.reconcile.Outcome;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
+import org.bson.BsonInt32;
 import org.bson.BsonInt64;
 import org.bson.BsonString;
 
@@ -35,8 +40,8 @@ final class Users {
       }
       if (mongod.isPeer() && hasUsers(mongod)) {
         return new Outcome.Refused(
-            "the set has users, but does not accept %s, so the key file is used instead: check"
-                    .formatted(credentials)
+            "the set has users, but does not accept %s, so %s: check"
+                    .formatted(credentials, AccessFailure.KEY_INSTEAD)
                 + " MONGODB_USERNAME, MONGODB_PASSWORD and the user's database, MONGODB_DATABASE");
       }
     } catch (MongoException e) {
@@ -107,5 +112,21 @@ final class Users {
   private static BsonDocument majority() {
     return new BsonDocument("w", new BsonString("majority"))
         .append("wtimeout", new BsonInt64(MAJORITY_MILLIS));
+  }
+
+  /** Whether a server rejects credentials on a new connection. A missing answer is no rejection. */
+  static boolean isRejected(
+      MongodAddress target, Timeouts timeouts, Credentials credentials, Optional<TlsContext> tls) {
+    try (MongoClient client =
+        ClientFactory.open(
+            target, timeouts, Optional.of(credentials), tls, new ServerListener() {})) {
+      client
+          .getDatabase("admin")
+          .withTimeout(timeouts.answer().toMillis(), TimeUnit.MILLISECONDS)
+          .runCommand(new BsonDocument("ping", new BsonInt32(1)));
+      return false;
+    } catch (MongoException e) {
+      return Failures.isWrongLogin(e);
+    }
   }
 }

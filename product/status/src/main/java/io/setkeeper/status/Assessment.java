@@ -77,7 +77,7 @@ public final class Assessment {
         member.id(),
         member.host().toString(),
         snapshot.pod(member.host()).map(Pod::name),
-        peer.map(p -> p.state().name()).orElse(MemberState.UNKNOWN.name()),
+        DisplayedState.of(snapshot, member).name(),
         member.voting() ? member.votes() : 0,
         member.priority(),
         peer.filter(PeerView::healthy).isPresent() ? 1 : 0,

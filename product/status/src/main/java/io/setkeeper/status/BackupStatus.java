@@ -4,6 +4,7 @@ import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.status.problem.ProblemText;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,19 +13,26 @@ import java.util.Optional;
  *
  * @param sentence what can be restored, and what the last proof said
  * @param needsAccount whether a cloud identity opens the repository, which a new namespace lacks
+ * @param warnings the failures of the backups
  */
-public record BackupStatus(BackupReport report, String sentence, boolean needsAccount) {
+public record BackupStatus(
+    BackupReport report, String sentence, boolean needsAccount, List<ProblemText> warnings) {
   private static final String NEEDS_ACCOUNT =
       "A cloud identity opens the repository, so a restore needs an account that has one, too:"
           + " --into NAMESPACE --service-account NAME.";
 
   public BackupStatus(BackupReport report, String sentence) {
-    this(report, sentence, false);
+    this(report, sentence, false, List.of());
   }
 
   /** The same state, with or without a cloud identity. */
   BackupStatus withIdentity(boolean isUsed) {
-    return new BackupStatus(report, sentence, isUsed);
+    return new BackupStatus(report, sentence, isUsed, warnings);
+  }
+
+  /** The same state, with its failures. */
+  public BackupStatus withWarnings(List<ProblemText> found) {
+    return new BackupStatus(report, sentence, needsAccount, found);
   }
 
   /** The sentence, and what a restore needs that no proof shows. */

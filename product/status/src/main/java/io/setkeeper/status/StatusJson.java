@@ -59,6 +59,17 @@ public final class StatusJson {
                 put(
                     json.putObject("backup").put("restoreNeedsAccount", backup.needsAccount()),
                     backup.report()));
+    status
+        .backup()
+        .ifPresent(
+            backup -> {
+              var warnings = Json.list(Json.with(json, "backup"), "warnings");
+              backup
+                  .warnings()
+                  .forEach(
+                      it ->
+                          warnings.addObject().put("cause", it.cause()).put("remedy", it.remedy()));
+            });
     return json;
   }
 

@@ -20,6 +20,7 @@ import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -27,8 +28,12 @@ import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.backup.IdentityReader;
 import io.setkeeper.status.backup.SetBackups;
+import io.setkeeper.status.diagnosis.DiagnosisReader;
+import io.setkeeper.status.diagnosis.Target;
 import io.setkeeper.status.external.ExternalWarnings;
+import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.LoginProblem;
+import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.risk.Exposure;
 import io.setkeeper.status.risk.Exposures;
@@ -52,6 +57,7 @@ public final class StatusReader implements AutoCloseable {
   private final MongoSet set;
   private final SetReader reader;
   private final ProblemReader problems;
+  private final DiagnosisReader diagnosis;
   private final NodeZones zones;
   private final ExternalWarnings external;
   private final ReportedVersions versions;
@@ -72,6 +78,7 @@ public final class StatusReader implements AutoCloseable {
     this.set = set;
     this.reader = SetReader.open(kube, place, set, access);
     this.problems = new ProblemReader(kube, place, set.namespace());
+    this.diagnosis = new DiagnosisReader(kube, place, set.namespace());
     this.zones = new NodeZones(kube);
     this.external = new ExternalWarnings(kube, pod -> reader.send(pod, Mongods::protection));
     this.versions = new ReportedVersions(pod -> reader.send(pod, Mongods::version));
@@ -111,6 +118,24 @@ public final class StatusReader implements AutoCloseable {
         place.connection(set, pods.stream().map(PodInfo::name).toList()));
   }
 
+  /**
+   * Reads the state for a person: it also checks TLS, the credentials, and what the pods need to
+   * restart. Operations use {@link #read}, because they change these step by step.
+   */
+  public StatusSnapshot diagnose() {
+    StatusSnapshot state = read();
+    List<Problem> found = diagnosis.read(List.of(set), targets(), clock.instant());
+    return state.with(
+        state
+            .status()
+            .with(Stream.concat(found.stream(), state.status().problems().stream()).toList()));
+  }
+
+  /** The pods of the last reading, for a diagnosis. */
+  public List<Target> targets() {
+    return Target.of(snapshot(), reader::send);
+  }
+
   /** What the members reported when the state was read last. */
   public Snapshot snapshot() {
     return last.orElseGet(reader::requireSnapshot);
@@ -126,12 +151,21 @@ public final class StatusReader implements AutoCloseable {
   }
 
   private BackupStatus backup(JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
+    BackupReport report = SetBackups.report(own.stream());
+    String target =
+        new StatefulSetObject(statefulSet)
+            .cluster()
+            .map("cluster/"::concat)
+            .orElse("statefulset/" + set.name());
     return BackupStatus.of(
             set.setName(),
-            SetBackups.report(own.stream()),
+            report,
             MongoSet.template(kube, statefulSet),
             snapshot.ownMongod() instanceof Mongod.InSet in ? in.compatibility() : Optional.empty(),
             new ReportText(clock.instant(), ZoneId.systemDefault()))
+        .withWarnings(
+            new BackupFaults(report, snapshot.pods(), clock.instant())
+                .warnings(new Commands(place, set.namespace()).setkeeper("backup now", target)))
         .withIdentity(identity.isUsed(statefulSet, own, clock.instant()));
   }
 

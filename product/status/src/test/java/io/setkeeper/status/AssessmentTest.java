@@ -105,13 +105,28 @@ class AssessmentTest {
         .returns(List.of("db-2 is syncing: its state is STARTUP2"), SetStatus::issues);
   }
 
+  private static ReplicaSetConfig config(Third third) {
+    return new ReplicaSetConfig(
+        "rs0",
+        new ConfigVersion(2, 7),
+        List.of(Member.voter(0, host(0)), Member.voter(1, host(1)), member(third)),
+        Optional.of("65aa"));
+  }
+
   private static SetStatus status(Third third) {
-    ReplicaSetConfig config =
-        new ReplicaSetConfig(
-            "rs0",
-            new ConfigVersion(2, 7),
-            List.of(Member.voter(0, host(0)), Member.voter(1, host(1)), member(third)),
-            Optional.of("65aa"));
+    ReplicaSetConfig config = config(third);
+    return status(
+        third,
+        Map.of(
+            "db-0",
+            mongod(0, config, third.state(), third.lagSeen()),
+            "db-1",
+            mongod(1, config, third.state(), third.lagSeen()),
+            "db-2",
+            mongod(2, config, third.state(), third.lag())));
+  }
+
+  private static SetStatus status(Third third, Map<String, Mongod> answers) {
     Snapshot look =
         new Snapshot(
             "db-0",
@@ -120,10 +135,7 @@ class AssessmentTest {
             List.of(),
             new SetRecord.Initiated("1", "65aa", 2, Optional.empty(), List.of(), 7, Set.of()),
             new LeaseView.Held("db-0", NOW.minusSeconds(60)),
-            Map.of(
-                "db-0", mongod(0, config, third.state(), third.lagSeen()),
-                "db-1", mongod(1, config, third.state(), third.lagSeen()),
-                "db-2", mongod(2, config, third.state(), third.lag())));
+            answers);
     return Assessment.of(
         SET, look, List.of(info(0, 2), info(1, 2), info(2, third.ready())), NOW, _ -> -1);
   }
@@ -173,5 +185,43 @@ class AssessmentTest {
     PodInfo.Container mongo = new PodInfo.Container("mongo", OptionalLong.empty(), 0, "");
     PodInfo.Container keeper = new PodInfo.Container("keeper", OptionalLong.empty(), 0, "");
     return new PodInfo("db-" + ordinal, ready, "Running", List.of(mongo, keeper));
+  }
+
+  @Test
+  void aMemberThatIsCutOffDoesNotMakeTheOthersLookDown() {
+    for (String why : List.of("its certificate is not accepted (no path)", "no answer in time")) {
+      SetStatus status = seenByTheThird(new Mongod.Unknown(why, false));
+
+      assertThat(status.members())
+          .extracting(SetStatus.MemberStatus::state)
+          .containsExactly("UNKNOWN", "UNKNOWN", "SECONDARY");
+      assertThat(status.obstacle()).contains("may be working").doesNotContain("recover");
+    }
+  }
+
+  @Test
+  void aMemberWhosePortIsClosedIsDown() {
+    assertThat(seenByTheThird(new Mongod.Unknown("connection refused", true)).issues())
+        .containsExactly("db-0 is DOWN", "db-1 is DOWN");
+  }
+
+  private static SetStatus seenByTheThird(Mongod others) {
+    List<PeerView> peers =
+        List.of(
+            PeerView.of(0, MemberState.DOWN, false, OpTime.NONE),
+            PeerView.of(1, MemberState.DOWN, false, OpTime.NONE),
+            PeerView.of(2, MemberState.SECONDARY, true, new OpTime(2, 1000, 1)));
+    Mongod own =
+        new Mongod.InSet(
+            2,
+            MemberState.SECONDARY,
+            false,
+            2,
+            config(WELL),
+            false,
+            peers,
+            Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
+            true);
+    return status(WELL, Map.of("db-0", others, "db-1", others, "db-2", own));
   }
 }

@@ -172,7 +172,7 @@ final class Fencing {
     }
     Optional<StartedRecovery> awaited = awaited(snapshot, own.config(), record);
     if (awaited.isPresent()) {
-      return Optional.of(freeze(snapshot, now, LEFT_OUT, why(awaited.get())));
+      return Optional.of(freeze(snapshot, now, LEFT_OUT, why(snapshot, awaited.get())));
     }
     boolean mayElect = own.writable() || own.primary().isEmpty();
     if (!record.hasReplaced(own.config()) || !mayElect) {
@@ -181,7 +181,7 @@ final class Fencing {
     return Optional.of(
         noMemberHasNewer(snapshot, own)
             ? correctRecord(snapshot, own, record)
-            : freeze(snapshot, now, OUTDATED, why(own.config(), record)));
+            : freeze(snapshot, now, OUTDATED, why(snapshot, own.config(), record)));
   }
 
   /**
@@ -242,7 +242,8 @@ final class Fencing {
             .filter(m -> MemberNames.isPod(snapshot, m, order.order().survivor()))
             .findFirst();
     if (survivor.isEmpty()) {
-      return freeze(snapshot, now, LEFT_OUT, why(order)); // no member has its address any more
+      return freeze(
+          snapshot, now, LEFT_OUT, why(snapshot, order)); // no member has its address any more
     }
     int id = survivor.get().id();
     ReplicaSetConfig next = config.change(id, Recovery.Survivor::electable);
@@ -256,9 +257,9 @@ final class Fencing {
           snapshot,
           now,
           LEFT_OUT,
-          why(order)); // the survivor had no vote, and seven others have one
+          why(snapshot, order)); // the survivor had no vote, and seven others have one
     }
-    Reason reason = Reason.of(RULE, LEFT_OUT, why(order));
+    Reason reason = Reason.of(RULE, LEFT_OUT, why(snapshot, order));
     return next.equals(config)
         ? new Decision.Wait(reason)
         : new Decision.Act(new Action.ForceReconfig(config, next), reason);
@@ -268,14 +269,33 @@ final class Fencing {
     return decision.reason().rule().equals(Recovery.RULE) && !(decision instanceof Decision.Refuse);
   }
 
-  private static String why(StartedRecovery order) {
-    return "the set continued without them, as ordered (%s); they join again when they reach the survivor. If the survivor is lost for good, order a recovery from the most up-to-date member that is left"
-        .formatted(order.order());
+  private static String why(Snapshot snapshot, StartedRecovery order) {
+    return "the set continued without them, as ordered (%s); they join again when they reach the survivor%s"
+        .formatted(order.order(), recoveryAdvice(snapshot, "the survivor is lost for good"));
   }
 
-  private static String why(ReplicaSetConfig config, SetRecord.Initiated record) {
-    return "its config has version %d, but the set has had version %d: a member with that version must come back. If none does, order a recovery from the most up-to-date member that is left"
-        .formatted(config.version().version(), record.oldestVersion());
+  private static String why(
+      Snapshot snapshot, ReplicaSetConfig config, SetRecord.Initiated record) {
+    return "its config has version %d, but the set has had version %d: a member with that version must come back%s"
+        .formatted(
+            config.version().version(),
+            record.oldestVersion(),
+            recoveryAdvice(snapshot, "none does"));
+  }
+
+  /** The last resort. It is left out while another pod is primary, or may be. */
+  private static String recoveryAdvice(Snapshot snapshot, String condition) {
+    boolean mayHavePrimary =
+        snapshot.pods().stream()
+            .anyMatch(
+                pod ->
+                    MemberPods.runsWithoutAnswer(snapshot, pod)
+                        || (snapshot.mongod(pod.name()) instanceof Mongod.InSet in
+                            && in.writable()));
+    return mayHavePrimary
+        ? ""
+        : ". If %s, request a forced recovery from the most up-to-date member that is left"
+            .formatted(condition);
   }
 
   private static Decision withoutRecord(Snapshot snapshot, Decision decision, Instant now) {

@@ -6,6 +6,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -53,5 +54,27 @@ final class MemberPods {
 
   private static Predicate<Mongod.InSet> is(Member member) {
     return in -> in.selfId() == member.id();
+  }
+
+  /**
+   * The pods of these members whose mongods may be working: they answer as members, or they run and
+   * can't be asked. A member that is cut off can't tell them from lost ones, so it must not suggest
+   * a forced recovery.
+   */
+  static List<String> possiblyWorking(
+      Snapshot snapshot, ReplicaSetConfig config, List<Member> members) {
+    return members.stream()
+        .flatMap(member -> of(snapshot, config, member).stream())
+        .filter(
+            pod ->
+                snapshot.mongod(pod.name()) instanceof Mongod.InSet
+                    || runsWithoutAnswer(snapshot, pod))
+        .map(Pod::name)
+        .toList();
+  }
+
+  /** Whether Kubernetes reports a pod's mongod as running, while its state is unknown. */
+  static boolean runsWithoutAnswer(Snapshot snapshot, Pod pod) {
+    return pod.running() && snapshot.mongod(pod.name()) instanceof Mongod.Unknown;
   }
 }

@@ -55,6 +55,18 @@ final class SecondaryReconciler {
           "Waiting for MongoDB to elect a primary",
           "no member is known to be primary; this one is " + own.state());
     }
+    List<String> running = MemberPods.possiblyWorking(snapshot, own.config(), silent);
+    if (!running.isEmpty()) {
+      return waits(
+          "Waiting for a majority",
+          "%s reaches %d of %d voters, and it takes %d to elect a primary; Kubernetes reports %s as running, so the rest of the replica set may be working; check TLS, the key file, the network and the nodes"
+              .formatted(
+                  snapshot.self(),
+                  voters.size() - away.size(),
+                  voters.size(),
+                  majority,
+                  String.join(", ", running)));
+    }
     return waits(
         "Waiting for a majority",
         "%d of %d voters can be reached, and it takes %d to elect a primary; if the others are lost for good, continue with the most up-to-date member that is left, by the command that its sidecar prints; for this member it is: %s"

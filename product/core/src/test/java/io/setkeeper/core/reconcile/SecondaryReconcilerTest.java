@@ -31,14 +31,16 @@ class SecondaryReconcilerTest {
   @Test
   void withoutAMajorityItSaysWhatMayBeOrdered() {
     Expect.waits(
-        Scene.wholeSetOf(3).self(2).down(0).down(1),
+        Scene.wholeSetOf(3).self(2).down(0).down(1).stopped(0).refuses(0).stopped(1).refuses(1),
         "setkeeper.io/recover-from='mongo-2@1/5 without mongo-0,mongo-1'");
   }
 
   @Test
   void theOrderThatItSaysNamesTheSilentOnesWithoutAVoteToo() {
     Scene scene = Scene.wholeSetOf(3).pod(3).member(Member.newcomer(3, Scene.host(3)));
-    Expect.waits(scene.self(2).down(0).down(1).down(3), "without mongo-0,mongo-1,mongo-3'");
+    List.of(0, 1, 3).forEach(lost -> scene.down(lost).stopped(lost).refuses(lost));
+
+    Expect.waits(scene.self(2), "without mongo-0,mongo-1,mongo-3'");
   }
 
   @Test
@@ -202,5 +204,14 @@ class SecondaryReconcilerTest {
   @Test
   void whereOnePodIsSilentItMayHaveTheData() {
     Expect.waits(allEmpty().silent(1), "Waiting for MongoDB to elect a primary");
+  }
+
+  @Test
+  void aMemberThatIsCutOffSuggestsNoRecoveryWhileAnotherPodRuns() {
+    Scene scene = Scene.wholeSetOf(3).self(2).down(0).down(1).silent(0).silent(1);
+
+    Expect.waits(scene, "reports mongo-0, mongo-1 as running");
+    Expect.waits(scene.stopped(0), "reports mongo-1 as running");
+    Expect.waits(scene.stopped(1), "recover-from");
   }
 }

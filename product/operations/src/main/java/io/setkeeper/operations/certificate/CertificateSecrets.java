@@ -41,7 +41,12 @@ public final class CertificateSecrets {
 
   /** The members' Secret, with a new certificate. */
   public static ObjectNode ofMembers(SetNames names, CertificateAuthority ca, Instant now) {
-    CertificateText certificate = ca.issue("CN=" + names.statefulSet(), names.hosts(), now);
+    return ofMembers(names, ca, ca.issue("CN=" + names.statefulSet(), names.hosts(), now));
+  }
+
+  /** The members' Secret, with a certificate that the CA has issued. */
+  public static ObjectNode ofMembers(
+      SetNames names, CertificateAuthority ca, CertificateText certificate) {
     ObjectNode secret = secret(names, names.secret(), entries(certificate, ca));
     Json.with(secret, "metadata", "annotations").put(CA_SECRET, names.caSecret());
     return secret;

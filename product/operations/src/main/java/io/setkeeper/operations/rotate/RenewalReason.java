@@ -14,6 +14,8 @@ public enum RenewalReason implements StepReason.Code {
   CALL_AGAIN(""),
   CA_REPLACED("secret command"),
   RESTART("pods"),
+  REPAIR("secret caSecret"),
+  REPAIRED(""),
   BY_CERT_MANAGER("secret certificate"),
   NOT_OURS("secret"),
   NO_CA("secret"),

@@ -147,6 +147,10 @@ public final class Rotation {
     String namespace = target.set().namespace();
     PodTemplate template = target.template();
     CertificateEntries files = CertificateEntries.of(target.kube(), namespace, template);
+    Optional<Procedure> repair = wantsNewCa ? Optional.empty() : SecretRepair.of(scope, files);
+    if (repair.isPresent()) {
+      return repair.get();
+    }
     CertificateEntries.Read present = files.read();
     CaSecret stored = CaSecret.of(present.certificateSecret(), SetNames.of(target));
     Renewal renewal = Renewal.of(present, stored, wantsNewCa, target.clock().instant());

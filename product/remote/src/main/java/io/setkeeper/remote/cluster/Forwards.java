@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.keeper.access.AddressResolver;
+import io.setkeeper.mongodb.AccessFailure;
 import io.setkeeper.mongodb.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,7 +78,8 @@ public final class Forwards implements AddressResolver, AutoCloseable {
 
   /** The reason why a pod did not answer. */
   public String failure(String pod, String why) {
-    String cause = error(pod).map(this::message).orElse(why);
+    // An aborted handshake can also reset the forwarded connection, which is only its effect.
+    String cause = error(pod).filter(_ -> !AccessFailure.isIn(why)).map(this::message).orElse(why);
     return "through the API server's port-forward: " + cause;
   }
 

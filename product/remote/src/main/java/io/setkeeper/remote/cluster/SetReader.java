@@ -6,6 +6,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.keeper.access.AddressResolver;
 import io.setkeeper.keeper.access.RemoteSnapshotReader;
+import io.setkeeper.mongodb.AccessFailure;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.Timeouts;
@@ -90,7 +91,10 @@ public final class SetReader implements AutoCloseable {
 
   private boolean mayStillConnect(Snapshot snapshot) {
     return snapshot.pods().stream()
-        .filter(pod -> snapshot.mongod(pod.name()) instanceof Mongod.Unknown)
+        .filter(
+            pod ->
+                snapshot.mongod(pod.name()) instanceof Mongod.Unknown it
+                    && !AccessFailure.isIn(it.why()))
         .filter(pod -> pod.placement().unreportedSince().isEmpty()) // a dead node forwards nothing
         .anyMatch(pod -> forwards.filter(it -> it.isOpen(pod.name())).isPresent());
   }

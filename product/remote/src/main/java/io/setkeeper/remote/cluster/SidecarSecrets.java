@@ -95,7 +95,11 @@ public final class SidecarSecrets {
         return Optional.empty();
       }
     }
-    Optional<Path> ca = file(template, sources, "--tlsCAFile", "--sslCAFile");
+    // A damaged Secret must not stop the command that reports it.
+    Optional<Path> ca =
+        SetLogin.fileOf(template, mongod, sources, "--tlsCAFile", "--sslCAFile")
+            .filter(text -> text.contains("BEGIN CERTIFICATE"))
+            .flatMap(SecretFiles.OF_PROCESS::with);
     return ca.isEmpty()
         ? Optional.empty()
         : Optional.of(

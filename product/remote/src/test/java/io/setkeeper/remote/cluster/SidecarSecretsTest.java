@@ -40,7 +40,7 @@ class SidecarSecretsTest {
             .with(
                 SECRET,
                 """
-                {"stringData": {"MONGODB_USERNAME": "keeper", "MONGODB_PASSWORD": "its", "key": "abcdefgh", "ca": "CA", "pem": "PEM"}}
+                {"stringData": {"MONGODB_USERNAME": "keeper", "MONGODB_PASSWORD": "its", "key": "abcdefgh", "ca": "BEGIN CERTIFICATE", "pem": "PEM"}}
                 """);
   }
 
@@ -62,7 +62,7 @@ class SidecarSecretsTest {
     MongodAccess access = complete(ANY_CLIENT, MongodAccess.OPEN);
 
     assertThat(access.credentials()).contains(Credentials.of("keeper", "its"));
-    assertThat(access.tls().flatMap(TlsSettings::ca).orElseThrow()).hasContent("CA");
+    assertThat(access.tls().flatMap(TlsSettings::ca).orElseThrow()).hasContent("BEGIN CERTIFICATE");
     assertThat(access.tls().flatMap(TlsSettings::certificate)).isEmpty();
     assertThat(Files.getPosixFilePermissions(access.keyFile().orElseThrow()))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));

@@ -2,7 +2,6 @@ package io.setkeeper.status.detail;
 
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.status.overview.SetRow;
 import io.setkeeper.status.overview.SetRow.Condition;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
@@ -113,18 +112,7 @@ record ClusterConcerns(ClusterStatus status) {
   }
 
   private Stream<ProblemText> ofBackups() {
-    String remedy =
-        "Once the cause is solved, make a new copy: " + status.routing().command("backup now");
-    return status
-        .needed()
-        .flatMap(
-            set ->
-                set
-                    .status()
-                    .backup()
-                    .flatMap(it -> SetRow.faultOf(it.report(), status.at()))
-                    .map(it -> text(set.name() + ": " + it, remedy))
-                    .stream());
+    return status.backupWarnings().stream();
   }
 
   private static ProblemText text(String cause, String remedy) {

@@ -47,7 +47,7 @@ public final class ClusterDetailReader implements AutoCloseable {
    */
   public ClusterDetail read() {
     Open now = connect();
-    ClusterStatus status = now.reader().read();
+    ClusterStatus status = now.reader().diagnose();
     return new ClusterDetail(all.place(), status, history(status), now.access().credentials());
   }
 

@@ -27,8 +27,8 @@ record Concerns(SetDetail detail) {
     detail.members().stream().flatMap(Concerns::ofUsers).forEach(all::add);
     detail
         .row()
-        .backupFault(detail.at())
-        .ifPresent(
+        .backupFaults(detail.at())
+        .forEach(
             fault ->
                 all.add(
                     json(

@@ -3,10 +3,11 @@ package io.setkeeper.status.detail;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.mongodb.AccessFailure;
+import io.setkeeper.status.DisplayedState;
 import io.setkeeper.status.explain.SetExplanation;
 import java.util.Comparator;
 import java.util.List;
@@ -98,12 +99,7 @@ record MemberJson(SetDetail.Members read) {
   /** The others learn of a change only with a heartbeat, so the member's own answer counts too. */
   private Role role(Member member) {
     Optional<Pod> pod = read.explanation().pod(member);
-    MemberState byOthers =
-        read.explanation()
-            .seen()
-            .flatMap(in -> in.peer(member.id()))
-            .map(PeerView::state)
-            .orElse(MemberState.UNKNOWN);
+    MemberState byOthers = DisplayedState.of(read.explanation().snapshot(), member);
     if (pod.isEmpty()) {
       return Role.of(byOthers);
     }
@@ -143,6 +139,7 @@ record MemberJson(SetDetail.Members read) {
     if (pod.isEmpty()) {
       notes.add("no pod");
     }
+    pod.map(this::answer).flatMap(AccessFailure::kindOf).ifPresent(it -> notes.add(it.text()));
     read.state().pods().stream()
         .filter(it -> it.name().equals(name) && !it.isReady())
         .forEach(it -> notes.add(it.status().equals("Running") ? "not ready" : it.status()));

@@ -8,6 +8,7 @@ import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.status.DisplayedState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,7 @@ final class SnapshotText {
               Integer.toString(member.id()),
               member.host().toString(),
               account.pod(member).map(Pod::name).orElse("no pod"),
-              peer.map(SnapshotText::state).orElse(UNKNOWN),
+              peer.map(_ -> DisplayedState.of(account.snapshot(), member).name()).orElse(UNKNOWN),
               Integer.toString(member.votes()),
               StateText.priority(member.priority()),
               peer.flatMap(p -> lag(account, p)).orElse(UNKNOWN),
@@ -93,10 +94,6 @@ final class SnapshotText {
         "Config of %s %s%s".formatted(config.setName(), config.version(), committed(account)));
     lines.addAll(Columns.aligned(rows));
     return lines;
-  }
-
-  private static String state(PeerView peer) {
-    return peer.healthy() ? peer.state().name() : MemberState.DOWN.name();
   }
 
   /** Whether the config is committed. Only a primary knows this. */

@@ -1,24 +1,21 @@
 package io.setkeeper.status.overview;
 
-import io.setkeeper.backup.report.ReportText;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.MongodContainer;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.Credentials;
-import io.setkeeper.mongodb.backup.BackupReport;
-import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.status.BackupFaults;
 import io.setkeeper.status.Redaction;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.problem.ProblemText;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -33,12 +30,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param login the reader's own, whose password no text may show
  */
 public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Credentials> login) {
-  /** The time after the start of the last mongod in which a backup process reports. */
-  private static final Duration FIRST_REPORT = Duration.ofMinutes(10);
-
-  /** The time without news after which a first copy is no longer on its way. */
-  private static final Duration FIRST_COPY = Duration.ofDays(1);
-
   /** What the members have answered, and when. */
   public record Answers(Instant at, StatusSnapshot state, Snapshot snapshot) {}
 
@@ -105,20 +96,6 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
         .findFirst();
   }
 
-  private boolean hasSilentBackups(Instant now) {
-    return summary
-            .backups()
-            .filter(it -> it.window().isEmpty() && it.at().plus(FIRST_COPY).isBefore(now))
-            .isPresent()
-        && answers.stream()
-            .flatMap(it -> it.snapshot().pods().stream())
-            .flatMap(pod -> pod.mongod().stream())
-            .map(MongodContainer::since)
-            .max(Comparator.naturalOrder())
-            .filter(it -> it.plus(FIRST_REPORT).isBefore(now))
-            .isPresent();
-  }
-
   /** The lag of a member beyond its intended delay. */
   private LongStream lag(SetStatus.MemberStatus member) {
     long delay =
@@ -128,33 +105,14 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
     return member.lagSeconds().stream().map(lag -> Math.max(0, lag - delay));
   }
 
-  /** The worst fault of the backups. */
-  public Optional<String> backupFault(Instant now) {
-    return faultOf(summary.backups().orElse(BackupReport.NONE), now)
-        .or(
-            () ->
-                Optional.of("there is no backup, and no process reports on one")
-                    .filter(_ -> hasSilentBackups(now)));
+  /** The failures of the backups, the worst first. */
+  public List<String> backupFaults(Instant now) {
+    List<Pod> pods = answers.map(it -> it.snapshot().pods()).orElse(List.of());
+    return summary.backups().map(it -> new BackupFaults(it, pods, now).all()).orElse(List.of());
   }
 
-  /** The worst fault that a report shows. */
-  public static Optional<String> faultOf(BackupReport report, Instant now) {
-    return report
-        .proof()
-        .map(ProofResult::fault)
-        .filter(fault -> !fault.isEmpty())
-        .map(fault -> "the last proof has failed: " + fault)
-        .or(
-            () ->
-                Optional.of(report.trouble())
-                    .filter(it -> !it.isEmpty())
-                    .map(it -> "no new copy: " + it))
-        .or(
-            () ->
-                report
-                    .window()
-                    .filter(it -> ReportText.hasStopped(it, now))
-                    .map(_ -> "the archive of the oplog has stopped"));
+  private Optional<String> backupFault(Instant now) {
+    return backupFaults(now).stream().findFirst();
   }
 
   /** The fields of {@link OverviewJson}, with the condition, the primary and the longest lag. */

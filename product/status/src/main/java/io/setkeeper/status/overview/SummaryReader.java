@@ -13,8 +13,10 @@ import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.backup.SetBackups;
+import io.setkeeper.status.diagnosis.DiagnosisReader;
 import io.setkeeper.status.problem.LoginProblem;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.ProblemText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -65,23 +67,43 @@ final class SummaryReader implements Runnable {
   private SetSummary askMembers(SetSummary summary, MongodAccess access, RowReader connections) {
     MongoSet set = summary.set();
     if (set.demandsTls() && access.tls().isEmpty()) {
-      return summary.unknown(
+      List<Problem> causes =
+          new DiagnosisReader(all.kube(), all.place(), set.namespace())
+              .read(List.of(set), List.of(), Instant.now());
+      return unknown(
+          summary,
+          causes,
           "its mongods require TLS",
           "Set MONGO_SSL_ENABLED=true and MONGO_TLS_CA=FILE in this command's environment");
     }
     StatusReader reader = connections.open(set, access);
-    StatusSnapshot state = reader.read();
+    StatusSnapshot state = reader.diagnose();
     answers = Optional.of(new SetRow.Answers(Instant.now(), state, reader.snapshot()));
     SetStatus status = state.status();
     SetSummary read = summary.with(status);
     Problem login = LoginProblem.of(set);
     if (status.problems().contains(login)) {
-      return read.unknown("its mongods require a login", login.remedy());
+      return unknown(
+          read,
+          status.problems().subList(0, status.problems().indexOf(login)),
+          "its mongods require a login",
+          login.remedy());
     }
     if (reader.snapshot().statefulSet() instanceof StatefulSetView.Unknown(String why)) {
       return read.unknown(why, "This verb needs " + all.rights());
     }
-    return silence(read, reader.snapshot()).map(why -> read.unknown(why, alone())).orElse(read);
+    return silence(read, reader.snapshot())
+        .map(why -> unknown(read, status.problems(), why, alone()))
+        .orElse(read);
+  }
+
+  /** A set whose members can't be queried. A known cause replaces the symptom. */
+  private static SetSummary unknown(
+      SetSummary summary, List<Problem> causes, String symptom, String remedy) {
+    return ProblemText.of(causes).stream()
+        .findFirst()
+        .map(it -> summary.unknown(it.cause(), it.remedy()))
+        .orElseGet(() -> summary.unknown(symptom, remedy));
   }
 
   /** Why no mongod answers. With all pods ready, the fault may be on the way to them. */

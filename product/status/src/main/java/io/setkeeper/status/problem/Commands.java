@@ -2,6 +2,7 @@ package io.setkeeper.status.problem;
 
 import io.setkeeper.core.reconcile.NodeFailure;
 import io.setkeeper.remote.cluster.Place;
+import java.util.List;
 
 /**
  * The commands that a person can type to investigate a problem, or to fix it.
@@ -20,6 +21,17 @@ public record Commands(Place place, String namespace) {
   public String secret(String name, String key) {
     return "kubectl get secret %s -o jsonpath='{.data.%s}' -n %s%s | base64 -d"
         .formatted(name, key.replace(".", "\\."), namespace, place.kubectlOptions());
+  }
+
+  /** Runs a command of the CLI for an object, such as {@code statefulset/shop}. */
+  public String setkeeper(String command, String object) {
+    return "setkeeper %s %s%s".formatted(command, object, place.options(namespace));
+  }
+
+  /** Restarts pods. */
+  public String deletePods(List<String> pods) {
+    return "kubectl delete pod %s -n %s%s"
+        .formatted(String.join(" ", pods), namespace, place.kubectlOptions());
   }
 
   /** Gives a StatefulSet three pods. */

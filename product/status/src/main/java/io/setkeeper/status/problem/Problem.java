@@ -26,7 +26,7 @@ public record Problem(
   }
 
   /** A problem that waiting may solve. */
-  static Problem of(String object, String cause, String remedy) {
+  public static Problem of(String object, String cause, String remedy) {
     return new Problem(object, Optional.empty(), cause, remedy, List.of(), false);
   }
 

@@ -10,6 +10,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.sharding.ShardState;
+import io.setkeeper.mongodb.AccessFailure;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.problem.Problem;
@@ -42,6 +43,11 @@ record ClusterProblems(Routing routing) {
       return parts.stream();
     }
     return switch (snapshot.catalog()) {
+      case Catalog.Unknown(String why) when AccessFailure.kindOf(why).isPresent() ->
+          Stream.of(
+              ofCluster(
+                  "the shards can't be listed: " + why,
+                  "Fix the connection to the routers first. They may still be serving clients"));
       case Catalog.Unknown(String why) ->
           Stream.of(
               ofCluster(

@@ -6,6 +6,8 @@ import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.problem.LoginProblem;
+import io.setkeeper.status.problem.Problem;
+import java.util.List;
 import java.util.Locale;
 
 /** A replica set of a sharded cluster, with its state. */
@@ -22,6 +24,11 @@ public record ClusterSet(MongoSet set, ClusterRole role, StatusSnapshot state) {
   /** Whether its state is not known, because the caller has no login. */
   public boolean lacksLogin() {
     return status().problems().contains(LoginProblem.of(set));
+  }
+
+  /** Whether one of these problems is about one of its pods. */
+  boolean hasPodIn(List<Problem> problems) {
+    return problems.stream().anyMatch(it -> set.owns(it.object().replaceFirst("^pod/", "")));
   }
 
   /** Its health in a word. */

@@ -8,6 +8,7 @@ import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.MongodVersion;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.ProblemText;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -20,15 +21,45 @@ import java.util.stream.Stream;
  * @param sets the config servers, then the shards
  * @param backups empty until the config servers report on theirs
  * @param connection the connection string for clients on this machine, once there is a proxy
+ * @param diagnosis the problems with TLS, credentials and missing objects
  */
 public record ClusterStatus(
     Instant at,
     Routing routing,
     List<ClusterSet> sets,
     Optional<ClusterBackups> backups,
-    Optional<String> connection) {
+    Optional<String> connection,
+    List<Problem> diagnosis) {
   public ClusterStatus {
     sets = List.copyOf(sets);
+    diagnosis = List.copyOf(diagnosis);
+  }
+
+  /** A status without a diagnosis. */
+  public ClusterStatus(
+      Instant at,
+      Routing routing,
+      List<ClusterSet> sets,
+      Optional<ClusterBackups> backups,
+      Optional<String> connection) {
+    this(at, routing, sets, backups, connection, List.of());
+  }
+
+  ClusterStatus with(List<Problem> found) {
+    return new ClusterStatus(at, routing, sets, backups, connection, found);
+  }
+
+  /** The warnings about the backups of its replica sets. */
+  public List<ProblemText> backupWarnings() {
+    return needed()
+        .flatMap(
+            set ->
+                set.status().backup().stream()
+                    .flatMap(it -> it.warnings().stream())
+                    .map(
+                        it ->
+                            new ProblemText(set.name() + ": " + it.cause(), it.log(), it.remedy())))
+        .toList();
   }
 
   public ShardedCluster cluster() {
@@ -93,10 +124,14 @@ public record ClusterStatus(
     Stream<Problem> ofConfig =
         config()
             .filter(it -> coordinator().isEmpty() && !it.lacksLogin())
+            .filter(it -> !it.hasPodIn(diagnosis))
             .map(it -> new ClusterProblems(routing).withoutPrimary(it.set()))
             .stream();
     return Stream.of(
-            needed().flatMap(it -> it.status().problems().stream()), ofConfig, ofRouting.stream())
+            diagnosis.stream(),
+            needed().flatMap(it -> it.status().problems().stream()),
+            ofConfig,
+            ofRouting.stream())
         .flatMap(it -> it)
         .toList();
   }

@@ -4,10 +4,13 @@ import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.keeper.access.ClusterSnapshotReader;
 import io.setkeeper.kubernetes.ClusterLayouts;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.AccessFailure;
 import io.setkeeper.mongodb.MongodAccess;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.remote.cluster.Kube;
@@ -15,12 +18,16 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.Parallel;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.backup.SetBackups;
+import io.setkeeper.status.diagnosis.DiagnosisReader;
+import io.setkeeper.status.diagnosis.Target;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.SetObjects;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -38,6 +45,7 @@ public final class ClusterStatusReader implements AutoCloseable {
   private final ClusterConnections connections;
   private final ClusterSnapshotReader snapshots;
   private final ProblemReader problems;
+  private final DiagnosisReader diagnosis;
   private boolean isFirstRead = true;
 
   /**
@@ -57,6 +65,7 @@ public final class ClusterStatusReader implements AutoCloseable {
     this.clock = clock;
     this.connections = new ClusterConnections(kube, place, cluster, access, clock);
     this.snapshots = new ClusterSnapshotReader(connections);
+    this.diagnosis = new DiagnosisReader(kube, place, cluster.namespace());
     this.problems = new ProblemReader(kube, place, cluster.namespace());
   }
 
@@ -74,6 +83,23 @@ public final class ClusterStatusReader implements AutoCloseable {
                 sets,
                 SetBackups.ofCluster(cluster, pods),
                 place.connection(cluster)));
+  }
+
+  /** Reads the cluster for a person, as {@link StatusReader#diagnose} reads a replica set. */
+  public ClusterStatus diagnose() {
+    ClusterStatus status = read();
+    List<Target> targets = new ArrayList<>();
+    status.sets().forEach(it -> targets.addAll(reader(it.set()).targets()));
+    for (RouterStatus router : status.routers()) {
+      if (router.version().isPresent() || router.failure().isPresent()) {
+        routerPod(status.snapshot().layout(), router.pod().name())
+            .ifPresent(
+                pod ->
+                    targets.add(new Target(pod, router.failure(), false, connections::toRouter)));
+      }
+    }
+    List<MongoSet> parts = status.cluster().parts().stream().map(ShardedCluster.Part::set).toList();
+    return status.with(diagnosis.read(parts, targets, status.at()));
   }
 
   private List<ClusterSet> sets(ShardedCluster cluster) {
@@ -114,7 +140,19 @@ public final class ClusterStatusReader implements AutoCloseable {
         tries--) {
       version = send(layout, pod.name(), Mongods::version);
     }
-    return new RouterStatus(pod, version);
+    return new RouterStatus(
+        pod,
+        version,
+        pod.isReady() && version.isEmpty()
+            ? send(layout, pod.name(), ClusterStatusReader::accessFailure)
+            : Optional.empty());
+  }
+
+  private static Optional<String> accessFailure(Mongods servers, HostPort address) {
+    return servers.ask(address) instanceof Mongod.Unknown(String why, boolean _)
+            && AccessFailure.kindOf(why).isPresent()
+        ? Optional.of(why)
+        : Optional.empty();
   }
 
   /** Reads only what the coordinator reads. */
@@ -149,11 +187,14 @@ public final class ClusterStatusReader implements AutoCloseable {
 
   private <T> Optional<T> send(
       ClusterLayout layout, String routerPod, BiFunction<Mongods, HostPort, Optional<T>> request) {
+    return routerPod(layout, routerPod).flatMap(pod -> connections.toRouter(pod, request));
+  }
+
+  private static Optional<Pod> routerPod(ClusterLayout layout, String routerPod) {
     return layout.parts(ClusterRole.ROUTER).stream()
         .flatMap(part -> part.pods().stream())
         .filter(pod -> pod.name().equals(routerPod))
-        .findFirst()
-        .flatMap(pod -> connections.toRouter(pod, request));
+        .findFirst();
   }
 
   private ClusterLayout layout(ShardedCluster cluster) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A place that commands name by a folder, as they name a sandbox. */
-record FolderPlace() implements Place {
+public record FolderPlace() implements Place {
   @Override
   public Refusal refusal(ApiRefusal e, String rights) {
     return new Refusal("Refused: " + e.code(), rights);

@@ -1,4 +1,4 @@
-package io.setkeeper.status.sharding;
+package io.setkeeper.status;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,14 +10,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Readings that run at the same time. */
-final class Parallel {
+public final class Parallel {
   /** The reading of a set opens a port-forward to each of its members. */
   private static final int AT_ONCE = 16;
 
   private Parallel() {}
 
   /** The results in the order of the items. It waits for all, and throws the first failure. */
-  static <T, R> List<R> map(List<T> items, Function<T, R> read) {
+  public static <T, R> List<R> map(List<T> items, Function<T, R> read) {
     try (ExecutorService threads =
         Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
       List<CompletableFuture<R>> begun =
@@ -29,7 +29,7 @@ final class Parallel {
   }
 
   /** Combines two readings. */
-  static <A, B, R> R both(Supplier<A> one, Supplier<B> other, BiFunction<A, B, R> combine) {
+  public static <A, B, R> R both(Supplier<A> one, Supplier<B> other, BiFunction<A, B, R> combine) {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       CompletableFuture<B> begun = CompletableFuture.supplyAsync(other, threads);
       return combine.apply(one.get(), result(begun));

@@ -1,0 +1,72 @@
+package io.setkeeper.status;
+
+import io.setkeeper.backup.report.ReportText;
+import io.setkeeper.core.state.MongodContainer;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.status.problem.ProblemText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The failures of a replica set's base backups, oplog archive and restore tests. Pure.
+ *
+ * @param pods none if they are not known
+ */
+public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
+  /** The time after the start of the last mongod in which a backup process reports. */
+  private static final Duration FIRST_REPORT = Duration.ofMinutes(10);
+
+  /** The time without a report after which the first base backup is no longer in progress. */
+  private static final Duration FIRST_BACKUP = Duration.ofDays(1);
+
+  /** A sentence for each failure, the worst first. */
+  public List<String> all() {
+    return Stream.of(
+            report
+                .proof()
+                .map(ProofResult::fault)
+                .filter(it -> !it.isEmpty())
+                .map("the last restore test failed: "::concat),
+            Optional.of(report.trouble())
+                .filter(it -> !it.isEmpty())
+                .map("backups are failing: "::concat),
+            report
+                .window()
+                .filter(it -> ReportText.hasStopped(it, now))
+                .map(_ -> "oplog archiving has stopped, so recent writes can't be restored"),
+            Optional.of("there is no backup, and no backup container reports any progress")
+                .filter(_ -> isSilent()))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** The failures with their remedy, given the command that requests a base backup. */
+  public List<ProblemText> warnings(String backupNow) {
+    return all().stream()
+        .map(
+            it ->
+                new ProblemText(
+                    it,
+                    List.of(),
+                    "The backup container's log has the details. After you fix the cause, take a new base backup: "
+                        + backupNow))
+        .toList();
+  }
+
+  private boolean isSilent() {
+    return report.window().isEmpty()
+        && report.at().plus(FIRST_BACKUP).isBefore(now)
+        && pods.stream()
+            .flatMap(pod -> pod.mongod().stream())
+            .map(MongodContainer::since)
+            .max(Comparator.naturalOrder())
+            .filter(it -> it.plus(FIRST_REPORT).isBefore(now))
+            .isPresent();
+  }
+}

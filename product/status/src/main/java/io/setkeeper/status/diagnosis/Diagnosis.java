@@ -1,0 +1,137 @@
+package io.setkeeper.status.diagnosis;
+
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.mongodb.AccessFailure;
+import io.setkeeper.status.problem.Problem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The problems with TLS, credentials and missing objects. Most of them leave a running replica set
+ * healthy, and take effect when a pod restarts. Pure.
+ *
+ * @param templates the pod templates of the StatefulSets
+ */
+record Diagnosis(
+    Subject subject, ObjectLookup objects, List<PodTemplate> templates, List<Server> servers) {
+  /** The problems, causes before their effects. */
+  List<Problem> problems(Instant now) {
+    List<TlsProblems> tls =
+        templates.stream()
+            .flatMap(it -> TlsProblems.of(subject, objects, it, servers).stream())
+            .distinct()
+            .toList();
+    List<Problem> causes =
+        Stream.of(
+                missing(tls),
+                tls.stream().flatMap(it -> it.problem(now).stream()),
+                keyFile().stream(),
+                password().stream())
+            .flatMap(it -> it)
+            .distinct()
+            .toList();
+    return Stream.concat(
+            causes.stream(), servers.stream().flatMap(it -> unqueried(it, causes).stream()))
+        .toList();
+  }
+
+  /** A sandbox starts pods without their ServiceAccount. */
+  private Stream<Problem> missing(List<TlsProblems> tls) {
+    return templates.stream()
+        .flatMap(Dependency::of)
+        .filter(it -> it.kind() != Kind.SERVICE_ACCOUNT || !subject.commands().place().isLocal())
+        .flatMap(
+            it ->
+                it
+                    .fault(objects)
+                    .map(
+                        why ->
+                            Problem.of(
+                                it.object(),
+                                why + ", so pods that need it can't start",
+                                restore(it, tls)))
+                    .stream());
+  }
+
+  private static String restore(Dependency missing, List<TlsProblems> tls) {
+    return tls.stream()
+        .filter(
+            it -> missing.kind() == Kind.SECRET && it.certificate().secret().equals(missing.name()))
+        .flatMap(it -> it.reissue().stream())
+        .findFirst()
+        .orElse(
+            "Apply its manifest again, with the values that the pods last used. Do not restart any pod until then");
+  }
+
+  private Optional<Problem> keyFile() {
+    List<Server> rejecting = servers.stream().filter(Server::rejectsKeyFile).toList();
+    return rejecting.stream()
+        .findFirst()
+        .flatMap(it -> Server.file(it.spec(), "--keyFile"))
+        .map(
+            entry ->
+                Problem.of(
+                    "secret/" + entry.secret(),
+                    "its key file is rejected by %s, so a pod that starts with it can't authenticate there"
+                        .formatted(Server.names(rejecting)),
+                    (rejecting.size() * 2 < servers.size()
+                            ? "Restart the pods that use another key than the Secret: "
+                            : "To avoid downtime, restore the previous key file in the Secret, and run this command again\nOr switch to the new key. This causes a short downtime: ")
+                        + subject.commands().deletePods(Server.pods(rejecting))));
+  }
+
+  private Optional<Problem> password() {
+    return servers.stream().filter(Server::rejectsPassword).findFirst().map(this::password);
+  }
+
+  /** A rotation authenticates with the key file, so it does not need the current password. */
+  private Problem password(Server server) {
+    Container sidecar = server.spec().sidecars().getFirst();
+    Optional<SecretEntry> entry =
+        SecretEntry.ofVariable(sidecar, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"));
+    boolean canRotate =
+        entry.isPresent() && sidecar.hasVariable("SETKEEPER_KEY_FILE") && !server.rejectsKeyFile();
+    return Problem.of(
+        entry.map(it -> "secret/" + it.secret()).orElse("pod/" + server.pod()),
+        "MongoDB on %s rejects the sidecar's password".formatted(server.pod()),
+        canRotate
+            ? "Set a new password in both MongoDB and the Secret: "
+                + subject.command("rotate password")
+            : "Set the sidecar's MONGODB_PASSWORD to the password that its user has in MongoDB, and restart the pods one at a time");
+  }
+
+  private static Optional<Problem> unqueried(Server server, List<Problem> causes) {
+    return server
+        .failure()
+        .flatMap(
+            why ->
+                AccessFailure.kindOf(why)
+                    .map(
+                        kind ->
+                            new Problem(
+                                "pod/" + server.pod(),
+                                Optional.empty(),
+                                "the server is running, but this command can't query it, because "
+                                    + kind.text(),
+                                causes.isEmpty()
+                                    ? settings(kind)
+                                    : "Fix %s first".formatted(causes.getFirst().object()),
+                                causes.isEmpty() ? List.of(why) : List.of(),
+                                false)));
+  }
+
+  private static String settings(AccessFailure.Kind kind) {
+    String variables =
+        switch (kind) {
+          case TLS -> "MONGO_SSL_ENABLED, MONGO_TLS_CA and MONGO_TLS_CERT";
+          case AUTHENTICATION -> "MONGODB_USERNAME and MONGODB_PASSWORD";
+        };
+    return "Check %s in this command's environment. If they are unset, it uses the pods' Secrets, and needs permission to read them"
+        .formatted(variables);
+  }
+}

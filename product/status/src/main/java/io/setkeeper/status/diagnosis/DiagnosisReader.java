@@ -1,0 +1,89 @@
+package io.setkeeper.status.diagnosis;
+
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.mongodb.AccessFailure;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.Parallel;
+import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.Problem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** The reader of the problems with TLS, credentials and missing objects. Used by one thread. */
+public final class DiagnosisReader {
+  /**
+   * The checks open new connections, so a watch repeats them only this often, or when a pod
+   * changes.
+   */
+  private static final Duration MAX_AGE = Duration.ofSeconds(20);
+
+  private record PodState(String uid, Optional<AccessFailure.Kind> failure) {}
+
+  private final Kube kube;
+  private final Commands commands;
+  private List<PodState> checked = List.of();
+  private List<Problem> problems = List.of();
+  private Instant expiry = Instant.MIN;
+
+  /** A reader for one replica set or sharded cluster. It sends no request yet. */
+  public DiagnosisReader(Kube kube, Place place, String namespace) {
+    this.kube = kube;
+    this.commands = new Commands(place, namespace);
+  }
+
+  /**
+   * The problems of StatefulSets that share their Secrets. Objects that the caller may not read are
+   * not checked.
+   */
+  public List<Problem> read(List<MongoSet> sets, List<Target> targets, Instant now) {
+    List<Target> reachable = targets.stream().filter(Target::isReachable).toList();
+    List<PodState> states =
+        reachable.stream().map(it -> new PodState(it.pod().uid(), it.failedStep())).toList();
+    if (now.isAfter(expiry) || !states.equals(checked)) {
+      problems = diagnose(sets, reachable, now);
+      checked = states;
+      expiry = now.plus(MAX_AGE);
+    }
+    return problems;
+  }
+
+  private List<Problem> diagnose(List<MongoSet> sets, List<Target> targets, Instant now) {
+    ObjectLookup objects =
+        new ObjectLookup((kind, name) -> kube.find(Ref.to(kind, commands.namespace(), name)));
+    ConfigMaps configMaps = name -> objects.find(Kind.CONFIG_MAP, name);
+    List<JsonNode> statefulSets =
+        sets.stream()
+            .<JsonNode>flatMap(it -> objects.find(Kind.STATEFUL_SET, it.name()).stream())
+            .toList();
+    if (statefulSets.isEmpty()) {
+      return List.of();
+    }
+    List<Server> servers =
+        Parallel.map(
+                targets,
+                target ->
+                    objects
+                        .find(Kind.POD, target.pod().name())
+                        .map(pod -> target.check(new PodObject(pod).template(configMaps), objects)))
+            .stream()
+            .flatMap(Optional::stream)
+            .toList();
+    return new Diagnosis(
+            Subject.of(statefulSets.getFirst(), commands),
+            objects,
+            statefulSets.stream()
+                .map(it -> new StatefulSetObject(it).template(configMaps))
+                .toList(),
+            servers)
+        .problems(now);
+  }
+}

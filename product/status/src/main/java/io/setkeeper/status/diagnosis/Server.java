@@ -1,0 +1,46 @@
+package io.setkeeper.status.diagnosis;
+
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.mongodb.CertificateText;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The results of the checks of a running mongod or mongos.
+ *
+ * @param spec the spec of its pod, which may be older than the StatefulSet's template
+ * @param failure why this command could not query it; empty if it could
+ * @param certificate the certificate that it presents
+ * @param rejectsPassword whether it rejects the password that the sidecar would start with now
+ * @param rejectsKeyFile whether it rejects every key that a pod would start with now
+ */
+record Server(
+    String pod,
+    PodTemplate spec,
+    Optional<String> failure,
+    Optional<CertificateText> certificate,
+    boolean rejectsPassword,
+    boolean rejectsKeyFile) {
+  /** The Secret key behind the file that an option names. */
+  static Optional<SecretEntry> file(PodTemplate pod, String... options) {
+    return pod.server()
+        .flatMap(
+            server ->
+                server
+                    .value(options)
+                    .flatMap(path -> SecretEntry.ofFile(pod.spec(), server.container(), path)));
+  }
+
+  static List<String> pods(List<Server> servers) {
+    return servers.stream().map(Server::pod).toList();
+  }
+
+  static String names(List<Server> servers) {
+    return String.join(", ", pods(servers));
+  }
+
+  boolean isSignedBy(CertificateText ca) {
+    return certificate.filter(ca::trusts).isPresent();
+  }
+}

@@ -1,0 +1,180 @@
+package io.setkeeper.status.diagnosis;
+
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.mongodb.CertificateText;
+import io.setkeeper.status.problem.Problem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The comparison of a TLS Secret with the certificates in use. mongod keeps the files that it has
+ * started with, so a wrong Secret does no harm until a pod restarts. Pure.
+ *
+ * @param servers those that take their files from these keys, and have presented a certificate
+ */
+record TlsProblems(
+    Subject subject,
+    ObjectLookup objects,
+    SecretEntry certificate,
+    SecretEntry ca,
+    List<Server> servers) {
+  private static final String[] CERTIFICATE = {"--tlsCertificateKeyFile", "--sslPEMKeyFile"};
+  private static final String[] CA = {"--tlsCAFile", "--sslCAFile"};
+
+  /**
+   * The comparison for a pod template; empty unless its members verify each other with files from
+   * Secrets.
+   */
+  static Optional<TlsProblems> of(
+      Subject subject, ObjectLookup objects, PodTemplate template, List<Server> all) {
+    Optional<SecretEntry> certificate = Server.file(template, CERTIFICATE);
+    Optional<SecretEntry> ca = Server.file(template, CA);
+    if (certificate.isEmpty()
+        || ca.isEmpty()
+        || template
+            .server()
+            .orElseThrow()
+            .has("--tlsAllowInvalidCertificates", "--sslAllowInvalidCertificates")) {
+      return Optional.empty();
+    }
+    List<Server> servers =
+        all.stream()
+            .filter(it -> it.certificate().isPresent() && Server.file(it.spec(), CA).equals(ca))
+            .toList();
+    return Optional.of(new TlsProblems(subject, objects, certificate.get(), ca.get(), servers));
+  }
+
+  Optional<Problem> problem(Instant now) {
+    return read(ca)
+        .flatMap(
+            trusted ->
+                read(certificate)
+                    .flatMap(
+                        next ->
+                            unusable(next, trusted)
+                                .or(() -> mismatch(trusted))
+                                .or(() -> expired(next, trusted, now))));
+  }
+
+  private Optional<Problem> unusable(CertificateText next, CertificateText trusted) {
+    return fault(next, trusted)
+        .map(
+            why ->
+                problem(
+                    certificate,
+                    "a pod that restarts can't use TLS: " + why,
+                    reissue()
+                        .orElse(
+                            "Restore the previous content of the Secret before any pod restarts")));
+  }
+
+  /**
+   * An init container may add the private key to the file, and mongod may have a password for it.
+   */
+  private static Optional<String> fault(CertificateText next, CertificateText trusted) {
+    try {
+      if (next.text().contains("PRIVATE KEY") && !next.text().contains("ENCRYPTED")) {
+        next.checkKey();
+      }
+      return next.view(trusted).authority().isPresent()
+          ? Optional.empty()
+          : Optional.of(
+              "the CA in %s has not signed the certificate in %s".formatted(trusted, next));
+    } catch (IllegalArgumentException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** The remedy restarts the smaller group, so that a working majority stays up. */
+  private Optional<Problem> mismatch(CertificateText trusted) {
+    List<Server> others = notSignedBy(trusted);
+    if (others.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Server> matching = servers.stream().filter(it -> it.isSignedBy(trusted)).toList();
+    String cause =
+        "its CA has not signed the certificate in use on %s, so %s"
+            .formatted(
+                Server.names(others),
+                matching.isEmpty()
+                    ? "a pod or client that restarts will fail the TLS handshake"
+                    : "TLS handshakes with " + Server.names(matching) + " fail");
+    String restart = subject.commands().deletePods(Server.pods(others));
+    if (others.size() < matching.size()) {
+      return Optional.of(
+          problem(ca, cause, "Restart the pods that use another CA than the Secret: " + restart));
+    }
+    return Optional.of(
+        problem(
+            ca,
+            cause,
+            reissue()
+                .filter(_ -> ownCa().filter(own -> others.getFirst().isSignedBy(own)).isPresent())
+                .orElseGet(
+                    () ->
+                        "To avoid downtime, restore the previous content of the Secret, and run this command again\nOr switch to the new CA, which all clients then need. This causes a short downtime: "
+                            + restart)));
+  }
+
+  private Optional<Problem> expired(CertificateText next, CertificateText trusted, Instant now) {
+    return Optional.of(next.view(trusted).until())
+        .filter(now::isAfter)
+        .map(
+            until ->
+                problem(
+                    certificate,
+                    "its certificate expired at %s, so TLS handshakes with a pod that uses it fail"
+                        .formatted(until),
+                    ownCa().filter(it -> it.trusts(next)).isPresent()
+                        ? "Renew it: " + subject.command("rotate certificates")
+                        : "Write a renewed certificate from the same CA into the Secret"));
+  }
+
+  /**
+   * The remedy that rebuilds the Secret from Setkeeper's CA; empty unless the servers use that CA.
+   */
+  Optional<String> reissue() {
+    return ownCa()
+        .map(this::notSignedBy)
+        .filter(foreign -> foreign.size() * 2 <= servers.size())
+        .map(
+            foreign ->
+                "Issue a new certificate from the original CA in Secret %s-ca: %s%s"
+                    .formatted(
+                        subject.name(),
+                        subject.command("rotate certificates"),
+                        foreign.isEmpty()
+                            ? ""
+                            : "\nThen restart the pods that have loaded the other CA: "
+                                + subject.commands().deletePods(Server.pods(foreign))));
+  }
+
+  /** The CA that {@code create}, {@code tls on} or the chart has generated for this Secret. */
+  private Optional<CertificateText> ownCa() {
+    String name = subject.name() + "-ca";
+    return Optional.of(name)
+        .filter(
+            _ ->
+                certificate.secret().equals(subject.name() + "-tls")
+                    && ca.secret().equals(certificate.secret()))
+        .flatMap(_ -> objects.find(Kind.SECRET, name))
+        .filter(it -> Meta.annotation(it, "setkeeper.io/ca-of").equals(subject.name()))
+        .flatMap(_ -> read(new SecretEntry(name, "tls.crt")));
+  }
+
+  private List<Server> notSignedBy(CertificateText authority) {
+    return servers.stream().filter(it -> !it.isSignedBy(authority)).toList();
+  }
+
+  private Optional<CertificateText> read(SecretEntry entry) {
+    return objects.text(entry).map(text -> new CertificateText(entry.key(), text));
+  }
+
+  private static Problem problem(SecretEntry entry, String cause, String remedy) {
+    return Problem.of("secret/" + entry.secret(), cause, remedy);
+  }
+}

@@ -1,0 +1,47 @@
+package io.setkeeper.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.mongodb.backup.Window;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class BackupFaultsTest {
+  private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
+
+  @Test
+  void workingBackupsHaveNoWarning() {
+    assertThat(warnings(NOW, "", "")).isEmpty();
+  }
+
+  @Test
+  void eachFailureHasItsOwnWarning() {
+    assertThat(warnings(NOW.minusSeconds(600), "shop.orders differs", "the disk is full"))
+        .containsExactly(
+            "the last restore test failed: shop.orders differs",
+            "backups are failing: the disk is full",
+            "oplog archiving has stopped, so recent writes can't be restored");
+  }
+
+  private static List<String> warnings(Instant archived, String fault, String trouble) {
+    BackupReport report =
+        new BackupReport(
+            NOW,
+            List.of(new Window(0, archived.getEpochSecond())),
+            Optional.of(NOW),
+            Optional.of(new ProofResult(NOW, Duration.ZERO, fault)),
+            trouble);
+    BackupStatus backup =
+        new BackupStatus(report, "")
+            .withWarnings(
+                new BackupFaults(report, List.of(), NOW).warnings("setkeeper backup now"));
+    return StatusJson.of(SetStatus.unknown("rs0").with(Optional.of(backup)))
+        .at("/backup/warnings")
+        .findValuesAsString("cause");
+  }
+}
