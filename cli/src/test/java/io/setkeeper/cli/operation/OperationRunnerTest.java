@@ -141,13 +141,18 @@ class OperationRunnerTest {
     problems =
         List.of(
             new Problem(
-                "pod/db-0", Optional.empty(), "no node takes it", "Add a node", List.of(), false));
+                "pod/db-0",
+                Optional.empty(),
+                "the pod can't be scheduled",
+                "Add a node",
+                List.of(),
+                false));
 
     assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(WAITING, WAITING, DONE)))
         .isInstanceOfSatisfying(Refusal.class, e -> assertThat(e.isAboutHealth()).isTrue())
         .hasMessageContainingAll(
             "The set makes no progress. For 0 s: db-2 syncs",
-            "pod/db-0: no node takes it",
+            "pod/db-0: the pod can't be scheduled",
             "Add a node",
             "the same command");
   }

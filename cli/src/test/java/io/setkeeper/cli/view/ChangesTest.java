@@ -101,7 +101,7 @@ class ChangesTest {
         new Problem(
             "persistentvolumeclaim/data-mongo-0",
             Optional.empty(),
-            "it has no volume",
+            "the PVC is not bound",
             "Create one",
             List.of(),
             false);
@@ -109,9 +109,11 @@ class ChangesTest {
     StatusSnapshot now = before.with(before.status().with(List.of(missing)));
 
     assertThat(Table.render(now, Colours.NONE))
-        .containsSequence("persistentvolumeclaim/data-mongo-0: it has no volume", "  Create one");
+        .containsSequence(
+            "persistentvolumeclaim/data-mongo-0: the PVC is not bound", "  Create one");
     assertThat(Changes.between(before, now))
-        .containsExactly("persistentvolumeclaim/data-mongo-0: it has no volume", "  Create one");
+        .containsExactly(
+            "persistentvolumeclaim/data-mongo-0: the PVC is not bound", "  Create one");
   }
 
   @Test

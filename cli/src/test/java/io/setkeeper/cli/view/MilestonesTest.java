@@ -77,7 +77,7 @@ class MilestonesTest {
     assertThat(after(4, fails)).isEmpty();
     assertThat(after(9, fails))
         .endsWith(
-            "pod/mongo-0, pod/mongo-1: the container mongo ends again and again",
+            "pod/mongo-0, pod/mongo-1: the container mongo keeps crashing",
             "    no such flag",
             "  Correct it");
     assertThat(after(20, waits)).isEmpty();
@@ -88,7 +88,7 @@ class MilestonesTest {
     return new Problem(
         "pod/" + pod,
         Optional.of("mongo"),
-        "the container mongo ends again and again",
+        "the container mongo keeps crashing",
         "Correct it",
         List.of("no such flag"),
         false);

@@ -18,8 +18,8 @@ import java.util.Optional;
 public record BackupStatus(
     BackupReport report, String sentence, boolean needsAccount, List<ProblemText> warnings) {
   private static final String NEEDS_ACCOUNT =
-      "A cloud identity opens the repository, so a restore needs an account that has one, too:"
-          + " --into NAMESPACE --service-account NAME.";
+      "The pods access the backup repository with a cloud identity, so a restore needs a"
+          + " ServiceAccount that has one, too: --into NAMESPACE --service-account NAME.";
 
   public BackupStatus(BackupReport report, String sentence) {
     this(report, sentence, false, List.of());

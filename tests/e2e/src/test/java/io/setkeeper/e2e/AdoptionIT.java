@@ -53,7 +53,7 @@ class AdoptionIT {
       OldSidecar old = OldSidecar.byAddresses(set);
       old.form(List.of(0, 1, 2));
       Seen before = set.awaitWhole(3, 3);
-      assertThat(legacy.explain()).contains("WARNING: 3 members named by the IPs of pods");
+      assertThat(legacy.explain()).contains("WARNING: the config identifies 3 members by pod IP");
       for (Pod pod : set.pods()) {
         String name = pod.getMetadata().getName();
         old.rename(pod, name + ".mongo.adoption-ip.svc.cluster.local:27017");

@@ -49,7 +49,8 @@ class AuthIT {
       throws IOException {
     try (TestSet set = Recipe.applied("auth", folder)) {
       Cli setkeeper = withAUser(set);
-      assertThat(setkeeper.ok("status")).contains("Open: no login (setkeeper auth on ");
+      assertThat(setkeeper.ok("status"))
+          .contains("Warning: authentication is disabled (setkeeper auth on ");
 
       try (Writer old = Route.to(set).named("old-shop").startCounters("old")) {
         setkeeper.killAt("Created the Secret", "auth", "on");
@@ -151,7 +152,7 @@ class AuthIT {
   }
 
   private static void requiresALogin(TestSet set) {
-    assertThat(Setkeeper.direct(set).ok("status")).contains("Open: no TLS");
+    assertThat(Setkeeper.direct(set).ok("status")).contains("Warning: TLS is disabled");
     assertThatThrownBy(() -> set.mongods().run(set.pod("mongo-0"), new Document("usersInfo", 1)))
         .hasMessageContaining("requires authentication");
   }

@@ -135,7 +135,7 @@ class CreateIT {
 
   private String followTheReadme(TestSet set, String options) throws IOException {
     String said = type(set, readme(set, options));
-    assertThat(said).contains("PRIMARY").doesNotContain("require a login");
+    assertThat(said).contains("PRIMARY").doesNotContain("has no credentials");
     Setkeeper.awaitHealthy(Setkeeper.of(set));
     return said;
   }

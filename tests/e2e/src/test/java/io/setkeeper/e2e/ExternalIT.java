@@ -54,7 +54,7 @@ class ExternalIT {
           new Route(uri, List.of(), authority.clientOptions(folder), Optional.empty())
               .startWriter("outside")) {
         assertThat(setkeeper.run("scale", "statefulset/mongo", "--replicas=3").succeeded().err())
-            .contains("No Service leads to mongo-2");
+            .contains("No Service exposes mongo-2");
         set.awaitWhole(3, 3);
         Run unrouted = setkeeper.run("uri", "--external");
         assertThat(unrouted.exitCode()).isEqualTo(1);
@@ -106,12 +106,12 @@ class ExternalIT {
       annotate(set, "external", "vpn=db{ordinal}.other.test");
       assertThat(Setkeeper.awaitHealthy(setkeeper).at("/risks/external").toString())
           .containsPattern("not set: the certificate of mongo-. lacks the name db..other.test")
-          .contains("No Service leads to mongo-0");
+          .contains("No Service exposes mongo-0");
       assertThat(setkeeper.run("tls", "off").all()).contains("setkeeper.io/external=none");
 
       annotate(set, "external", "none");
       TestSet.patiently("no horizons").until(() -> !config(set).toJson().contains("\"office\""));
-      assertThat(setkeeper.run("uri", "--external").err()).contains("has no outside addresses");
+      assertThat(setkeeper.run("uri", "--external").err()).contains("has no external addresses");
     }
   }
 

@@ -151,7 +151,7 @@ class FailureIT {
             .pollInterval(Duration.ofSeconds(5))
             .until(
                 () -> Setkeeper.of(set).run("status").out(),
-                said -> said.contains("ends again and again"));
+                said -> said.contains("keeps crashing"));
     String problem = status.substring(status.lastIndexOf("pod/mongo-0: "));
     System.out.println("Status: " + problem.strip());
     assertThat(problem).contains(why);

@@ -140,7 +140,7 @@ class TlsIT {
   void tlsIsRequiredOnceNoClientIsLeftWithoutIt() throws Exception {
     Story requirement =
         () -> {
-          Story.underAWriter(withoutTls(), "TLS not required", this::isNotRequiredBecauseOfTheShop);
+          Story.underAWriter(withoutTls(), "TLS is optional", this::isNotRequiredBecauseOfTheShop);
           assertThat(setkeeper.ok("tls", "on", "--require")).contains("--tlsMode requireTLS");
         };
 

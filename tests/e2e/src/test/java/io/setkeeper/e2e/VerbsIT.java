@@ -122,7 +122,8 @@ class VerbsIT {
             () ->
                 assertThat(setkeeper.ok("history", "--since", "1h"))
                     .contains(
-                        former + "  mongod ended: it was killed (SIGKILL)", former + "  Away for")
+                        former + "  mongod ended: it was killed (SIGKILL)",
+                        former + "  Unavailable for")
                     .containsPattern("(?s)Elected primary.*Elected primary")
                     .doesNotContain("so far"));
   }

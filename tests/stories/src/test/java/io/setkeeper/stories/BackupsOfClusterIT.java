@@ -55,7 +55,7 @@ class BackupsOfClusterIT {
       Cli setkeeper = Cli.sandbox(folder, folder).at("--kubeconfig=" + api.kubeconfig(folder));
 
       assertThat(setkeeper.ok("backups"))
-          .contains("statefulset/mongo of the namespace shop", "1, the last of");
+          .contains("statefulset/mongo of the namespace shop", "1, the latest from");
 
       var _ = api.forbidding(SECRET, "secrets is forbidden");
       assertThat(setkeeper.ok("backups"))

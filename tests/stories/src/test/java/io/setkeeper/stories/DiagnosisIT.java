@@ -101,10 +101,8 @@ class DiagnosisIT {
   }
 
   private String awaitStatus(String problem) {
-    String s =
-        eventually().until(() -> asOnKubernetes().run("status").out(), it -> it.contains(problem));
-    System.out.println(java.time.Instant.now() + s);
-    return s;
+    return eventually().until(() -> asOnKubernetes().run("status").out(), it -> it.contains(problem));
+    
   }
 
   private void awaitEvent(String reason) {

@@ -75,7 +75,7 @@ class StartupFailureIT {
     Run result = up(SET.replace("--replSet, rs0", "--replSet, rs0, --nosuchflag"));
 
     assertThat(result.exitCode()).as(result.out()).isEqualTo(2);
-    assertThat(result.out()).contains("mongod ends again and again", "'--nosuchflag'");
+    assertThat(result.out()).contains("mongod keeps crashing", "'--nosuchflag'");
     assertThat(Shell.of(setkeeper).follow(result.out(), "setkeeper logs"))
         .contains("unrecognised option '--nosuchflag'");
   }
@@ -85,7 +85,7 @@ class StartupFailureIT {
     Run result = up(SET.replace("--replSet, rs0", "--nosuchflag"));
 
     assertThat(result.exitCode()).as(result.out()).isEqualTo(2);
-    assertThat(result.out()).contains("ends again and again");
+    assertThat(result.out()).contains("keeps crashing");
   }
 
   @Test

@@ -239,7 +239,12 @@ class UpgradeProcedureTest {
     seen.statefulSet().withObject("/status").put("updateRevision", "c");
     Problem problem =
         new Problem(
-            "pod/db-0", Optional.empty(), "no node takes it", "Add a node", List.of(), forGood);
+            "pod/db-0",
+            Optional.empty(),
+            "the pod can't be scheduled",
+            "Add a node",
+            List.of(),
+            forGood);
     ObservedSet stuck =
         new ObservedSet(
             seen.statefulSet(),
@@ -266,7 +271,7 @@ class UpgradeProcedureTest {
           .isEqualTo(new StepResult.Waiting(RollOutReason.PODS_REPLACED.with(1, 1)));
       assertThat(operation.problems())
           .extracting(Problem::cause)
-          .containsExactly("no node takes it");
+          .containsExactly("the pod can't be scheduled");
       assertThat(operation.advice()).containsExactly(OperationReason.RUN_AGAIN.with());
     }
     assertThat(isDeleted()).isFalse();
@@ -279,7 +284,7 @@ class UpgradeProcedureTest {
     assertThat(upgrade("6.0", false).getLast())
         .isEqualTo(
             new StepResult.Blocked(
-                RollOutReason.POD_FAILS.with("pod/db-0: no node takes it"),
+                RollOutReason.POD_FAILS.with("pod/db-0: the pod can't be scheduled"),
                 true,
                 List.of(OperationReason.RUN_AGAIN.with())));
     assertThat(isDeleted()).isFalse();

@@ -67,8 +67,8 @@ public record BackupFolder(Path path) {
       }
     } catch (IOException e) {
       throw new Refusal(
-          "The folder %s can't be used for backups: %s".formatted(path, e),
-          "Name another one: --backup DIR");
+          "The directory %s can't be used for backups: %s".formatted(path, e),
+          "Choose another directory: --backup DIR");
     } catch (BackupFailure e) {
       throw refusal(e);
     }
@@ -80,8 +80,8 @@ public record BackupFolder(Path path) {
       List<Path> others = files.filter(file -> !file.equals(password())).toList();
       if (!others.isEmpty()) {
         throw new Refusal(
-            "The folder %s has files, but no backups".formatted(path),
-            "Name an empty or new one: --backup DIR");
+            "The directory %s has files, but no backups".formatted(path),
+            "Choose an empty or new directory: --backup DIR");
       }
     }
     Files.deleteIfExists(password());

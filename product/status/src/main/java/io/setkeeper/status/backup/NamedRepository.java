@@ -89,7 +89,7 @@ public final class NamedRepository {
       if (process.waitFor() == 0 && !text.isBlank()) {
         return text.strip();
       }
-      throw new Refusal(PASSWORD_COMMAND + " has printed no password", "Correct that command");
+      throw new Refusal(PASSWORD_COMMAND + " did not print a password", "Correct that command");
     } catch (IOException e) {
       throw new Refusal(
           PASSWORD_COMMAND + " can't be run: " + e.getMessage(), "Correct that command");
@@ -136,9 +136,9 @@ public final class NamedRepository {
             "The list of the shards of %s in %s can't be read: %s"
                 .formatted(set.of(), address, e.getMessage()),
             set.topologies().size() > 1
-                ? "Try again. If it is damaged, go back to the list before it: restic forget "
+                ? "Try again. If it is damaged, revert to the previous list: restic forget "
                     + set.topologies().getLast()
-                : "Try again, or look for damage: restic check --read-data");
+                : "Try again, or check the repository for corruption: restic check --read-data");
       }
     }
     return new StoredSets(address.toString(), all, clusters);
@@ -197,7 +197,7 @@ public final class NamedRepository {
     if (why.contains("wrong password")) {
       return new Refusal(
           "The password for the repository %s is wrong".formatted(address),
-          "Set %s to the one that the backups were made with".formatted(PASSWORD));
+          "Set %s to the password that the backups were encrypted with".formatted(PASSWORD));
     }
     return why.matches("(?is).*(does not exist|NoSuch(Key|Bucket)|no such file).*")
         ? missing(": " + why)
@@ -209,6 +209,7 @@ public final class NamedRepository {
   private Refusal missing(String why) {
     return new Refusal(
         "There is no repository at " + address + why,
-        "Name the folder of --backup, or what RESTIC_REPOSITORY was, such as s3:https://s3.example.org/shop");
+        "Name the directory of --backup, or what RESTIC_REPOSITORY was, such as"
+            + " s3:https://s3.example.org/shop");
   }
 }

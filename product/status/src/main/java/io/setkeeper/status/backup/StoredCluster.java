@@ -37,7 +37,8 @@ public record StoredCluster(String namespace, ClusterBackups backups) {
       if (!window.equals(windows.getFirst())) {
         backups
             .obstacle(window.from() - 1)
-            .ifPresent(why -> rows.add(List.of("", "not just before: " + why)));
+            .ifPresent(
+                why -> rows.add(List.of("", "the time just before can't be restored: " + why)));
       }
     }
     List<String> lines =

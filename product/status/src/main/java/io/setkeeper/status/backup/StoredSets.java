@@ -66,7 +66,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
                   repository,
                   name.map(" '%s'"::formatted).orElse(""),
                   namespace.map(" of the namespace '%s'"::formatted).orElse("")),
-          "Name one that it has: " + choices());
+          "Specify one of these: " + choices());
     }
     return new StoredSets(repository, meant, whole);
   }
@@ -90,7 +90,7 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
     if (all.size() > 1) {
       throw new Refusal(
           "The repository %s has several StatefulSets".formatted(repository),
-          "Name one: " + choices());
+          "Specify one: " + choices());
     }
     return all.getFirst();
   }
@@ -143,20 +143,21 @@ public record StoredSets(String repository, List<StoredSet> all, List<StoredClus
                   : text.words(window)));
     }
     if (rows.size() == 1) {
-      rows.add(List.of(title, "no second yet"));
+      rows.add(List.of(title, "no point in time yet"));
     }
     rows.add(
         List.of(
-            "Copies",
+            "Base backups",
             own.newest(set)
                 .map(
                     last ->
-                        "%d, the last of %s"
+                        "%d, the latest from %s"
                             .formatted(
                                 own.copies().size(),
                                 text.words(Instant.ofEpochSecond(last.at().seconds()))))
                 .orElse("none")));
-    rows.add(List.of("Last proof", own.lastProof().map(it -> words(it, text)).orElse("none")));
+    rows.add(
+        List.of("Last restore test", own.lastProof().map(it -> words(it, text)).orElse("none")));
     return Columns.aligned(rows).stream().map(line -> "  " + line).toList();
   }
 

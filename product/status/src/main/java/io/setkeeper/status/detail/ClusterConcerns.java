@@ -53,7 +53,8 @@ record ClusterConcerns(ClusterStatus status) {
                             it.text(),
                             it.remedy()
                                 .orElse(
-                                    "No command adds it to a running cluster (docs/sharding.md#limits)"))))
+                                    "Setkeeper can't enable this on a running sharded cluster"
+                                        + " (docs/sharding.md#limits)"))))
         .map(ClusterConcerns::json)
         .toList();
   }
@@ -78,7 +79,7 @@ record ClusterConcerns(ClusterStatus status) {
                     it.status().issues().isEmpty()
                         ? it.name() + ": " + it.status().keeper().decision()
                         : String.join("\n", it.status().issues()),
-                    "If this lasts, see what each member answers: "
+                    "If this persists, check the state of each member: "
                         + status.routing().command("explain", it.name())));
   }
 
@@ -96,10 +97,10 @@ record ClusterConcerns(ClusterStatus status) {
             .findFirst()
             .map(
                 it ->
-                    "If this lasts, read its log: setkeeper logs "
+                    "If this persists, read the router's log: setkeeper logs "
                         + it.pod().name()
                         + routing.options())
-            .orElse("The StatefulSet creates the others");
+            .orElse("Wait for the StatefulSet to create the remaining pods");
     return Stream.of(text(String.join("\n", issues), remedy));
   }
 

@@ -122,7 +122,7 @@ public record ClusterDetail(
     if (status.cluster().routers().stream().anyMatch(MongoSet::demandsLogin)) {
       ways.add(
           new RemedyStep(
-              "The routers require a login. Print the connection string with one:",
+              "The routers require authentication. Print a connection string with credentials:",
               status.routing().command("uri") + " --login"));
     }
     return ways;

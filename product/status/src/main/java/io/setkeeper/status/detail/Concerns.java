@@ -35,9 +35,9 @@ record Concerns(SetDetail detail) {
                         fault,
                         List.of(
                             new RemedyStep(
-                                "See what the repository has:", detail.command("backups")),
+                                "List the backups in the repository:", detail.command("backups")),
                             new RemedyStep(
-                                "Once the cause is solved, make a new copy:",
+                                "After you fix the cause, take a new base backup:",
                                 detail.command("backup now"))))));
     return all;
   }
@@ -46,7 +46,8 @@ record Concerns(SetDetail detail) {
   List<ObjectNode> warnings() {
     RemedyStep nodes =
         new RemedyStep(
-            "Spread the voters (docs/deploy/scheduling.md#single-points-of-failure). See where they run:",
+            "Spread the voting members across nodes and zones"
+                + " (docs/deploy/scheduling.md#single-points-of-failure). See where they run:",
             detail.kubectl("get pods -o wide"));
     List<ObjectNode> all = new ArrayList<>();
     detail
@@ -58,7 +59,7 @@ record Concerns(SetDetail detail) {
               status
                   .risks()
                   .external()
-                  .forEach(text -> all.add(json("Access from outside", RemedyStep.of(text))));
+                  .forEach(text -> all.add(json("External access", RemedyStep.of(text))));
               status
                   .open()
                   .forEach(
@@ -70,7 +71,7 @@ record Concerns(SetDetail detail) {
   private ObjectNode unreadable() {
     SetSummary summary = detail.row().summary();
     return json(
-        "The health of the set is not known: " + summary.reason(),
+        "The health of the replica set is unknown: " + summary.reason(),
         RemedyStep.of(
             summary.remedy(), new RemedyStep("Test the access:", detail.command("status"))));
   }
@@ -87,7 +88,8 @@ record Concerns(SetDetail detail) {
               cause,
               List.of(
                   new RemedyStep(
-                      "If this lasts, see what each member answers:", detail.command("explain")))));
+                      "If this persists, check the state of each member:",
+                      detail.command("explain")))));
     }
     return status.problems().stream()
         .collect(Collectors.groupingBy(Problem::cause, LinkedHashMap::new, Collectors.toList()))

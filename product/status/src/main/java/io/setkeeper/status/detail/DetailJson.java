@@ -80,7 +80,7 @@ public final class DetailJson {
     if (detail.cluster().isPresent()) {
       return List.of(
           new RemedyStep(
-              "Clients connect to the routers of its cluster:",
+              "Clients connect to the routers of the sharded cluster:",
               "setkeeper uri cluster/"
                   + detail.cluster().get()
                   + detail.place().options(set.namespace())));
@@ -92,13 +92,14 @@ public final class DetailJson {
           .flatMap(it -> it.state().connection())
           .ifPresent(uri -> ways.add(new RemedyStep("From this machine:", uri)));
     } else {
-      ways.add(new RemedyStep("Inside the cluster:", inside(set)));
+      ways.add(new RemedyStep("Inside Kubernetes:", inside(set)));
       ways.add(new RemedyStep("From this machine:", detail.command("connect")));
     }
     if (set.demandsLogin()) {
       ways.add(
           new RemedyStep(
-              "The set requires a login. Print the connection string with one:",
+              "The replica set requires authentication. Print a connection string with"
+                  + " credentials:",
               detail.command("uri") + " --login"));
     }
     return ways;

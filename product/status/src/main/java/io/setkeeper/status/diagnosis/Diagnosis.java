@@ -80,7 +80,7 @@ record Diagnosis(
                     "its key file is rejected by %s, so a pod that starts with it can't authenticate there"
                         .formatted(Server.names(rejecting)),
                     (rejecting.size() * 2 < servers.size()
-                            ? "Restart the pods that use another key than the Secret: "
+                            ? "Restart the pods that use a key that is not in the Secret: "
                             : "To avoid downtime, restore the previous key file in the Secret, and run this command again\nOr switch to the new key. This causes a short downtime: ")
                         + subject.commands().deletePods(Server.pods(rejecting))));
   }

@@ -106,7 +106,8 @@ record TlsProblems(
     String restart = subject.commands().deletePods(Server.pods(others));
     if (others.size() < matching.size()) {
       return Optional.of(
-          problem(ca, cause, "Restart the pods that use another CA than the Secret: " + restart));
+          problem(
+              ca, cause, "Restart the pods that use a CA that is not in the Secret: " + restart));
     }
     return Optional.of(
         problem(

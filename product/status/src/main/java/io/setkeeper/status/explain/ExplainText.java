@@ -40,13 +40,13 @@ public final class ExplainText {
         .endState()
         .map(end -> wanted(account, end))
         .orElseGet(
-            () -> List.of("Wanted: unknown, because no mongod that answers is in a replica set."));
+            () -> List.of("Desired: unknown, because no reachable mongod is in a replica set."));
   }
 
   private static List<String> wanted(SetExplanation account, DesiredMembers end) {
     long votes = end.members().stream().filter(wanted -> wanted.member().votes() > 0).count();
     String sum =
-        "Wanted: %s, %s"
+        "Desired: %s, %s"
             .formatted(Plural.of(end.members().size(), "member"), Plural.of(votes, "vote"));
     if (account.explanation().toTheEnd().isEmpty()) {
       return List.of(sum + ", as in the current config.");
@@ -68,12 +68,13 @@ public final class ExplainText {
         ? List.of()
         : List.of(
             "",
-            "WARNING: %s named by the IPs of pods. A pod that is replaced gets another IP:"
+            "WARNING: the config identifies %s by pod IP. A pod that is replaced gets a new IP:"
                     .formatted(Plural.of(fleeting.size(), "member"))
-                + " name each member by its pod before a majority loses its addresses.",
+                + " change each member's host to its pod's DNS name before a majority becomes"
+                + " unreachable.",
             INDENT
-                + "Setkeeper's sidecars do this themselves. Before you replace other containers"
-                + " with them, do it by hand with rs.reconfig, one member at a time.");
+                + "Setkeeper's sidecars do this automatically. If the pods run another sidecar,"
+                + " do it before you switch, with rs.reconfig, one member at a time.");
   }
 
   private static List<String> next(SetExplanation account) {

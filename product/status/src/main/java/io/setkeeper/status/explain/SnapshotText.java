@@ -36,7 +36,7 @@ final class SnapshotText {
                             account.statefulSet(),
                             StateText.of(account.snapshot().statefulSet()),
                             account.paused() ? ", paused by annotation" : "")),
-                List.of("Record", StateText.of(account.snapshot().record())),
+                List.of("State ConfigMap", StateText.of(account.snapshot().record())),
                 List.of("Lease", StateText.of(account.snapshot().lease(), account.at())))));
     if (account.snapshot().statefulSet() instanceof StatefulSetView.Known known) {
       known

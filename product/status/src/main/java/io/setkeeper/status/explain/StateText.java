@@ -29,17 +29,23 @@ final class StateText {
   private static String of(StatefulSetView.Known known) {
     List<String> words = new ArrayList<>();
     words.add("replicas: " + known.replicas());
-    known.annotations().size().ifPresent(size -> words.add("wanted by annotation: " + size));
+    known.annotations().size().ifPresent(size -> words.add("size set by annotation: " + size));
     if (known.firstOrdinal() != 0) {
       words.add("first ordinal: " + known.firstOrdinal());
     }
     if (known.deleting()) {
       words.add("being deleted");
     }
-    known.annotations().recoverFrom().ifPresent(order -> words.add("order: recover from " + order));
-    known.annotations().startAfresh().ifPresent(order -> words.add("order: start afresh " + order));
+    known
+        .annotations()
+        .recoverFrom()
+        .ifPresent(order -> words.add("request: recover from " + order));
+    known
+        .annotations()
+        .startAfresh()
+        .ifPresent(order -> words.add("request: start afresh " + order));
     if (!known.annotations().removals().isEmpty()) {
-      words.add("order: remove " + known.annotations().removals());
+      words.add("request: remove " + known.annotations().removals());
     }
     return String.join(", ", words);
   }
@@ -57,7 +63,7 @@ final class StateText {
                   initiated.highestId(),
                   initiated.orders().isEmpty()
                       ? ""
-                      : ", orders begun: " + String.join("; ", initiated.orders()));
+                      : ", requests started: " + String.join("; ", initiated.orders()));
     };
   }
 

@@ -58,7 +58,8 @@ public final class ExternalWarnings {
             Horizons.missingAnnotation(snapshot)
                 .map(
                     it ->
-                        "The set can't grow until an annotation gives new members their horizons; "
+                        "The replica set can't be scaled up until an annotation defines the"
+                            + " horizons of new members; "
                             + it),
             unprotected(snapshot, own.config(), now).map(it -> "The set has horizons, but " + it),
             missingServices(kube, statefulSet))
@@ -71,7 +72,7 @@ public final class ExternalWarnings {
     ExternalServices pods = new ExternalServices(new StatefulSetObject(statefulSet));
     Optional<String> why =
         pods.access().isPresent() && pods.pattern().isEmpty()
-            ? Optional.of("the annotation asks for no access")
+            ? Optional.of("the annotation does not enable external access")
             : snapshot.protections().values().stream()
                 .flatMap(it -> it.lack().stream())
                 .findFirst()
@@ -83,7 +84,8 @@ public final class ExternalWarnings {
                 .filter(open -> !open.isEmpty())
                 .map(
                     open ->
-                        "Services lead to the pods from outside, although %s. Delete them: kubectl delete service -n %s %s"
+                        ("Services expose the pods externally, although %s. Delete them: kubectl"
+                                + " delete service -n %s %s")
                             .formatted(text, Json.namespace(statefulSet), String.join(" ", open))));
   }
 
@@ -133,15 +135,17 @@ public final class ExternalWarnings {
             .toList();
     String remedy =
         Meta.annotation(statefulSet, "meta.helm.sh/release-name").isEmpty()
-            ? "Write replicas: %d in the manifests, run setkeeper modernize --in-place --external %s on them, and apply them"
+            ? ("Set replicas: %d in the manifests, run setkeeper modernize --in-place"
+                    + " --external %s on them, and apply them")
                 .formatted(
                     pods.statefulSet().replicas(),
                     ShellWord.of(pods.access().orElseThrow().toString()))
-            : "Give the Helm release %d replicas, too".formatted(pods.statefulSet().replicas());
+            : "Set the Helm release to %d replicas, too".formatted(pods.statefulSet().replicas());
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "No Service leads to %s from outside: clients there can't write while such a member is primary. %s"
+            ("No Service exposes %s externally, so external clients can't write while such a"
+                    + " member is primary. %s")
                 .formatted(String.join(", ", missing), remedy));
   }
 }

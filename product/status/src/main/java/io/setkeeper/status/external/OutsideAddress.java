@@ -58,7 +58,7 @@ public record OutsideAddress(String member, HostPort address) {
     if (!names.contains(name)) {
       throw new Refusal(
           "statefulset/%s has no horizon '%s'".formatted(set.name(), name),
-          "Name one of these: " + String.join(", ", names));
+          "Specify one of these: " + String.join(", ", names));
     }
     List<OutsideAddress> all =
         config
@@ -67,7 +67,8 @@ public record OutsideAddress(String member, HostPort address) {
                 () -> byPattern(set, annotations, Objects.requireNonNull(patterns.get(name))));
     if (all.isEmpty()) {
       throw new Refusal(
-          "statefulset/%s has no pod with an outside address".formatted(set.name()), "Scale it up");
+          "statefulset/%s has no pod with an external address".formatted(set.name()),
+          "Scale it up");
     }
     return all;
   }
@@ -118,13 +119,16 @@ public record OutsideAddress(String member, HostPort address) {
     String remedy =
         annotations.external().flatMap(ExternalAccess::pattern).isPresent()
             ? "The sidecar has not set them yet. To see why: setkeeper explain"
-            : "Give it some: setkeeper modernize --external PATTERN (docs/deploy/external-access.md). For this"
-                + " machine alone: setkeeper connect";
+            : "Enable external access: setkeeper modernize --external PATTERN"
+                + " (docs/deploy/external-access.md). To connect only from this machine:"
+                + " setkeeper connect";
     return new Refusal(
-        "statefulset/%s has no outside addresses%s"
+        "statefulset/%s has no external addresses%s"
             .formatted(
                 set.name(),
-                hasConfig ? "" : " in its annotation, and no member can be asked for its horizons"),
+                hasConfig
+                    ? ""
+                    : " in its annotation, and no member can be queried for its horizons"),
         why.orElse(remedy));
   }
 }

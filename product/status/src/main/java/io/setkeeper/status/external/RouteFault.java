@@ -38,8 +38,8 @@ public record RouteFault(String cause, String remedy) {
       case UNREACHABLE ->
           fault(
               "the connection gets no answer (%s)".formatted(detail),
-              "Let this machine through the firewalls, the Service's loadBalancerSourceRanges and"
-                  + " the NetworkPolicy");
+              "Allow traffic from this machine in the firewalls, the Service's"
+                  + " loadBalancerSourceRanges and the NetworkPolicy");
       case NO_TLS ->
           fault(
               "the port is open, but the TLS handshake fails (%s)".formatted(detail),
@@ -50,7 +50,7 @@ public record RouteFault(String cause, String remedy) {
           fault(
               "the certificate lacks this name; it has " + (detail.isEmpty() ? "none" : detail),
               "If it is the members' certificate, run setkeeper rotate certificates. If it is a"
-                  + " gateway's, let the gateway pass TLS through");
+                  + " gateway's, enable TLS passthrough on the gateway");
       case UNTRUSTED ->
           fault(
               "the certificate is not trusted (%s)".formatted(detail),
@@ -79,14 +79,14 @@ public record RouteFault(String cause, String remedy) {
     }
     if (me.isEmpty()) {
       return fault(
-          "a mongod answers that is not a member",
+          "the mongod at this address is not a member",
           "Wait until its pod has joined the set: setkeeper status");
     }
     if (me.equals(own.member()) || me.equals(set.host(own.member()))) {
       return fault(
-          "the member answers with its inside address, so drivers can't follow the set",
-          "If setkeeper status shows no warning, let the gateway pass TLS through: mongod needs the"
-              + " name in the client's handshake (SNI)");
+          "the member reports its internal address, so drivers can't discover the replica set",
+          "If setkeeper status shows no warning, enable TLS passthrough on the gateway: mongod"
+              + " needs the name in the client's handshake (SNI)");
     }
     String other =
         all.stream()
@@ -96,7 +96,7 @@ public record RouteFault(String cause, String remedy) {
             .orElse("%s of the set %s".formatted(me, result.setName()));
     return fault(
         "it leads to " + other,
-        "Let each address lead to one pod only. Compare the DNS records with the Services'"
+        "Route each address to exactly one pod. Compare the DNS records with the Services'"
             + " addresses and selectors: "
             + services);
   }

@@ -28,7 +28,7 @@ public final class HistoryReader {
   private static final Duration SLACK = Duration.ofMinutes(2);
 
   private static final String WHY =
-      "The sidecars may be of an older version, or their log names a missing right:"
+      "The sidecars may be an older version, or lack a permission that their log names:"
           + " docs/operate/history.md#if-the-history-is-missing";
 
   private HistoryReader() {}
@@ -55,7 +55,8 @@ public final class HistoryReader {
         switch (stored) {
           case StoredHistory.Newer(int format) ->
               List.of(
-                  "The history has format %d, which this version can't read. Use the setkeeper of the sidecars' version."
+                  ("The history has format %d, which this version can't read. Use the same"
+                          + " version of the CLI as the sidecars.")
                       .formatted(format));
           case StoredHistory.Damaged _ ->
               List.of(
@@ -68,7 +69,7 @@ public final class HistoryReader {
               List.of();
           case StoredHistory.Valid _ ->
               List.of(
-                  "No sidecar continues the history. "
+                  "No sidecar is recording the history. "
                       + (pods.isEmpty() ? "The set has no pod." : WHY));
         };
     return SetHistory.of(namespace, name, history, isWatched, now, notes);

@@ -98,9 +98,9 @@ public record HistoryText(SetHistory history, ZoneId zone) {
 
   private static Optional<String> words(LaneState state) {
     return switch (state) {
-      case AWAY -> Optional.of("Away");
+      case AWAY -> Optional.of("Unavailable");
       case SYNCING -> Optional.of("Syncing");
-      case UNSTABLE -> Optional.of("Came and went");
+      case UNSTABLE -> Optional.of("Intermittent");
       case UNKNOWN -> Optional.of("Not known");
       case PRIMARY, SECONDARY, ARBITER, ABSENT -> Optional.empty();
     };
@@ -116,7 +116,10 @@ public record HistoryText(SetHistory history, ZoneId zone) {
 
   /** The words for a time without a primary. */
   static String outage(SetHistory history, SetHistory.Stretch stretch) {
-    String what = stretch.state() == LaneState.AWAY ? "No primary" : "The primary came and went";
+    String what =
+        stretch.state() == LaneState.AWAY
+            ? "No primary"
+            : "The primary was intermittently unavailable";
     return what + length(history, stretch);
   }
 

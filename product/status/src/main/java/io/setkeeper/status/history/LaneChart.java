@@ -50,7 +50,7 @@ final class LaneChart {
         .map(SetHistory.Stretch::state)
         .distinct()
         .sorted()
-        .map(state -> sign(state) + " " + state.label())
+        .map(state -> sign(state) + " " + (state == LaneState.AWAY ? "unavailable" : state.label()))
         .collect(Collectors.joining("   "));
   }
 

@@ -23,7 +23,7 @@ final class RoutingTask implements Runnable {
 
   ClusterSummary summary(Optional<Throwable> failure, List<SetSummary> sets) {
     String alone =
-        "Read the cluster alone: setkeeper status "
+        "Check this sharded cluster separately: setkeeper status "
             + cluster
             + all.place().options(cluster.namespace());
     return new ClusterSummary(cluster, routing, failure.map(it -> all.explained(it, alone)), sets);

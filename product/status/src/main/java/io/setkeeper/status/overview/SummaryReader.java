@@ -86,11 +86,11 @@ final class SummaryReader implements Runnable {
       return unknown(
           read,
           status.problems().subList(0, status.problems().indexOf(login)),
-          "its mongods require a login",
+          "its mongods require authentication",
           login.remedy());
     }
     if (reader.snapshot().statefulSet() instanceof StatefulSetView.Unknown(String why)) {
-      return read.unknown(why, "This verb needs " + all.rights());
+      return read.unknown(why, "This command needs these permissions: " + all.rights());
     }
     return silence(read, reader.snapshot())
         .map(why -> unknown(read, status.problems(), why, alone()))
@@ -144,7 +144,7 @@ final class SummaryReader implements Runnable {
   }
 
   private String alone() {
-    return "Read the set alone: setkeeper status statefulset/%s%s"
+    return "Check this replica set separately: setkeeper status statefulset/%s%s"
         .formatted(Json.name(statefulSet), all.place().options(Json.namespace(statefulSet)));
   }
 }

@@ -29,7 +29,7 @@ final class ClaimProblems {
             event ->
                 Problem.of(
                     "persistentvolumeclaim/" + Json.name(claim),
-                    "it has no volume: " + event.message(),
+                    "the PVC is not bound: " + event.message(),
                     remedy(set, claim, event)));
   }
 
@@ -55,25 +55,25 @@ final class ClaimProblems {
             why ->
                 Problem.of(
                     "persistentvolumeclaim/" + Json.name(claim),
-                    "its volume does not grow: " + why,
-                    "Solve that, and the volume grows"));
+                    "its volume can't be expanded: " + why,
+                    "After you fix the cause, Kubernetes expands the volume"));
   }
 
   private static String remedy(SetObjects set, JsonNode claim, ObjectEvent event) {
     Optional<String> wanted = ClaimClasses.of(claim).filter(name -> !name.isEmpty());
     String there =
-        set.classes().isEmpty() ? "" : "; there are: " + String.join(", ", set.classes());
+        set.classes().isEmpty() ? "" : "; available: " + String.join(", ", set.classes());
     // Without the right to list the classes, none is known. A missing one is named in the Event.
     boolean isMissing =
         set.classes().isEmpty()
             ? event.message().contains("not found")
             : wanted.filter(name -> !set.classes().contains(name)).isPresent();
     if (wanted.isPresent() && isMissing) {
-      return "Create the StorageClass %s, or name another one in %s%s"
+      return "Create the StorageClass %s, or specify another one in %s%s"
           .formatted(wanted.get(), set.name(), there);
     }
     return event.reason().equals("FailedBinding")
-        ? "Name a StorageClass in %s%s".formatted(set.name(), there)
-        : "Solve that, and the volume is created";
+        ? "Specify a StorageClass in %s%s".formatted(set.name(), there)
+        : "After you fix the cause, Kubernetes provisions the volume";
   }
 }

@@ -43,11 +43,14 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
     return switch (Json.text(status, "state", "waiting", "reason")) {
       case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull" ->
           Optional.of(
-              cannotRun(pod, container, message, "Name another image in %s".formatted(set.name())));
+              cannotRun(pod, container, message, "Correct the image in %s".formatted(set.name())));
       case "CreateContainerConfigError" ->
           Optional.of(
               cannotRun(
-                  pod, container, message, "Create what is missing, or correct " + set.name()));
+                  pod,
+                  container,
+                  message,
+                  "Create the missing Secret, ConfigMap or key, or correct " + set.name()));
       case "CreateContainerError", "RunContainerError" ->
           Optional.of(cannotRun(pod, container, message, "Correct it in " + set.name()));
       case "CrashLoopBackOff" -> Optional.of(crash(pod, status, container));
@@ -86,9 +89,8 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
     Problem problem =
         Problem.of(
                 SetObjects.name(pod),
-                "the container %s ends again and again, %s".formatted(container, why.how()),
-                "%s. The whole log: %s"
-                    .formatted(why.remedy(), commands.logs(run.pod(), container)))
+                "the container %s keeps crashing, %s".formatted(container, why.how()),
+                "%s. Full log: %s".formatted(why.remedy(), commands.logs(run.pod(), container)))
             .in(container)
             .with(LastLines.of(log.isBlank() ? Json.text(ended, "message") : log));
     return run.restarts() >= TRIES ? problem.untilSolved() : problem;
@@ -106,7 +108,7 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
                 new ExitReason(
                     ExitReason.Kind.KILLED,
                     "because its " + failure,
-                    "Correct the probe, or what it asks, in " + set.name()));
+                    "Correct the probe, or the endpoint that it checks, in " + set.name()));
   }
 
   /** A container that crashes while it starts fails its probes too, but they are not the cause. */

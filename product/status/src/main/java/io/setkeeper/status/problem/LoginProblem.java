@@ -10,9 +10,9 @@ public final class LoginProblem {
   public static Problem of(MongoSet set) {
     return Problem.of(
         "statefulset/" + set.name(),
-        "its mongods require a login, and this command has none, so the state of the replica set"
-            + " is not known",
-        "Set MONGODB_USERNAME and MONGODB_PASSWORD in this command's environment, or get the right"
-            + " to read the sidecar's Secret");
+        "its mongods require authentication, and this command has no credentials, so the state"
+            + " of the replica set is unknown",
+        "Set MONGODB_USERNAME and MONGODB_PASSWORD in this command's environment, or ask for"
+            + " permission to read the sidecar's Secret");
   }
 }

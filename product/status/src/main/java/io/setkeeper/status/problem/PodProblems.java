@@ -33,7 +33,7 @@ final class PodProblems {
                 Problem.of(
                     set.name(),
                     "a pod can't be created: " + event.message(),
-                    "Solve that, and the pod is created"));
+                    "After you fix the cause, Kubernetes creates the pod"));
   }
 
   /**
@@ -49,13 +49,16 @@ final class PodProblems {
         .map(
             why ->
                 Problem.of(
-                    SetObjects.name(pod), "no node takes it: " + why, remedy(set, why, commands)));
+                    SetObjects.name(pod),
+                    "the pod can't be scheduled: " + why,
+                    remedy(set, why, commands)));
   }
 
   private static String remedy(SetObjects set, String why, Commands commands) {
     return ALL_CORDONED.matcher(why).lookingAt()
-        ? "Let a cordoned node take pods again: " + commands.uncordon()
-        : "Change what the pods of %s ask for, or give the cluster what they need"
+        ? "Uncordon a node: " + commands.uncordon()
+        : ("Change the resource requests or scheduling constraints of %s, or add a node that"
+                + " meets them")
             .formatted(set.name());
   }
 }

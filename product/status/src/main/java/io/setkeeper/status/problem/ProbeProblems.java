@@ -85,7 +85,8 @@ record ProbeProblems(SetObjects set, Commands commands, Instant now) {
             .template(ConfigMaps.NONE).sidecars().stream()
                 .anyMatch(sidecar -> sidecar.name().equals(container));
     if (isSidecar && failure.why().contains("statuscode: 503")) {
-      return "The sidecar waits for its member. Its log says for what: " + log;
+      return "The sidecar is waiting for its member to become ready. Its log has the reason: "
+          + log;
     }
     return failure.why().toLowerCase(Locale.ROOT).matches("(?s).*(connection |econn)refused.*")
         ? "Nothing listens on the probe's port yet. Its log shows whether it is still starting: "

@@ -45,7 +45,7 @@ record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) 
                 Problem.of(
                     set.name(),
                     "MongoDB refuses a change: %s (%s)".formatted(answer, decision),
-                    "Solve that, and the sidecar tries again"));
+                    "After you fix the cause, the sidecar retries the change"));
   }
 
   /** A pod has a name only in the Service that its StatefulSet names. */
@@ -55,9 +55,9 @@ record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) 
         ? Optional.empty()
         : Optional.of(
             unresolved(
-                "the pods have their names in the Service %s, and the sidecars look in %s"
+                "the pods get their DNS names from the Service %s, but the sidecars use %s"
                     .formatted(governing, mongo.service()),
-                "Set KUBERNETES_MONGO_SERVICE_NAME to %s in %s, or leave it out"
+                "Set KUBERNETES_MONGO_SERVICE_NAME to %s in %s, or remove the variable"
                     .formatted(governing, set.name())));
   }
 
@@ -67,9 +67,9 @@ record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) 
         .map(
             known ->
                 unresolved(
-                    "names end in %s here, and the sidecars use %s"
+                    "the cluster domain is %s, but the sidecars use %s"
                         .formatted(known, mongo.domain()),
-                    "Set KUBERNETES_CLUSTER_DOMAIN to %s in %s, or leave it out"
+                    "Set KUBERNETES_CLUSTER_DOMAIN to %s in %s, or remove the variable"
                         .formatted(known, set.name())));
   }
 

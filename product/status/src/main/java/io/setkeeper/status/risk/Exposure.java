@@ -38,8 +38,7 @@ public record Exposure(Protection what, State state, String text, Optional<Strin
   public static Optional<String> line(List<Exposure> all) {
     List<String> parts =
         all.stream().map(it -> it.text + it.remedy.map(" (%s)"::formatted).orElse("")).toList();
-    String start =
-        all.stream().allMatch(it -> it.state == State.UNKNOWN) ? "Perhaps open: " : "Open: ";
+    String start = all.stream().allMatch(it -> it.state == State.UNKNOWN) ? "Note: " : "Warning: ";
     return parts.isEmpty() ? Optional.empty() : Optional.of(start + String.join(", ", parts));
   }
 

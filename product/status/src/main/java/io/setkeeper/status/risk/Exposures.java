@@ -40,15 +40,16 @@ public record Exposures(List<PodTemplate> templates, String arguments, boolean i
             ? mongods.stream().map(Mongod::loginMode).min(Comparator.naturalOrder())
             : reported.get();
     if (mode.isEmpty()) {
-      return unknown(Protection.LOGIN, "a login");
+      return unknown(Protection.LOGIN, "authentication");
     }
     return switch (mode.get()) {
-      case OFF -> open(Protection.LOGIN, State.OFF, "no login", "auth on " + arguments);
+      case OFF ->
+          open(Protection.LOGIN, State.OFF, "authentication is disabled", "auth on " + arguments);
       case TRANSITION ->
           open(
               Protection.LOGIN,
               State.OPTIONAL,
-              "login not required",
+              "authentication is optional",
               "auth on --require " + arguments);
       case REQUIRED -> Optional.empty();
     };
@@ -63,9 +64,9 @@ public record Exposures(List<PodTemplate> templates, String arguments, boolean i
       return unknown(Protection.TLS, "TLS");
     }
     return switch (mode.get()) {
-      case DISABLED -> open(Protection.TLS, State.OFF, "no TLS", "tls on " + arguments);
+      case DISABLED -> open(Protection.TLS, State.OFF, "TLS is disabled", "tls on " + arguments);
       case ALLOW, PREFER ->
-          open(Protection.TLS, State.OPTIONAL, "TLS not required", "tls on --require " + arguments);
+          open(Protection.TLS, State.OPTIONAL, "TLS is optional", "tls on --require " + arguments);
       case REQUIRE -> Optional.empty();
     };
   }
@@ -83,7 +84,7 @@ public record Exposures(List<PodTemplate> templates, String arguments, boolean i
         : open(
             Protection.BACKUP,
             State.OFF,
-            "no backup",
+            "backups are disabled",
             isLocal ? "up --backup DIR" : "modernize --backup REPOSITORY");
   }
 
@@ -96,7 +97,7 @@ public record Exposures(List<PodTemplate> templates, String arguments, boolean i
         new Exposure(
             what,
             State.UNKNOWN,
-            "not known whether %s is required".formatted(name),
+            "it is unknown whether %s is required".formatted(name),
             Optional.empty()));
   }
 }

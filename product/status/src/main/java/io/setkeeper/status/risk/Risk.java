@@ -35,8 +35,8 @@ public record Risk(SinglePoint point, Optional<Boolean> heldBack) {
         .map(
             held ->
                 held
-                    ? ", but a PodDisruptionBudget holds it back"
-                    : ", and no PodDisruptionBudget holds it back")
-        .orElse("; whether a PodDisruptionBudget holds it back is not known");
+                    ? ", but a PodDisruptionBudget blocks the drain"
+                    : ", and no PodDisruptionBudget blocks the drain")
+        .orElse("; it is unknown whether a PodDisruptionBudget blocks the drain");
   }
 }

@@ -77,7 +77,7 @@ public record Risks(List<Risk> known, List<String> withoutZone, List<String> ext
     }
     if (!withoutZone.isEmpty() && known.stream().allMatch(risk -> isDrain(risk.point()))) {
       lines.add(
-          "Whether the set survives the loss of a zone is not known: no zone is known for "
+          "The replica set may not survive a zone outage: no zone is known for "
               + String.join(", ", withoutZone));
     }
     external.forEach(warning -> lines.add("Warning: " + warning));

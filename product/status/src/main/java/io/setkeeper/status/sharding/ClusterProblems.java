@@ -36,7 +36,7 @@ record ClusterProblems(Routing routing) {
       return Stream.of(
           ofCluster(
               "its StatefulSets can't be read: " + unread.get(),
-              "Try again, with the rights in docs/security/rbac.md#cli-permissions"));
+              "Try again, with the permissions in docs/security/rbac.md#cli-permissions"));
     }
     List<Problem> parts = ofParts();
     if (!parts.isEmpty()) {
@@ -62,8 +62,10 @@ record ClusterProblems(Routing routing) {
   Problem withoutPrimary(MongoSet config) {
     return problem(
         "statefulset/" + config.name(),
-        "no primary of the config servers answers; without them, logins and writes soon fail, and no router or shard member can start",
-        "Restart nothing else until they are back. See what they wait for: "
+        "no primary of the config servers answers; without them, authentication and writes soon"
+            + " fail, and no router or shard member can start",
+        "Do not restart other pods until they are available. Find out what they are waiting for:"
+            + " "
             + routing.command("explain", config.name()));
   }
 
@@ -73,8 +75,8 @@ record ClusterProblems(Routing routing) {
     if (cluster.config().isEmpty()) {
       all.add(
           ofCluster(
-              "it has no config servers, which know where all data is",
-              apply("their StatefulSet") + ", and with its former volumes if it had any"));
+              "it has no config servers, which store the cluster's metadata",
+              apply("their StatefulSet") + ", and reuse its previous PVCs if it had any"));
     }
     if (routing.wantedRouters() == 0) {
       all.add(
@@ -109,7 +111,8 @@ record ClusterProblems(Routing routing) {
         "shard/" + shard.name(),
         "the cluster lists it, but its StatefulSet is missing; requests for its data fail without its pods",
         apply("its StatefulSet")
-            + ". Keep its claims, which have the data (docs/operate/troubleshooting.md#a-shard-has-no-statefulset)");
+            + ". Keep its PVCs, which hold the data"
+            + " (docs/operate/troubleshooting.md#a-shard-has-no-statefulset)");
   }
 
   private Optional<Problem> ofShard(String name, Catalog.Known catalog) {
@@ -127,13 +130,14 @@ record ClusterProblems(Routing routing) {
         decision instanceof ClusterDecision.Act
             ? problem(
                 object,
-                "it is ready, but no shard yet",
+                "it is ready, but has not been added as a shard yet",
                 "The sidecar of the config servers' primary adds it within seconds. If not, its log says why. Find that pod: "
                     + routing.command("status", routing.cluster().config().orElseThrow().name()))
             : problem(
                 object,
-                "it is no shard yet: " + decision.reason().why(),
-                "It is added when that is over. If it lasts: " + routing.command("explain", name)));
+                "it has not been added as a shard yet: " + decision.reason().why(),
+                "It is added automatically afterwards. If this persists: "
+                    + routing.command("explain", name)));
   }
 
   /** The reason of a refusal has the remedy after its first semicolon. */

@@ -155,7 +155,7 @@ public record ClusterStatus(
     }
     if (hasSetWithoutPods()) {
       return Optional.of(
-          "A set has no pod that reports on its backups. See what can be restored: "
+          "A replica set has no pod that reports on its backups. See what can be restored: "
               + routing.command("backups"));
     }
     String lack =

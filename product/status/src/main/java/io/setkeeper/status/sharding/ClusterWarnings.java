@@ -67,7 +67,7 @@ public record ClusterWarnings(ClusterStatus status) {
           new ProblemText(
               "the loss of one node or zone would stop the writes of " + String.join(", ", exposed),
               List.of(),
-              "See which: " + routing.command("status", exposed.getFirst())));
+              "Find the node or zone: " + routing.command("status", exposed.getFirst())));
     }
     // Beside sets of one member, one router is no news.
     if (routing.wantedRouters() == 1 && status.needed().allMatch(it -> it.set().replicas() > 1)) {
@@ -89,7 +89,7 @@ public record ClusterWarnings(ClusterStatus status) {
           new ProblemText(
               "the balancer is off, so the shards fill unevenly",
               List.of(),
-              "Unless that is wanted, run sh.startBalancer() on a router"));
+              "Unless this is intended, run sh.startBalancer() on a router"));
     }
     return all;
   }

@@ -19,10 +19,10 @@ class ExplainTest {
   void aWholeSetHasNothingToDo() {
     assertThat(text(Snapshots.of(false, 3, Snapshots.hosts(3))))
         .contains("Replica set rs0 of a test, at 2026-01-01T12:00:00Z")
-        .contains("StatefulSet   shop/db: replicas: 3")
-        .contains("Lease         free (last held by db-0)")
+        .contains("StatefulSet       shop/db: replicas: 3")
+        .contains("Lease             free (last held by db-0)")
         .contains("Config of rs0 (term 2, version 7), committed")
-        .contains("Wanted: 3 members, 3 votes, as in the current config.")
+        .contains("Desired: 3 members, 3 votes, as in the current config.")
         .contains("Next, by the sidecar of db-0: Nothing to do\n  because ")
         .contains("Config: unchanged.")
         .contains("Quorum: 3 of 3 voters healthy, majority 2; unchanged by this step");
@@ -33,7 +33,7 @@ class ExplainTest {
     assertThat(text(Snapshots.of(true, 5, Snapshots.hosts(3))))
         .contains("paused by annotation")
         .contains("db-4   running   10.0.0.4   no config yet, and empty")
-        .contains("Wanted: 5 members, 5 votes. The remaining changes:")
+        .contains("Desired: 5 members, 5 votes. The remaining changes:")
         .contains(
             "Paused by annotation: no sidecar changes anything. Without the annotation:\nNext, by")
         .contains("+ db-3.db.shop.svc.cluster.local:27017: added (_id 3, votes 0, priority 0)");
@@ -45,12 +45,12 @@ class ExplainTest {
     Snapshot legacy = Snapshots.with(snapshot, new SetRecord.None(), snapshot.mongods());
 
     assertThat(text(legacy))
-        .contains("Record        none: no sidecar has written one yet")
+        .contains("State ConfigMap   none: no sidecar has written one yet")
         .contains("1     10.0.0.1:27017   db-1   SECONDARY   1       1          1s")
         .contains("host 10.0.0.1:27017 -> db-1.db.shop.svc.cluster.local:27017")
         .contains("Next, by the sidecar of db-0: Recording set 65aa")
-        .contains("WARNING: 3 members named by the IPs of pods")
-        .contains("Before you replace other containers with them, do it by hand");
+        .contains("WARNING: the config identifies 3 members by pod IP")
+        .contains("If the pods run another sidecar, do it before you switch");
     assertThat(
             ExplainJson.of(Snapshots.account(legacy)).path("config").path("members").valueStream())
         .allMatch(member -> member.path("namedByAddress").asBoolean());

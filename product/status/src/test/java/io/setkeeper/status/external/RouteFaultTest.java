@@ -45,9 +45,9 @@ class RouteFaultTest {
     "db.org:30000, ok",
     "db.org:30001, it leads to db-1",
     "db-1.db.shop.svc.cluster.local:27017, it leads to db-1",
-    "db-0.db.shop.svc.cluster.local:27017, the member answers with its inside address",
+    "db-0.db.shop.svc.cluster.local:27017, the member reports its internal address",
     "other:1, it leads to other:1 of the set rs0",
-    "'', a mongod answers that is not a member"
+    "'', the mongod at this address is not a member"
   })
   void theAnswerShowsWhereAnAddressLeads(String me, String cause) {
     List<OutsideAddress> all = addresses("b");

@@ -71,13 +71,13 @@ class HistoryReaderTest {
 
             Thursday, 2026-01-01
             01:30:00 !       No primary for 2 s
-            01:30:00   db-2  Away for 9 s
+            01:30:00   db-2  Unavailable for 9 s
             01:30:00 ! db-2  mongod ended: its volume is full
 
                     2026-01-01 01:00:00                      2026-01-01 02:00:00
             db-2    ##############################x-----------------------------   secondary
             db-10   ------------------------------##############################   primary
-                    # primary   - secondary   x away\
+                    # primary   - secondary   x unavailable\
             """);
   }
 
@@ -97,7 +97,7 @@ class HistoryReaderTest {
       assertThat(text(history))
           .contains(
               "01:30:10   db-10  Not known for 29 min 50 s so far",
-              "No sidecar continues the history");
+              "No sidecar is recording the history");
     }
   }
 

@@ -56,7 +56,7 @@ class ProbeProblemsTest {
   @ParameterizedTest
   @CsvSource({
     "mongo, 'dial tcp 10.0.0.7:27017: connect: connection refused', still starting",
-    "setkeeper/keeper, 'HTTP probe failed with statuscode: 503', waits for its member"
+    "setkeeper/keeper, 'HTTP probe failed with statuscode: 503', waiting for its member"
   })
   void aLongStartPointsToTheLogAndNotToTheProbe(String image, String answer, String remedy) {
     assertThat(remedies("", image, "Readiness probe failed: " + answer, 3600))

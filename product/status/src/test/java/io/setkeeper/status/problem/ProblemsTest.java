@@ -49,9 +49,9 @@ class ProblemsTest {
         .containsExactly(
             Problem.of(
                 "persistentvolumeclaim/data",
-                "it has no volume: storageclass \"fast\" not found",
-                "Create the StorageClass fast, or name another one in statefulset/tea; there are:"
-                    + " standard"));
+                "the PVC is not bound: storageclass \"fast\" not found",
+                "Create the StorageClass fast, or specify another one in statefulset/tea;"
+                    + " available: standard"));
   }
 
   @Test
@@ -85,7 +85,7 @@ class ProblemsTest {
 
     assertThat(containers(pod(ended.formatted(2)), ""))
         .extracting(Problem::cause)
-        .containsExactly("the container mongod ends again and again, with exit code 3");
+        .containsExactly("the container mongod keeps crashing, with exit code 3");
     assertThat(containers(pod(ended.formatted(0)), "")).isEmpty();
   }
 
@@ -94,8 +94,7 @@ class ProblemsTest {
     Problem problem =
         containers(pod(CRASHED.formatted(1)), "begun\nno such flag\n").findAny().get();
 
-    assertThat(problem.cause())
-        .isEqualTo("the container mongod ends again and again, with exit code 2");
+    assertThat(problem.cause()).isEqualTo("the container mongod keeps crashing, with exit code 2");
     assertThat(problem.log()).containsExactly("begun", "no such flag");
     assertThat(problem.remedy()).endsWith("setkeeper logs tea-0 -c mongod --state /srv/box");
     assertThat(problem.lasting()).isFalse();
@@ -117,7 +116,7 @@ class ProblemsTest {
             problem -> {
               assertThat(problem.cause())
                   .isEqualTo(
-                      "the container mongod ends again and again, because it does not accept its"
+                      "the container mongod keeps crashing, because it does not accept its"
                           + " options: unrecognised option '--x'");
               assertThat(problem.remedy())
                   .startsWith("Correct them in the StatefulSet")
@@ -135,8 +134,8 @@ class ProblemsTest {
                     event("tea-0", "Unhealthy", "Liveness probe failed: HTTP 500"),
                     event("tea-0", "Killing", "Container mongod failed liveness probe"))))
         .containsExactly(
-            "pod/tea-0: the container mongod ends again and again, because its liveness probe"
-                + " fails: HTTP 500");
+            "pod/tea-0: the container mongod keeps crashing, because its liveness probe fails:"
+                + " HTTP 500");
   }
 
   @Test
@@ -144,7 +143,7 @@ class ProblemsTest {
     ObjectEvent failed = event("tea-0", "Unhealthy", "Startup probe failed: connection refused");
 
     assertThat(causes(containers(pod(CRASHED.formatted(1)), "", failed)))
-        .containsExactly("pod/tea-0: the container mongod ends again and again, with exit code 2");
+        .containsExactly("pod/tea-0: the container mongod keeps crashing, with exit code 2");
   }
 
   @Test
@@ -172,7 +171,7 @@ class ProblemsTest {
         pod(condition.formatted("pod has unbound immediate PersistentVolumeClaims: data"));
 
     assertThat(PodProblems.unscheduled(set(List.of(tooBig)), tooBig, COMMANDS).map(Problem::cause))
-        .contains("no node takes it: 0/3 nodes are available: 3 Insufficient cpu.");
+        .contains("the pod can't be scheduled: 0/3 nodes are available: 3 Insufficient cpu.");
     assertThat(PodProblems.unscheduled(set(List.of(early)), early, COMMANDS)).isEmpty();
   }
 
@@ -181,7 +180,7 @@ class ProblemsTest {
     assertThat(remedy("0/1 nodes are available: 1 node(s) were unschedulable"))
         .contains("kubectl uncordon NODE --kubeconfig /srv/box/");
     assertThat(remedy("0/5 nodes are available: 1 node(s) were unschedulable, 4 Insufficient cpu."))
-        .startsWith("Change what the pods");
+        .startsWith("Change the resource requests");
   }
 
   private static String remedy(String unschedulable) {

@@ -28,7 +28,7 @@ class RefusalProblemsTest {
     Problem problem = problem("tea-client", "cluster.local", INITIATING, false).orElseThrow();
 
     assertThat(problem.cause())
-        .contains("names do not resolve", "in the Service tea,", "look in tea-client");
+        .contains("names do not resolve", "from the Service tea,", "use tea-client");
     assertThat(problem.remedy()).startsWith("Set KUBERNETES_MONGO_SERVICE_NAME to tea");
     assertThat(problem.lasting()).isTrue();
   }
@@ -37,7 +37,7 @@ class RefusalProblemsTest {
   void anInitiationUnderNamesOfAnotherDomainNamesBoth() {
     Problem problem = problem("tea", "example.org", INITIATING, false).orElseThrow();
 
-    assertThat(problem.cause()).contains("cluster.local here", "sidecars use example.org");
+    assertThat(problem.cause()).contains("domain is cluster.local", "sidecars use example.org");
     assertThat(problem.remedy()).startsWith("Set KUBERNETES_CLUSTER_DOMAIN to cluster.local");
   }
 

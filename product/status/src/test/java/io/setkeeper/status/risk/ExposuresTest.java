@@ -38,8 +38,8 @@ class ExposuresTest {
 
     assertThat(Exposure.line(of(bare)))
         .contains(
-            "Open: no login (setkeeper auth on db -n shop), no TLS (setkeeper tls on db -n shop),"
-                + " no backup (setkeeper modernize --backup REPOSITORY)");
+            "Warning: authentication is disabled (setkeeper auth on db -n shop), TLS is disabled (setkeeper tls on db -n shop),"
+                + " backups are disabled (setkeeper modernize --backup REPOSITORY)");
   }
 
   @Test
@@ -51,7 +51,7 @@ class ExposuresTest {
   void aPodThatIsNotReplacedYetKeepsTheSetOpen() {
     assertThat(of(pod(SECURE), pod("--keyFile /k --transitionToAuth --tlsMode preferTLS")))
         .extracting(Exposure::text)
-        .containsExactly("login not required", "TLS not required");
+        .containsExactly("authentication is optional", "TLS is optional");
   }
 
   @Test
@@ -67,7 +67,7 @@ class ExposuresTest {
   @Test
   void aModeFromAVariableIsUnknown() {
     assertThat(Exposure.line(of(pod("--keyFile /k --tlsMode $(MODE)"))))
-        .contains("Perhaps open: not known whether TLS is required");
+        .contains("Note: it is unknown whether TLS is required");
   }
 
   @Test

@@ -44,19 +44,20 @@ class RisksTest {
     assertThat(risks(budget(OURS, 1), DRAIN).lines().getFirst())
         .isEqualTo(
             "Warning: A drain of the node a (db-0, db-1) would stop all writes now, but a"
-                + " PodDisruptionBudget holds it back");
+                + " PodDisruptionBudget blocks the drain");
     assertThat(budget(OURS, 2).holdBack(DRAIN, PODS)).contains(false);
   }
 
   @Test
   void theBudgetOfOtherPodsHoldsNothingBack() {
     assertThat(risks(budget("matchLabels: {app: web}", 0), NODE, DRAIN).lines().get(1))
-        .endsWith("and no PodDisruptionBudget holds it back");
+        .endsWith("and no PodDisruptionBudget blocks the drain");
   }
 
   @Test
   void aBudgetThatCannotBeReadOrUnderstoodIsUnknown() {
-    assertThat(risks(Budgets.UNKNOWN, DRAIN).lines().getFirst()).endsWith("is not known");
+    assertThat(risks(Budgets.UNKNOWN, DRAIN).lines().getFirst())
+        .endsWith("it is unknown whether a PodDisruptionBudget blocks the drain");
     assertThat(budget("matchExpressions: [{key: app, operator: Exists}]", 0).holdBack(DRAIN, PODS))
         .isEmpty();
   }

@@ -48,7 +48,10 @@ class ClusterStatusIT {
     Cli outside = setkeeper().at("--kubeconfig", setkeeper().ok("kubeconfig"));
 
     assertThat(outside.ok("status", "--wait"))
-        .contains("cluster/shop is healthy: 2 shards, 1 router", "balancer on", "Open: no backup");
+        .contains(
+            "cluster/shop is healthy: 2 shards, 1 router",
+            "balancer on",
+            "Warning: backups are disabled");
     assertThat(outside.ok("status", "-A")).containsPattern("cluster/shop +4/4 +healthy");
     assertThat(setkeeper().ok("status", "shop-shard-0")).contains("a part of cluster/shop");
     assertThat(setkeeper().ok("explain")).contains("Next, by the sidecar of shop-config-0");

@@ -102,7 +102,8 @@ class ClusterStatusTest {
     cluster.unlisted("orders-shard-2", new Candidate.Unknown("it has no primary"));
     assertHealth("unhealthy");
     assertThat(text())
-        .contains("statefulset/orders-shard-2: it is no shard yet: it has no primary");
+        .contains(
+            "statefulset/orders-shard-2: it has not been added as a shard yet: it has no primary");
 
     cluster.annotated("orders-config", ClusterAnnotations.HOLD, "upgrade --to 8.3");
     assertHealth("healthy");

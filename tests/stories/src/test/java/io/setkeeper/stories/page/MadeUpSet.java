@@ -132,7 +132,7 @@ final class MadeUpSet {
                         backups,
                         List.of(),
                         SetSummary.Health.UNKNOWN,
-                        "its mongods require a login",
+                        "its mongods require authentication",
                         it.remedy()),
                     Optional.empty(),
                     Optional.empty()))

@@ -120,8 +120,8 @@ record PageState(String name, String selector, String text, ObjectNode answer) {
             new Problem(
                 "pod/orders-2",
                 Optional.of("mongod"),
-                "the container mongod ends again and again, because its volume is full",
-                "Give it more room: setkeeper resize orders --size 200Gi -n shop. The whole log:"
+                "the container mongod keeps crashing, because its volume is full",
+                "Give it more room: setkeeper resize orders --size 200Gi -n shop. Full log:"
                     + " setkeeper logs orders-2 -c mongod -n shop",
                 List.of(
                     "WiredTiger error: pwrite: No space left on device",
