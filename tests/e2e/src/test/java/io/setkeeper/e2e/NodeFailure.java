@@ -92,7 +92,8 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
     assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(repaired.setId());
     assertThat(set.uids()).isEqualTo(pods);
     assertThat(setkeeper("history").succeeded().out())
-        .contains("No primary for", pod + "  Unavailable for", pod + "  Node failed: its node " + node);
+        .contains(
+            "No primary for", pod + "  Unavailable for", pod + "  Node failed: its node " + node);
     return set.client().pods().resource(set.pod(pod)).inContainer("mongo").getLog();
   }
 

@@ -101,8 +101,8 @@ class DiagnosisIT {
   }
 
   private String awaitStatus(String problem) {
-    return eventually().until(() -> asOnKubernetes().run("status").out(), it -> it.contains(problem));
-    
+    return eventually()
+        .until(() -> asOnKubernetes().run("status").out(), it -> it.contains(problem));
   }
 
   private void awaitEvent(String reason) {

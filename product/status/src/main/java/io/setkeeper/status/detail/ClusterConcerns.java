@@ -54,7 +54,7 @@ record ClusterConcerns(ClusterStatus status) {
                             it.remedy()
                                 .orElse(
                                     "Setkeeper can't enable this on a running sharded cluster"
-                                        + " (docs/sharding.md#limits)"))))
+                                        + " (docs/sharding/create.md#limits)"))))
         .map(ClusterConcerns::json)
         .toList();
   }
