@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.cli.manifest.EditedFiles;
+import io.setkeeper.cli.manifest.LiveSets;
 import io.setkeeper.cli.manifest.PrintedChange;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.Annotations;
@@ -12,12 +13,17 @@ import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.operations.rotate.RotationReason;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.server.SandboxPlace;
+import io.setkeeper.server.StateFolder;
 import io.setkeeper.testkit.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -268,6 +274,24 @@ class ManifestOptionTest {
     assertThat(shop.run("scale", "sts/shop", "--replicas=0", "-f", values.toString()).out())
         .contains("no value for 0 replicas");
     assertThat(values).hasContent("replicas: 3\n");
+  }
+
+  @Test
+  void aRotationInASandboxLeavesThePrivateFileAlone() throws IOException {
+    String before = shop.text(SECRETS);
+    shop.change("Secret shop-auth", it -> Json.with(it, "stringData").put("key", "sandbox"));
+    LiveSets live = shop.live("shop", Aspect.KEY_FILE);
+    Place sandbox =
+        new SandboxPlace(
+            new StateFolder(shop.directory.resolveSibling("state")), new Environment(Map.of()));
+
+    var _ =
+        new EditedFiles(
+                shop.paths(),
+                new LiveSets(live.kube(), sandbox, "shop", live.aspects(), live.reader()))
+            .finish();
+
+    assertThat(shop.text(SECRETS)).isEqualTo(before);
   }
 
   @Test

@@ -58,9 +58,14 @@ public final class EditedFiles implements ManifestSync {
     }
   }
 
+  /**
+   * A sandbox has credentials of its own, which must not replace those in the private directory.
+   */
   private ManifestFiles read() {
     return ManifestFiles.read(
-        paths, live.namespace(), live.aspects().stream().anyMatch(Aspect::isSecret));
+        paths,
+        live.namespace(),
+        !live.place().isLocal() && live.aspects().stream().anyMatch(Aspect::isSecret));
   }
 
   /** For a rotation, the files need only have the Secrets. */
