@@ -10,7 +10,7 @@ public final class Printed {
   private static final String QUOTED = "'[^']*+'|\"(?:\\\\.|[^\"\\\\])*+\"";
   private static final String SUBSTITUTION = "[$<]\\((?:" + QUOTED + "|[^)])*+\\)";
   private static final String HERE_DOCUMENT = "<<-? ?['\"]?(\\w+).*?\\n *\\1(?=\\n|\\z)";
-  private static final String END = "[\\n`)]|[;,:]\\s|(?<![ ./])\\.(?:\\s|\\z)| [(#]";
+  private static final String END = "[\\n`)]|[;,:]\\s|(?<![ ./])\\.(?:\\s|\\z)| [(#]| \\[[a-z-]+]";
   private static final String REST =
       "(?:%s|%s|%s|\\\\.|(?!%s).)*+".formatted(HERE_DOCUMENT, QUOTED, SUBSTITUTION, END);
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\\n(.*?)^ *```$");
@@ -19,8 +19,8 @@ public final class Printed {
 
   /**
    * Returns the commands that begin with these words. A command ends with its line, or earlier at a
-   * comment or at the punctuation of the sentence around it. Quotes, a backslash and a
-   * here-document continue it on the next line.
+   * comment, at the [rule] of a log line, or at the punctuation of the sentence around it. Quotes,
+   * a backslash and a here-document continue it on the next line.
    */
   public static List<String> commands(String text, String start) {
     return Pattern.compile("(?=" + Pattern.quote(start) + ")" + REST, Pattern.DOTALL)

@@ -20,7 +20,20 @@ class ShellTest {
               .with(Map.of("WHO", "ann")));
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "\nNext", ".", ". Next", "; or", ", then", "`", ")", " (a)", "  # a"})
+  @ValueSource(
+      strings = {
+        "",
+        "\nNext",
+        ".",
+        ". Next",
+        "; or",
+        ", then",
+        "`",
+        ")",
+        " (a)",
+        "  # a",
+        " [a-rule]"
+      })
   void aCommandEndsWhereTheTextContinues(String after) {
     assertThat(shell.follow("Run setkeeper up -f 'a, b.yaml' 8.0" + after, "setkeeper up"))
         .isEqualTo("[ann][up][-f][a, b.yaml][8.0]");
