@@ -49,9 +49,9 @@ import tools.jackson.databind.node.ObjectNode;
       ClusterRights.WHICH_CLUSTER_TO_READ,
       "In a cluster, it reaches the mongods through the API server's port-forward, or else at their"
           + " pods' addresses.",
-      "If the mongods require a login or TLS, set the sidecar's variables in this command's"
-          + " environment: MONGODB_USERNAME, MONGODB_PASSWORD, MONGO_SSL_ENABLED, MONGO_TLS_CA and"
-          + " so on."
+      "If the mongods require authentication or TLS, set the sidecar's variables in this"
+          + " command's environment: MONGODB_USERNAME, MONGODB_PASSWORD, MONGO_SSL_ENABLED,"
+          + " MONGO_TLS_CA and so on."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",

@@ -25,9 +25,9 @@ import picocli.CommandLine.Option;
       "Shows the state of a replica set or a sharded cluster. Exits with 0 if it is healthy, and"
           + " with 1 if it is not.",
       ClusterRights.WHICH_CLUSTER_TO_READ,
-      "If the mongods require a login or TLS, set the sidecar's variables in this command's"
-          + " environment: MONGODB_USERNAME, MONGODB_PASSWORD, MONGO_SSL_ENABLED, MONGO_TLS_CA and"
-          + " so on."
+      "If the mongods require authentication or TLS, set the sidecar's variables in this"
+          + " command's environment: MONGODB_USERNAME, MONGODB_PASSWORD, MONGO_SSL_ENABLED,"
+          + " MONGO_TLS_CA and so on."
     },
     mixinStandardHelpOptions = true)
 final class StatusVerb implements Callable<Integer> {
@@ -57,8 +57,8 @@ final class StatusVerb implements Callable<Integer> {
   @Option(
       names = {"-A", "--all-namespaces"},
       description =
-          "Lists the replica sets and sharded clusters of all namespaces, a line each, with health,"
-              + " version and last proof. Exits with 0 if all of them are healthy.")
+          "Lists the replica sets and sharded clusters of all namespaces, one per line, with"
+              + " health, version and last restore test. Exits with 0 if all of them are healthy.")
   private boolean all;
 
   @Override

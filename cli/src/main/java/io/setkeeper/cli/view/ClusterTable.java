@@ -43,7 +43,7 @@ public final class ClusterTable {
         .routing()
         .hold()
         .ifPresent(
-            it -> lines.add("No shard is added or drained until this operation ends: " + it));
+            it -> lines.add("No shard is added or drained until this operation finishes: " + it));
     ClusterWarnings warnings = new ClusterWarnings(status);
     lines.addAll(Table.warnings(status.backupWarnings(), colours));
     lines.addAll(Table.warnings(warnings.risks(), colours));

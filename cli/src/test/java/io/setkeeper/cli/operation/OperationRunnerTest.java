@@ -163,7 +163,7 @@ class OperationRunnerTest {
 
     assertThatThrownBy(() -> runner(Duration.ZERO).run(operation(ending, ending, DONE)))
         .hasMessageContaining("kubectl delete pod db-2")
-        .hasMessageNotContaining("The other members go on");
+        .hasMessageNotContaining("The other members keep running");
   }
 
   @Test

@@ -98,7 +98,7 @@ class WordingTest {
   @Test
   void aFactStaysText() {
     assertThat(WORDING.of(RollOutReason.POD_FAILS.with("$1 {set} \\")))
-        .isEqualTo("The change has stopped: $1 {set} \\");
+        .isEqualTo("The rollout has stopped: $1 {set} \\");
   }
 
   @Test
@@ -114,6 +114,6 @@ class WordingTest {
     assertThat(refusal.what()).isEqualTo("Waiting until the deleted pod db-2 is gone");
     assertThat(refusal.remedy())
         .containsSubsequence(
-            "kubectl delete pod db-2 -n shop --force", "\n  The other members go on");
+            "kubectl delete pod db-2 -n shop --force", "\n  The other members keep running");
   }
 }

@@ -38,7 +38,8 @@ class AuthIT {
       assertThat(refused.err()).contains("no other member can take over", "--accept-double-writes");
 
       assertThat(setkeeper.ok("auth", "on", "--require", "--accept-double-writes"))
-          .containsSubsequence("can be applied twice", "Created the Secret", "clients must log in");
+          .containsSubsequence(
+              "can be applied twice", "Created the Secret", "clients must authenticate");
       requiresALogin(set);
     }
   }
@@ -59,13 +60,13 @@ class AuthIT {
 
         Run refused = setkeeper.run("auth", "on", "--require");
         assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
-        assertThat(refused.err()).contains("without a login", "(old-shop)", "--shut-out");
+        assertThat(refused.err()).contains("without authentication", "(old-shop)", "--shut-out");
         eachWriteCountedOnce("auth on", old);
       }
       try (Writer shop = Route.to(set).as(LOGIN).named("shop").startCounters("shop")) {
         awaitNoAnonymousClient(setkeeper);
         setkeeper.killAt("1 of 3 pods", "auth", "on", "--require");
-        assertThat(setkeeper.ok("auth", "on", "--require")).contains("clients must log in");
+        assertThat(setkeeper.ok("auth", "on", "--require")).contains("clients must authenticate");
         eachWriteCountedOnce("auth on --require", shop);
       }
 
@@ -89,7 +90,7 @@ class AuthIT {
 
         applyAndAwaitItsFirstPod(set, before);
         assertThat(setkeeper.ok("auth", "on"))
-            .contains("clients must log in")
+            .contains("clients must authenticate")
             .doesNotContain("and --transitionToAuth");
 
         setkeeper.killAt(REPLACING, "auth", "off");

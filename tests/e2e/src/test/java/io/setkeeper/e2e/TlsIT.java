@@ -70,7 +70,7 @@ class TlsIT {
     try (Writer writer = withoutTls().startWriter("stopped")) {
       Run stopped = setkeeper.run(on);
       assertThat(stopped.exitCode()).as(stopped.err()).isEqualTo(1);
-      assertThat(stopped.err()).contains("The change has stopped", "mongo-2", "setkeeper tls off");
+      assertThat(stopped.err()).contains("The rollout has stopped", "mongo-2", "setkeeper tls off");
       writer.awaitMore(20);
 
       writeSecret(SECRET, good);
@@ -94,7 +94,7 @@ class TlsIT {
         () -> {
           setkeeper.killAt("Wrote the new certificate", rotate);
           assertThat(setkeeper.ok(rotate))
-              .containsAnyOf("show the new certificate", "have these certificates already");
+              .containsAnyOf("present the new certificate", "have these certificates already");
         });
   }
 
@@ -117,7 +117,7 @@ class TlsIT {
         "another CA",
         () ->
             assertThat(new Interruptions(set).survivedBy(rotate))
-                .contains("Removed the former CA", "show the new certificate"));
+                .contains("Removed the previous CA", "present the new certificate"));
   }
 
   @Test
@@ -160,7 +160,7 @@ class TlsIT {
     underAWriterAtASandboxsProxies(
         "TLS off, at the proxies",
         () -> {
-          setkeeper.killAt("by pods with --tlsMode allowTLS", "tls", "off");
+          setkeeper.killAt("restarting them with --tlsMode allowTLS", "tls", "off");
           Story.underAWriter(
               withoutTls(),
               "TLS off",
@@ -208,7 +208,7 @@ class TlsIT {
 
     withoutARestart(
         "a renewed certificate",
-        () -> assertThat(setkeeper.ok(rotate)).contains("show the new certificate"));
+        () -> assertThat(setkeeper.ok(rotate)).contains("present the new certificate"));
   }
 
   @Test
@@ -224,7 +224,7 @@ class TlsIT {
         () -> {
           assertThat(setkeeper.ok("rotate", "certificates", "--new-ca")).contains("Give both CAs");
           setkeeper.killAt("Wrote the new certificate", "rotate", "certificates");
-          assertThat(setkeeper.ok("rotate", "certificates")).contains("Removed the former CA");
+          assertThat(setkeeper.ok("rotate", "certificates")).contains("Removed the previous CA");
         });
   }
 

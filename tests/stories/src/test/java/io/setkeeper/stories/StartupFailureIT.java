@@ -114,7 +114,7 @@ class StartupFailureIT {
         Background.start(setkeeper.builder("up", "--mongod", "standin", "-f", file.toString()))) {
       Awaitility.await()
           .atMost(Duration.ofMinutes(2))
-          .until(() -> up.out().contains("Ctrl-C ends the sandbox"));
+          .until(() -> up.out().contains("Ctrl-C stops the sandbox"));
 
       setkeeper.ok("down", "--volumes");
 
@@ -129,7 +129,7 @@ class StartupFailureIT {
     Path file = Files.writeString(folder.resolve("tea.yaml"), SET);
     ProcessBuilder up = setkeeper.builder("up", "--mongod", "standin", "-f", file.toString());
     try (Terminal terminal = Terminal.run(up)) {
-      terminal.awaitLine("Ctrl-C ends the sandbox");
+      terminal.awaitLine("Ctrl-C stops the sandbox");
 
       assertThat(terminal.interrupt())
           .contains("The sandbox is stopped; its data stays in")

@@ -90,7 +90,8 @@ public final class CertificateSecrets {
         new CertificateText(
             "Secret " + Json.name(secret), text(secret, CERTIFICATE) + "\n" + text(secret, KEY));
     if (text.certificates().getFirst().getBasicConstraints() < 0) {
-      throw new IllegalArgumentException(text.name() + " has a certificate that is no CA's");
+      throw new IllegalArgumentException(
+          text.name() + " has a certificate that is not a CA certificate");
     }
     return new CertificateAuthority(text);
   }

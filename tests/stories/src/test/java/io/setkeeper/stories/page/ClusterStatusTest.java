@@ -107,7 +107,7 @@ class ClusterStatusTest {
 
     cluster.annotated("orders-config", ClusterAnnotations.HOLD, "upgrade --to 8.3");
     assertHealth("healthy");
-    assertThat(text()).contains("until this operation ends: upgrade --to 8.3");
+    assertThat(text()).contains("until this operation finishes: upgrade --to 8.3");
   }
 
   @Test
