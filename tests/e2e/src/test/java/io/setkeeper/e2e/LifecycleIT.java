@@ -205,7 +205,7 @@ class LifecycleIT {
           rotateTheApplicationsPassword();
           String key = shop.secret("shop-auth", "key");
           assertThat(interrupted(documented(ROTATION, "rotate key-file")))
-              .contains("has begun already", "with the new key");
+              .contains("is already in progress", "with the new key");
           assertThat(shop.secret("shop-auth", "key")).doesNotContain(key);
           rotateTheSidecarsPassword();
         });
@@ -217,7 +217,7 @@ class LifecycleIT {
     Cli finish =
         terminal.command(documented(ROTATION, "rotate password (?=.*--user shop-app).*--finish"));
     rotate.killAt("Wrote the user");
-    assertThat(rotate.ok()).contains("has begun already");
+    assertThat(rotate.ok()).contains("is already in progress");
     String next = application.start();
 
     Run early = finish.run();
@@ -246,7 +246,7 @@ class LifecycleIT {
                 Files.writeString(terminal.shell().directory().resolve("password"), next + "\n"));
     rotate.killAt("Replacing the pods");
     assertThat(rotate.run().succeeded().all())
-        .contains("has begun already", "with the new password")
+        .contains("is already in progress", "with the new password")
         .doesNotContain(next);
     assertThat(shop.secret("shop-auth", "password")).isEqualTo(next);
   }
@@ -260,7 +260,7 @@ class LifecycleIT {
           Map<String, String> members = shop.containers();
           members.keySet().removeIf(name -> name.startsWith("shop-router"));
           assertThat(terminal.type(documented(ROTATION, "rotate certificates")))
-              .contains("show the new certificate");
+              .contains("present the new certificate");
           assertThat(shop.containers()).containsAllEntriesOf(members);
         });
   }
@@ -333,7 +333,7 @@ class LifecycleIT {
           assertThat(terminal.type(Printed.command(said, "setkeeper upgrade", "--finish")))
               .contains("with all its features");
           UpgradeIT.runs(set, next, next);
-          assertThat(terminal.run(documented(UPGRADE, "--back")).err()).contains("no way back");
+          assertThat(terminal.run(documented(UPGRADE, "--back")).err()).contains("Can't roll back");
           applyAgain();
           terminal.type(documented("backup/configure", "setkeeper backup now"));
         });
