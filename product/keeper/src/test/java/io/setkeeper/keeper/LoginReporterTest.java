@@ -23,7 +23,7 @@ class LoginReporterTest {
   @Test
   void aRefusedLoginIsOneEventUntilItWasAccepted() {
     pass();
-    refusal = Optional.of("it does not accept the login: check MONGODB_PASSWORD");
+    refusal = Optional.of("it rejects the credentials: check MONGODB_PASSWORD");
     pass();
     pass();
     assertThat(events)
@@ -33,7 +33,7 @@ class LoginReporterTest {
 
     refusal = Optional.empty();
     pass();
-    refusal = Optional.of("it does not accept the login: check MONGODB_PASSWORD");
+    refusal = Optional.of("it rejects the credentials: check MONGODB_PASSWORD");
     pass();
     assertThat(events).hasSize(2);
   }

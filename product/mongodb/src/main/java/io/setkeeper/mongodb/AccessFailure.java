@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 /** The causes of a failed command that only another login or other TLS settings end. Pure. */
 public final class AccessFailure {
-  static final String NO_LOGIN = "it requires a login";
-  static final String WRONG_LOGIN = "it does not accept the login";
+  static final String NO_LOGIN = "it requires authentication";
+  static final String WRONG_LOGIN = "it rejects the credentials";
   static final String NO_ROLE = "the user needs the role root";
   static final String WRONG_CERTIFICATE = "its certificate is not accepted";
 

@@ -153,7 +153,7 @@ final class Failures {
             + " (%s): check MONGODB_USERNAME, MONGODB_PASSWORD and".formatted(reply(refused))
             + " the user's database, MONGODB_DATABASE"
         // The driver's message names the user and hides the password.
-        : "the login failed: " + e.getMessage();
+        : "authentication failed: " + e.getMessage();
   }
 
   private static Optional<String> tls(MongoException e) {

@@ -75,7 +75,7 @@ class LoginTest {
       assertThat(mongod.askedBy(mongods))
           .isEqualTo(
               new Mongod.Unknown(
-                  "it does not accept the login (18 AuthenticationFailed: Authentication"
+                  "it rejects the credentials (18 AuthenticationFailed: Authentication"
                       + " failed.): check MONGODB_USERNAME, MONGODB_PASSWORD and the user's"
                       + " database, MONGODB_DATABASE",
                   false));
@@ -97,7 +97,7 @@ class LoginTest {
 
   private static boolean isAskedWithoutLogin(FakeMongod mongod, Mongods mongods) {
     long before = logins(mongod);
-    assertWhyUnknown(mongod, mongods).contains("does not accept the login");
+    assertWhyUnknown(mongod, mongods).contains("rejects the credentials");
     return before > 0 && logins(mongod) == before;
   }
 
@@ -121,7 +121,7 @@ class LoginTest {
       assertThat(mongod.askedBy(mongods))
           .isEqualTo(
               new Mongod.Unknown(
-                  "it requires a login (13 Unauthorized: command replSetGetStatus requires"
+                  "it requires authentication (13 Unauthorized: command replSetGetStatus requires"
                       + " authentication): set MONGODB_USERNAME and MONGODB_PASSWORD",
                   false));
       assertThat(mongods.lacksLogin()).isTrue();
@@ -182,7 +182,7 @@ class LoginTest {
         Mongods mongods = mongods("keeper", PASSWORD)) {
       mongod.askedBy(mongods);
       keyfile.user("admin", "theirs");
-      assertWhyUnknown(mongod, mongods).contains("does not accept the login");
+      assertWhyUnknown(mongod, mongods).contains("rejects the credentials");
       assertThat(mongods.lacksUser(mongod.address())).isFalse();
     }
   }

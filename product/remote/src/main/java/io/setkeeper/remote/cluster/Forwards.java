@@ -116,7 +116,8 @@ public final class Forwards implements AddressResolver, AutoCloseable {
           simplified(
               Objects.requireNonNullElse(root(thrown).getMessage(), root(thrown).toString()));
       case HttpURLConnection.HTTP_FORBIDDEN ->
-          "this account may not create pods/portforward in namespace %s".formatted(namespace);
+          "your Kubernetes user may not create pods/portforward in namespace %s"
+              .formatted(namespace);
       case HttpURLConnection.HTTP_NOT_FOUND ->
           "the API server has no such pod, or does not support port-forward";
       default -> "the API server answered with status " + code(thrown);

@@ -160,7 +160,7 @@ class DiagnosisTest {
   void withIntactSecretsAFailurePointsToTheCallersSettings() {
     assertThat(failing("its certificate is not accepted (no path)"))
         .contains("the TLS handshake fails", "no path", "MONGO_TLS_CA");
-    assertThat(failing("it does not accept the login"))
+    assertThat(failing("it rejects the credentials"))
         .contains("authentication fails", "MONGODB_PASSWORD");
   }
 
