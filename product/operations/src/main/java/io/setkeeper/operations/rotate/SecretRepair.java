@@ -72,7 +72,7 @@ record SecretRepair(
   }
 
   /** A Secret that also has another CA is intact: a rotation to that one may be in progress. */
-  private static boolean isIntact(SetSecret secret, CertificateAuthority ca) {
+  static boolean isIntact(SetSecret secret, CertificateAuthority ca) {
     CertificateText trusted =
         new CertificateText(secret.name(), secret.text(CertificateSecrets.TRUSTED).orElse(""));
     CertificateText certificate =

@@ -232,6 +232,34 @@ class RenewalTest {
     assertRefused(objects, RenewalReason.BY_CERT_MANAGER.with("access", "db"));
   }
 
+  @Test
+  void aSecretThatWasOverwrittenIsRepairedAlthoughTheSetIsNotHealthy() {
+    ObedientObjects objects = aged(10, 10);
+    objects.fallIll();
+    objects.add(
+        "/api/v1/namespaces/shop/secrets/db-tls",
+        CertificateSecrets.ofMembers(NAMES, CertificateAuthority.create(now), now));
+    CertificateAuthority ca = stored().authority();
+    SetSecret damaged = SetSecret.read(target.kube(), "shop", "db-tls");
+    assertThat(SecretRepair.isIntact(damaged, ca)).isFalse();
+    Procedure repair =
+        new SecretRepair(
+            target,
+            objects.read(),
+            NAMES,
+            Optional.of(damaged),
+            CertificateSecrets.ofMembers(NAMES, ca, now));
+
+    assertThat(Trial.results(repair)).last().isInstanceOf(StepResult.Done.class);
+    objects.read();
+
+    assertThat(SecretRepair.isIntact(SetSecret.read(target.kube(), "shop", "db-tls"), ca)).isTrue();
+    assertThat(Trial.results(repair))
+        .as("the Secret has changed since it was read")
+        .last()
+        .isInstanceOf(StepResult.Blocked.class);
+  }
+
   private void assertRefused(ObedientObjects objects, StepReason why) {
     assertThatThrownBy(() -> call(objects, false))
         .isInstanceOfSatisfying(
