@@ -227,7 +227,7 @@ class LifecycleIT {
     assertThat(early.exitCode()).isEqualTo(2);
 
     application.stop();
-    finish.killAt("Ordered");
+    finish.killAt("Asked the sidecar");
     assertThat(finish.ok()).contains("shop-app-alt@shop is the only user");
     assertThat(shop.database("admin").getCollection("system.users").distinct("user", String.class))
         .contains("shop-app-alt")
