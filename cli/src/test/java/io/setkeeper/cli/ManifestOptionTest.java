@@ -10,6 +10,7 @@ import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.drift.Aspect;
+import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.operations.rotate.RotationReason;
@@ -232,7 +233,14 @@ class ManifestOptionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"  key: ENC[x]\nsops: {version: 3}", "  key: \\${KEY}"})
+  @ValueSource(
+      strings = {
+        "  key: ENC[x]\nsops: {version: 3}",
+        "  key: \\${KEY}",
+        "  key: \\$KEY_2",
+        "  key: vault:secret/data/shop#key",
+        "data: {key: PGtleT4=}"
+      })
   void anEncryptedOrTemplatedSecretGetsNoCredentials(String entry) throws IOException {
     shop.edit(SECRETS, it -> it.replaceFirst("  key: .*", entry));
     String before = shop.text(SECRETS);
@@ -243,6 +251,51 @@ class ManifestOptionTest {
     assertThat(shop.text(SECRETS)).isEqualTo(before);
     assertThat(files.remaining(RotationReason.UPDATE_SECRET.with("key", "shop-auth", "")))
         .isPresent();
+  }
+
+  @Test
+  void aLiteralPasswordOfTheLiveSetDoesNotReplaceItsPlaceholder() throws IOException {
+    shop.edit(
+        FILE,
+        it -> it.replaceAll("( +)env:\n", "$0$1- {name: MONGO_PASSWORD, value: \\$PASSWORD}\n"));
+    String before = shop.text(FILE);
+    shop.replace("\"env\":[", "\"env\":[{\"name\":\"MONGO_PASSWORD\",\"value\":\"hunter2\"},");
+
+    assertThat(shop.run("check", shop.directory.toString(), "--fix").code()).isZero();
+
+    assertThat(shop.text(FILE)).contains("$PASSWORD").isEqualTo(before);
+  }
+
+  @Test
+  void aPrintedChangeHidesLiteralPasswords() {
+    shop.replace("\"env\":[", "\"env\":[{\"name\":\"MONGO_PASSWORD\",\"value\":\"hunter2\"},");
+    shop.replace(
+        "\"--keyFile\"",
+        "\"--tlsClusterPassword\",\"hunter2\",\"--sslPEMKeyPassword=hunter2\",\"--keyFile\"");
+
+    assertThat(new PrintedChange(shop.live("shop", Aspect.TLS)).finish().get(1))
+        .contains("MONGO_PASSWORD", "--tlsClusterPassword", "--sslPEMKeyPassword=KEEP-YOUR-VALUE")
+        .doesNotContain("hunter2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replicas: 2\nsetkeeper: {replicas: 3}\n", "creation_rules: []\n"})
+  void aFileOfAParentChartOrOfAnotherToolIsRefusedBeforeAnyChange(String text) throws IOException {
+    Path file = shop.asRelease(text);
+
+    AppliedFiles.Output output = scale(file);
+
+    assertThat(output.code()).isEqualTo(2);
+    assertThat(output.err()).contains("not that of a parent chart");
+    assertThat(file).hasContent(text);
+    assertThat(shop.api.requests()).allMatch(it -> it.startsWith("GET"));
+  }
+
+  @Test
+  void aValuesFileMayHaveEveryKeyOfTheChartsSchema() throws IOException {
+    String schema = Files.readString(Path.of("../deploy/chart/values.schema.json"));
+
+    assertThat(ChartValues.accepts(Json.parse(schema).required("properties"))).isTrue();
   }
 
   @Test

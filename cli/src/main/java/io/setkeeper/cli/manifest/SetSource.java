@@ -27,7 +27,10 @@ final class SetSource {
     List<Item> manifests = Drift.manifests(files.objects(), set);
     List<Item> found =
         manifests.isEmpty()
-            ? files.values().stream().filter(it -> describes(it, set)).toList()
+            ? files.values().stream()
+                .filter(it -> ChartValues.accepts(it.tree()))
+                .filter(it -> describes(it, set))
+                .toList()
             : manifests;
     String name = "StatefulSet %s of namespace '%s'".formatted(Json.name(set), Json.namespace(set));
     if (found.size() > 1) {
@@ -42,7 +45,7 @@ final class SetSource {
           "Name %s with -f, or omit -f to have the change printed"
               .formatted(
                   ChartValues.isOfChart(set)
-                      ? "the values file of its Helm release"
+                      ? "the values file of its Helm release (not that of a parent chart)"
                       : "its manifest"));
     }
     return found.stream().findFirst().filter(_ -> manifests.isEmpty());

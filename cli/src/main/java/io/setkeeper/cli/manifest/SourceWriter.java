@@ -98,7 +98,7 @@ public final class SourceWriter {
       }
       for (Path path : wanted.keySet()) {
         if (written.containsKey(path)) {
-          Files.move(written.get(path), path, StandardCopyOption.REPLACE_EXISTING);
+          Files.move(written.get(path), path, StandardCopyOption.ATOMIC_MOVE);
         } else {
           Files.delete(path);
         }

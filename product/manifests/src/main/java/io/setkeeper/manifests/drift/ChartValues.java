@@ -25,6 +25,26 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
   /** The annotation in which the chart records its values. */
   public static final String APPLIED = "chart.setkeeper.io/applied-values";
 
+  private static final List<String> TOP_LEVEL_KEYS =
+      List.of(
+          """
+          affinity auth backup clusterDomain commonAnnotations commonLabels confirm
+          disruptionBudget enabled external fullnameOverride global imagePullSecrets ipFamilies
+          keeper labels mongod monitoring nameOverride networkPolicy nodeSelector podAnnotations
+          podLabels podManagementPolicy podSecurityContext primaryService priorityClassName
+          replicaSet replicas roles service serviceAccount sharding statefulSet storage
+          terminationGracePeriodSeconds tls tolerations users withoutCluster zones
+          """
+              .strip()
+              .split("\\s+", -1));
+
+  /**
+   * Whether the chart knows all top-level keys of a document. A parent chart's values have others.
+   */
+  public static boolean accepts(JsonNode document) {
+    return TOP_LEVEL_KEYS.containsAll(document.propertyNames());
+  }
+
   /** The Helm release of an object; empty if it has none. */
   public static Optional<String> release(JsonNode object) {
     return Fields.optional(object, "metadata", "annotations", "meta.helm.sh/release-name");

@@ -59,6 +59,7 @@ public final class PatchText {
     ObjectNode text =
         Meta.create("apps/v1", "StatefulSet", Json.namespace(after), Json.name(after));
     fields.forEach(it -> copy(patch.result(), text, it));
+    InlineCredentials.hide(text);
     String yaml =
         Yaml.block(text).replaceAll("(?m)^( +storage: )\"(" + Scalars.SIZE + ")\"$", "$1$2");
     return Optional.of(yaml).filter(_ -> !fields.isEmpty());

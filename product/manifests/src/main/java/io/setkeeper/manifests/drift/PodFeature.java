@@ -74,6 +74,12 @@ record PodFeature(Pattern options, Predicate<String> variables, Set<String> name
     List<ObjectNode> running =
         Fields.objects(live, list).stream()
             .map(ServerDefaults::without)
+            // The file may have a placeholder for a password, so its own entry stays.
+            .flatMap(
+                item ->
+                    InlineCredentials.isIn(item)
+                        ? declared.stream().filter(it -> it.path("name").equals(item.path("name")))
+                        : Stream.of(item))
             .map(
                 item ->
                     declared.stream()

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
@@ -21,6 +22,11 @@ import tools.jackson.databind.node.StringNode;
 
 /** The copy of rotated credentials from a live Secret to its manifest. */
 public final class SecretPatch {
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile(
+          "\\$\\{.*}|\\$\\(.*\\)|\\$[A-Z_][A-Z_\\d]*|\\{\\{.*}}|<.*>|#\\{.*}#?"
+              + "|(ref\\+\\w+|op)://.*|vault:.*|(ENC|EJ)\\[.*]");
+
   private SecretPatch() {}
 
   /** The names of the Secrets that have an aspect of a live StatefulSet. */
@@ -75,10 +81,20 @@ public final class SecretPatch {
   /** Whether a manifest is encrypted or has placeholders. It must not get credentials in clear. */
   public static boolean isConcealed(JsonNode declared) {
     return declared.has("sops")
-        || Stream.of("data", "stringData")
-            .flatMap(it -> Fields.strings(declared, it).values().stream())
-            .anyMatch(
-                it -> it.strip().matches("\\$\\{.*}|\\$[A-Z_]+|\\{\\{.*}}|<.*>|ref\\+\\w+://.*"));
+        || Stream.concat(
+                Fields.strings(declared, "data").values().stream().map(SecretPatch::decoded),
+                Fields.strings(declared, "stringData").values().stream())
+            .map(String::strip)
+            .anyMatch(PLACEHOLDER.asMatchPredicate());
+  }
+
+  /** Some tools expect a placeholder under {@code data} in base64, and others as plain text. */
+  private static String decoded(String value) {
+    try {
+      return new String(Base64.getDecoder().decode(value.strip()), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException notBase64) {
+      return value;
+    }
   }
 
   /** The patch of a manifest. It adds no entry that the manifest does not have. */
