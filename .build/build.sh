@@ -76,7 +76,7 @@ build() { # the arguments name what Maven builds
     grep -E '^\[ERROR\]' "$log" | sed 's/ -> \[Help [0-9]*\]$//' |
       grep -vE '^\[ERROR\] *(\[Help [0-9]+\].*|To see the full stack trace.*|Re-run Maven.*|For more information.*)?$' |
       uniq | head -n 30 >&2
-    fail "the build failed; all that Maven said is in $log"
+    fail "the build failed; Maven's full output is in $log"
   fi
   grep -E 'setkeeper: warning' "$log" >&2
   return 0

@@ -1,4 +1,4 @@
-# A new set like that of `setkeeper create`: with a login, TLS, a user for the application, and requests and limits. Copy this file,
+# A new set like that of `setkeeper create`: with authentication, TLS, a user for the application, and requests and limits. Copy this file,
 # and change it. values.yaml describes each value.
 mongod:
   # mongod sizes its cache by the memory limit. A CPU limit would delay heartbeats.
@@ -15,7 +15,7 @@ auth:
   generate: true
 
 tls:
-  # To let cert-manager make it, add `certManager: true`, `issuer` or `clusterIssuer`.
+  # To let cert-manager issue it, add `certManager: true`, `issuer` or `clusterIssuer`.
   generate: true
 
 users:
@@ -23,7 +23,7 @@ users:
   app: {database: app, roles: [readWrite]}
 
 backup:
-  # Add `secret` to switch the backups on. A proof runs a second mongod.
+  # Add `secret` to enable backups. A restore test runs a second mongod.
   resources:
     requests: {cpu: 50m, memory: 1Gi}
     limits: {memory: 2560Mi}

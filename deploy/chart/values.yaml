@@ -10,10 +10,10 @@ nameOverride: ""
 fullnameOverride: ""
 
 # The number of members. Use an odd number: four members survive the loss of only one, like three. Empty: three for a new set.
-# An upgrade scales a set only if this value has changed, so `kubectl scale` lasts.
+# An upgrade scales a set only if this value has changed, so `kubectl scale` is not undone.
 replicas:
 
-# An upgrade stops if it would undo a change of the running set. Its message has the text for this value that lets it go on, once.
+# An upgrade stops if it would undo a change of the running set. To proceed anyway, set this to the token in the error message.
 confirm: ""
 
 # The name of the replica set, which is also in the connection string. It can't change after the set was initiated.
@@ -28,14 +28,14 @@ labels: {}
 sharding:
   # The number of shards, RELEASE-shard-0 and so on. 0: a replica set. A running release can't change between the two.
   shards: 0
-  # The numbers of the shards that give their data to the others, and leave the cluster, such as [2]. Afterwards lower `shards`.
+  # The numbers of the shards to drain and remove from the cluster, such as [2]. Afterwards lower `shards`.
   drain: []
   # The numbers below `shards` that get no StatefulSet: those of removed shards that were not the last.
   omit: []
   configServers:
     # Empty: `replicas`, but at most three.
     replicas:
-    # Additional arguments. Of `mongod.args`, they get only those for login, TLS and the network.
+    # Additional arguments. Of `mongod.args`, they get only those for authentication, TLS and the network.
     args: []
     # Empty: `mongod.resources`.
     resources: {}
@@ -60,7 +60,7 @@ mongod:
   pullPolicy: ""
   # Additional arguments for mongod, such as ["--wiredTigerCacheSizeGB", "2"].
   args: []
-  # Whether mongod gets two parameters with which a secondary soon gives up a primary whose machine has died
+  # Whether mongod gets two parameters that let a secondary detect sooner that the primary's node has failed
   # (docs/concepts/failover.md). A parameter of the same name in `args` wins.
   failoverParameters: true
   # Whether mongod uses IPv6, too (--ipv6). It must, if the pods' first or only address is IPv6 (docs/deploy/networking.md#ipv6).
@@ -68,7 +68,7 @@ mongod:
   # Without a memory limit, mongod uses about half of its node's memory for its cache.
   resources: {}
   # The security context of mongod's container, as the Pod Security Standard "restricted" demands it. 999 is the user in
-  # MongoDB's image. mongod must own its files, so a release whose mongods run as root goes on without this and without
+  # MongoDB's image. mongod must own its files, so a release whose mongods run as root ignores this and
   # `podSecurityContext` until you set `storage.chown`. In both, "" removes a field, and `enabled: false` all of them.
   securityContext:
     runAsUser: 999
@@ -83,7 +83,7 @@ keeper:
   # Empty: setkeeper/keeper with this chart's appVersion as its tag.
   image: ""
   pullPolicy: ""
-  # Whether Setkeeper runs as a native sidecar, which starts before mongod and ends after it: "auto" (if the API server
+  # Whether Setkeeper runs as a native sidecar, which starts before mongod and stops after it: "auto" (if the API server
   # is Kubernetes 1.32 or later, so that every node is 1.29 or later), "always" or "never".
   nativeSidecar: auto
   # Additional settings, as environment variables (docs/reference/sidecar.md), such as {SETKEEPER_LOG_FORMAT: json}.
@@ -99,7 +99,7 @@ storage:
   size: 100Gi
   # Empty: the cluster's default class.
   className: ""
-  # Whether an init container that runs as root gives existing files to `mongod.securityContext.runAsUser`. Needed once,
+  # Whether an init container that runs as root changes the owner of existing files to `mongod.securityContext.runAsUser`. Needed once,
   # for volumes that a mongod has used as root. The namespace must allow it.
   chown: false
 
@@ -108,24 +108,24 @@ auth:
   # they create with the role root in a set without users. `key` is the key file of the mongods. Empty: no
   # authentication, unless `generate` is set.
   secret: ""
-  # Whether the chart makes that Secret, as RELEASE-auth, if `secret` is empty.
+  # Whether the chart generates that Secret, as RELEASE-auth, if `secret` is empty.
   generate: false
-  # "required", or "transition" (--transitionToAuth): clients may log in, and need not. A running set gets and loses its login
-  # through the transition. `setkeeper auth` takes the steps by itself.
+  # "required", or "transition" (--transitionToAuth): authentication is optional. To enable or disable it, a running set
+  # must pass through "transition". `setkeeper auth` performs these steps for you.
   mode: required
 
 tls:
   # The name of a Secret with two files: a certificate together with its key, and the certificate of the CA. All members
   # use the same certificate, so it must cover all their names: *.RELEASE.NAMESPACE.svc.cluster.local. Empty: no TLS,
-  # unless one of the next four values makes the Secret RELEASE-tls.
+  # unless one of the next four values creates the Secret RELEASE-tls.
   secret: ""
-  # Whether the chart makes a CA and a certificate, if no other value names a source. `setkeeper rotate certificates` renews them.
+  # Whether the chart generates a CA and a certificate, if no other value names a source. `setkeeper rotate certificates` renews them.
   generate: false
-  # cert-manager makes and renews the certificate: with a new CA, or with the Issuer or ClusterIssuer of this name.
+  # cert-manager issues and renews the certificate: with a new CA, or with the Issuer or ClusterIssuer of this name.
   certManager: false
   issuer: ""
   clusterIssuer: ""
-  # Further DNS names in such a certificate. With `generate`, they count only when the Secret is made.
+  # Further DNS names in such a certificate. With `generate`, they apply only when the Secret is created.
   extraNames: []
   # Whether clients need no certificate of their own. Empty: false with `secret`, and true otherwise.
   clientsWithoutCertificates:
@@ -135,7 +135,7 @@ tls:
   ca: ca.crt
   # How mongod uses TLS (--tlsMode). A set that runs without TLS gets it in three steps, each after the other one is
   # complete: allowTLS (nobody uses TLS yet), preferTLS (members and sidecars do, clients may), requireTLS (clients
-  # must). The way back has the same steps. `setkeeper tls` takes them by itself (docs/security/tls.md).
+  # must). To disable TLS, reverse the steps. `setkeeper tls` performs them for you (docs/security/tls.md).
   mode: requireTLS
 
 # The users of applications. KEY gets the Secret RELEASE-KEY with a generated password, and the Secret RELEASE-KEY-connection for
@@ -150,12 +150,13 @@ users: {}
 roles: {}
 
 # What happens to generated keys and passwords where the chart can't read the cluster, as under `helm template` and Argo CD:
-# "refuse", "generate" (other ones each time), or "omit". See docs/deploy/gitops.md#generated-secrets.
+# "refuse", "generate" (new ones each time), or "omit". See docs/deploy/gitops.md#generated-secrets.
 withoutCluster: refuse
 
 external:
   # The members' addresses for clients outside the cluster, such as mongo-{ordinal}.db.example.org:27017 or
-  # db.example.org:{30000+ordinal}. Each pod gets a Service POD-external. It needs TLS and a login. "none" closes the set again.
+  # db.example.org:{30000+ordinal}. Each pod gets a Service POD-external. Requires TLS and authentication.
+  # "none" disables external access.
   pattern: ""
   # LoadBalancer, NodePort, or ClusterIP for a gateway that passes TLS through. Empty: the type that fits the pattern.
   serviceType: ""
@@ -168,25 +169,26 @@ backup:
   # The name of a Secret with restic's variables: RESTIC_REPOSITORY, RESTIC_PASSWORD, and the credentials of the storage, such
   # as AWS_ACCESS_KEY_ID. Its keys become variables of the backup process. Empty: no backups.
   secret: ""
-  # The image with the program of the backup process. Empty: the one beside `keeper.image`, such as
+  # The image of the backup process. Empty: derived from `keeper.image`, such as
   # registry.example.org/setkeeper/backup:1.0 for registry.example.org/setkeeper/keeper:1.0. Required if the name
   # of `keeper.image` does not end in /keeper.
   image: ""
   pullPolicy: ""
-  # The time between two copies of the data, from 1m to 24h, counted from 03:00.
+  # The interval between base backups, from 1m to 24h, counted from 03:00.
   every: 24h
-  # How long every second can be restored, and how many older copies are kept, such as 7d,daily=30,weekly=8,monthly=12.
+  # The point-in-time recovery window, and how many older base backups are kept, such as 7d,daily=30,weekly=8,monthly=12.
   # A shorter value deletes backups at once, and so does a version of Setkeeper without this setting: it keeps 14 days.
   keep: 14d
   # The name of a Secret whose key ca.crt has the private CA of the storage. Empty: the public CAs.
   caSecret: ""
   # The VolumeSnapshotClass for the members' volumes. With it, a member is locked only for seconds, and its pod needs no disk for a
-  # copy. The pods' account may then create pods. Empty: the files are copied.
+  # copy of the data. The pods' ServiceAccount may then create pods. Empty: the files are copied.
   snapshotClass: ""
-  # A proof starts a mongod with a cache of 0.25 GiB. A very large write needs a larger one, and a memory limit of 2.5 GiB or more.
+  # A restore test starts a mongod with a cache of 0.25 GiB. A very large write needs a larger cache, and a
+  # memory limit of 2.5 GiB or more.
   resources: {}
   workVolume:
-    # The size of a volume for copies, which exists as long as the pod. docs/backup/configure.md#disk-space says what it needs.
+    # The size of the backups' scratch volume, which exists as long as the pod. docs/backup/configure.md#disk-space says what it needs.
     # Empty: the disk of the node.
     size: ""
     # Empty: the cluster's default class.
@@ -199,7 +201,7 @@ clusterDomain: cluster.local
 # created.
 podManagementPolicy: OrderedReady
 
-# In seconds. The primary needs time to hand over, and mongod to shut down. A secondary quiesces for 15 s before it
+# In seconds. The primary needs time to step down, and mongod to shut down. A secondary quiesces for 15 s before it
 # exits.
 terminationGracePeriodSeconds: 60
 
@@ -214,7 +216,7 @@ zones:
 primaryService: true
 
 # The address families of the Services, such as [IPv4, IPv6]. Empty: the cluster's first family. IPv6 here implies mongod.ipv6. For a
-# set that runs, roll out mongod.ipv6 first (docs/deploy/networking.md#ipv6).
+# running set, roll out mongod.ipv6 first (docs/deploy/networking.md#ipv6).
 ipFamilies: []
 
 networkPolicy:
@@ -227,23 +229,23 @@ networkPolicy:
   extraPorts: []
   # Further rules, as in a NetworkPolicy's `ingress`. In a sharded cluster, only the routers get them.
   extraIngress: []
-  # Whether the policy lets in the tunnel and the probes of Istio's ambient mode. Without that mesh, nothing uses these rules.
+  # Whether the policy allows the tunnel and the probes of Istio's ambient mode. Without that mesh, nothing uses these rules.
   istioAmbient: true
 
 monitoring:
   # Whether Prometheus reads the sidecars' metrics. This and `alerts` are objects of the Prometheus Operator.
   metrics: false
-  # The labels of Prometheus' namespace. The NetworkPolicy lets it in at the metrics' port only. Empty:
+  # The labels of Prometheus' namespace. The NetworkPolicy allows it to reach the metrics port only. Empty:
   # {kubernetes.io/metadata.name: monitoring}.
   namespaces: {}
-  # Whether there are alerts, and a board in a ConfigMap that Grafana's sidecar loads. Both are for all replica sets, so one
+  # Whether there are alerts, and a dashboard in a ConfigMap that Grafana's sidecar loads. Both are for all replica sets, so one
   # release is enough.
   alerts: false
   board: false
   # The labels by which the Prometheus Operator selects its objects, such as {release: kube-prometheus-stack}.
   labels: {}
 
-# Whether a drain may evict only one member at a time. Switch it off if you have a PodDisruptionBudget of your own that
+# Whether a drain may evict only one member at a time. Disable it if you have a PodDisruptionBudget of your own that
 # selects these pods: Kubernetes evicts no pod that has two.
 disruptionBudget: true
 

@@ -1,4 +1,4 @@
-# The rights of the provisioner at the API server. The node driver needs none.
+# The Kubernetes API permissions of the provisioner. The node driver needs none.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -17,15 +17,15 @@ kind: ClusterRole
 metadata:
   name: setkeeper-glusterfs-provisioner
 rules:
-# Finds the claims that want a volume, or a bigger one.
+# Finds the PVCs that request a volume, or a bigger one.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [get, list, watch]
-# Tells a claim its new size.
+# Updates the size in a PVC's status.
 - apiGroups: [""]
   resources: [persistentvolumeclaims/status]
   verbs: [patch]
-# Creates the volumes for the claims, writes their new size, and deletes those that Kubernetes has released.
+# Creates the volumes for the PVCs, writes their new size, and deletes those that Kubernetes has released.
 - apiGroups: [""]
   resources: [persistentvolumes]
   verbs: [get, list, watch, create, patch, delete]

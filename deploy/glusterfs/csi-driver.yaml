@@ -6,7 +6,7 @@ spec:
   # Every node reaches every volume, so nothing has to be attached.
   attachRequired: false
   podInfoOnMount: false
-  # The kubelet asks for the mounts of running pods again and again. So a volume whose client has died is mounted again, and
+  # The kubelet asks for the mounts of running pods periodically. So a volume whose client has died is mounted again, and
   # the pod's containers find it when they restart.
   requiresRepublish: true
   # A volume belongs to a group of its own, which its pods get. Kubernetes changes no owners.

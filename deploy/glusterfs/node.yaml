@@ -29,7 +29,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: spec.nodeName
-        # If your kubelets have another folder than /var/lib/kubelet, name it in KUBELET_FOLDER and in the paths below.
+        # If your kubelets have a directory other than /var/lib/kubelet, name it in KUBELET_FOLDER and in the paths below.
         resources:
           requests:
             cpu: 10m
@@ -37,7 +37,7 @@ spec:
           limits:
             memory: 256Mi
         securityContext:
-          # Entering the host's namespaces takes these rights.
+          # Entering the host's namespaces requires these privileges.
           privileged: true
           runAsUser: 0
           readOnlyRootFilesystem: true
@@ -52,7 +52,7 @@ spec:
         hostPath:
           path: /var/lib/kubelet/plugins/glusterfs.setkeeper.io
           type: DirectoryOrCreate
-      # The folder in which the kubelet looks for drivers.
+      # The directory in which the kubelet looks for drivers.
       - name: registry
         hostPath:
           path: /var/lib/kubelet/plugins_registry

@@ -1,4 +1,4 @@
-# The rights of the sidecar at the API server. It needs no others. docs/security/rbac.md says what fails without each right.
+# All Kubernetes API permissions that the sidecar needs. docs/security/rbac.md says what fails without each one.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -9,7 +9,7 @@ kind: Role
 metadata:
   name: mongo-setkeeper
 rules:
-# Reads the wanted state of the set. Rules name their objects wherever Kubernetes supports that.
+# Reads the desired state of the set. Rules name their objects wherever Kubernetes supports that.
 - apiGroups: [apps]
   resources: [statefulsets]
   resourceNames: [mongo]
@@ -22,7 +22,7 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [list]
-# Keeps the durable record of the set: its identity, the highest _id that was ever used, and the orders that were
+# Maintains the state ConfigMap: the set's identity, the highest _id that was ever used, and the requests that were
 # carried out.
 - apiGroups: [""]
   resources: [configmaps]

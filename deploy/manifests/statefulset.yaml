@@ -17,12 +17,12 @@ spec:
         environment: test
     spec:
       serviceAccountName: mongo-setkeeper
-      # Lets mongod's group use the volume. The kubelet changes the files only if the volume's top folder has another
+      # Lets mongod's group use the volume. The kubelet changes the files only if the volume's root directory has another
       # group, because this takes long with many files.
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
-      # Time for the primary to hand over and for mongod to shut down. A secondary quiesces for 15 s before it exits.
+      # Time for the primary to step down and for mongod to shut down. A secondary quiesces for 15 s before it exits.
       terminationGracePeriodSeconds: 60
       # Spreads the members over nodes and zones, if there are enough. overlays/zones makes this mandatory.
       affinity:
@@ -45,7 +45,7 @@ spec:
             environment: test
       containers:
       - name: mongo
-        # Has no version, so that applying this file again does not take a running set back to an older release. Install a
+        # Has no version, so that applying this file again does not downgrade a running set. Install a
         # new set from ../mongodb-8.0, or name the version that you run (5.0 or later; 4.4 for an existing set).
         image: mongo
         command:
@@ -54,7 +54,7 @@ spec:
         - rs0
         # If the pods have IPv6 addresses, mongod also needs --ipv6: see overlays/ipv6.
         - "--bind_ip_all"
-        # With these two parameters, a secondary soon gives up a primary whose machine has died.
+        # These two parameters let a secondary detect sooner that the primary's node has failed.
         - "--setParameter=oplogNetworkTimeoutBufferSeconds=1"
         - "--setParameter=oplogFetcherSteadyStateMaxFetcherRestarts=0"
         # For authentication, add --keyFile with a copy of the key that only mongod's user can read. mongod refuses the
@@ -71,7 +71,7 @@ spec:
             port: 27017
           periodSeconds: 2
           timeoutSeconds: 5
-        # The sidecar's preStop hook. It returns when mongod may shut down: after the primary has handed over, or after
+        # The sidecar's preStop hook. It returns when mongod may shut down: after the primary has stepped down, or after
         # the member was removed.
         lifecycle:
           preStop:

@@ -1,4 +1,4 @@
-# The board in a ConfigMap, for overlays/monitoring. It is here because Kustomize reads no file outside its folder.
+# The dashboard in a ConfigMap, for overlays/monitoring. It is here because Kustomize reads no file outside its directory.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 configMapGenerator:

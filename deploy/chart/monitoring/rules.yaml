@@ -1,4 +1,4 @@
-# The alerts for the replica sets that Setkeeper keeps, as Prometheus reads them (rule_files). docs/operate/monitoring.md describes
+# The alerts for the replica sets that Setkeeper manages, in Prometheus' format (rule_files). docs/operate/monitoring.md describes
 # each one. The label `statefulset` is the pod's name without its ordinal.
 groups:
 - name: setkeeper
@@ -14,11 +14,11 @@ groups:
     annotations:
       summary: The replica set {{ $labels.namespace }}/{{ $labels.statefulset }} has no primary
       description: >-
-        Nobody can write. This command says what the set waits for, and how to continue if most members are lost for good:
+        All writes fail. This command says what the set waits for, and how to continue if most members are permanently lost:
         setkeeper explain --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperNoPrimary)
 
-  # Some sets never have a vote to spare, such as those with two members. So a voter must be away, too.
+  # Some sets never have a vote to spare, such as those with two members. So a voter must be unavailable, too.
   - alert: SetkeeperNoVoterToSpare
     expr: |-
       max by (cluster, namespace, statefulset) (
@@ -34,7 +34,7 @@ groups:
     annotations:
       summary: The replica set {{ $labels.namespace }}/{{ $labels.statefulset }} can't lose another voter
       description: >-
-        A voter is away. If one more fails, the set can't acknowledge writes by a majority. This command says which one it is:
+        A voter is unavailable. If one more fails, the set can't acknowledge writes by a majority. This command says which one it is:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperNoVoterToSpare)
 
@@ -50,9 +50,9 @@ groups:
     annotations:
       summary: >-
         The node {{ with $labels.member_node }}{{ . }}{{ else }}with the volume{{ end }} of
-        {{ $labels.namespace }}/{{ $labels.member }} has been away since {{ $value | humanizeTimestamp }}
+        {{ $labels.namespace }}/{{ $labels.member }} has been unavailable since {{ $value | humanizeTimestamp }}
       description: |-
-        The member does not come back without that node, unless you help.
+        The member does not come back without that node, unless you intervene.
         If its volume is local: setkeeper replace pod/{{ $labels.member }} --context CONTEXT -n {{ $labels.namespace }}
         {{- with $labels.member_node }}
         If its volume can follow it, make sure that the machine is really off, or two mongods may write to one volume.
@@ -98,8 +98,8 @@ groups:
         A drain of the node {{ $labels.name }} would stop the writes of the replica set
         {{ $labels.namespace }}/{{ $labels.statefulset }}
       description: >-
-        A voter on another node is away. Bring it back first. This command says which one it is, and whether a
-        PodDisruptionBudget holds the drain back:
+        A voter on another node is unavailable. Bring it back first. This command says which one it is, and whether a
+        PodDisruptionBudget blocks the drain:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperDrainWouldStopWrites)
 
@@ -117,11 +117,11 @@ groups:
         {{ $labels.pod }} is {{ $value | humanizeDuration }} behind the primary of the replica set
         {{ $labels.namespace }}/{{ $labels.statefulset }}
       description: >-
-        It can't take over, and reads from it are old. This command shows the lag of each member:
+        It can't take over, and reads from it are stale. This command shows the lag of each member:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperMemberLags)
 
-  # An oplog that is not full yet is short, too. A full one loses its oldest entries again and again; a new initial sync
+  # An oplog that is not full yet is short, too. A full one loses its oldest entries continually; a new initial sync
   # replaces them only once.
   - alert: SetkeeperOplogShort
     expr: |-
@@ -139,7 +139,7 @@ groups:
         The oplog of the replica set {{ $labels.namespace }}/{{ $labels.set }} covers only
         {{ $value | humanizeDuration }}
       description: >-
-        A member that is away for longer must copy all data again. Give {{ $labels.instance }} and the other mongods a larger
+        A member that is unavailable for longer needs an initial sync. Give {{ $labels.instance }} and the other mongods a larger
         oplog. This command shows the members, and their lag:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }}
         (docs/operate/monitoring.md, SetkeeperOplogShort)
@@ -154,14 +154,14 @@ groups:
       severity: warning
     annotations:
       summary: >-
-        The order {{ $labels.order }} for the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} is not carried out
+        The request {{ $labels.order }} for the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} is still pending
       description: >-
-        The annotation setkeeper.io/{{ $labels.order }} doesn't fit the state of the set. This command shows both:
+        The annotation setkeeper.io/{{ $labels.order }} doesn't match the state of the set. This command shows both:
         setkeeper explain --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
-        Correct the order, or remove it if nobody needs it any more.
+        Correct the annotation, or remove it if it is no longer needed.
         (docs/operate/monitoring.md, SetkeeperOrderPending)
 
-  # An order that is refused has an alert of its own.
+  # A request that is refused has an alert of its own.
   - alert: SetkeeperNeedsHelp
     expr: |-
       sum by (cluster, namespace, statefulset, rule) (label_replace(
@@ -173,10 +173,10 @@ groups:
       severity: warning
     annotations:
       summary: >-
-        The sidecars of the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} wait for a person
+        The sidecars of the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} need manual intervention
         ({{ $labels.rule }})
       description: >-
-        They change nothing until somebody helps. This command says what is wrong, and what to do:
+        They change nothing until the cause is fixed. This command says what is wrong, and what to do:
         setkeeper explain --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperNeedsHelp)
 
@@ -191,7 +191,7 @@ groups:
     annotations:
       summary: The pod {{ $labels.namespace }}/{{ $labels.pod }} is not ready, and the others wait for it
       description: >-
-        A rollout, an upgrade and a drain go on only when this pod is ready. An Event on the pod says why it is not:
+        A rollout, an upgrade and a drain continue only when this pod is ready. An Event on the pod says why it is not:
         kubectl describe pod -n {{ $labels.namespace }} {{ $labels.pod }}
         (docs/operate/monitoring.md, SetkeeperPodNotReady)
 
@@ -205,10 +205,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: setkeeper {{ $labels.command }} has not ended on {{ $labels.namespace }}/{{ $labels.statefulset }}
+      summary: setkeeper {{ $labels.command }} has not finished on {{ $labels.namespace }}/{{ $labels.statefulset }}
       description: >-
-        Until it does, a member has no vote, or the members accept the former key. If the command does not run any more, run it
-        again: it goes on where it stopped.
+        Until it does, a member has no vote, or the members accept the former key. If the command is no longer running, run it
+        again: it resumes where it stopped.
         (docs/operate/monitoring.md, SetkeeperPlanStopped)
 
   # A failure that is over has no alert: Kubernetes restarts the container. The first failure begins the series at 1, and is
@@ -219,9 +219,9 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: The mongod of {{ $labels.namespace }}/{{ $labels.pod }} fails again and again ({{ $labels.reason }})
+      summary: The mongod of {{ $labels.namespace }}/{{ $labels.pod }} keeps crashing ({{ $labels.reason }})
       description: >-
-        This command has its last words, and what to do:
+        This command shows its last log lines, and what to do:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }}
         (docs/operate/monitoring.md, SetkeeperMongodFails)
 
@@ -232,9 +232,9 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: The mongod of {{ $labels.namespace }}/{{ $labels.pod }} refuses the sidecar's login
+      summary: The mongod of {{ $labels.namespace }}/{{ $labels.pod }} rejects the sidecar's credentials
       description: >-
-        Without a login the sidecar changes nothing. Compare the password in the Secret with that of the user. The sidecar reads
+        The sidecar can't manage the set until it can authenticate. Compare the password in the Secret with that of the user. The sidecar reads
         the Secret when its pod starts:
         kubectl describe pod -n {{ $labels.namespace }} {{ $labels.pod }}
         (docs/operate/monitoring.md, SetkeeperLoginRefused)
@@ -269,14 +269,14 @@ groups:
       severity: warning
     annotations:
       summary: >-
-        The backups of the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} were restored, and the data was not the
-        same
+        The backups of the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} failed their last restore
+        test
       description: >-
-        Don't rely on them until a later proof succeeds. This command says which collections differ, or what failed:
+        Don't rely on them until a later restore test succeeds. This command says which collections differ, or what failed:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperBackupProofFailed)
 
-  # The value is 0 before the first proof. There are gaps while pods are replaced.
+  # The value is 0 before the first restore test. There are gaps while pods are replaced.
   - alert: SetkeeperBackupProofMissing
     expr: |-
       time() - max by (cluster, namespace, statefulset) (label_replace(
@@ -287,9 +287,9 @@ groups:
       severity: warning
     annotations:
       summary: >-
-        Nobody knows whether the backups of the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} can be restored
+        It is unknown whether the backups of the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} can be restored
       description: >-
-        There has been no proof for two days. This command says what keeps a new copy or its proof from being made:
+        No restore test has run for two days. This command says what blocks the backup or its restore test:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperBackupProofMissing)
 
@@ -306,7 +306,7 @@ groups:
         The last {{ $value | humanizeDuration }} of the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} can't be
         restored
       description: >-
-        The oplog is not archived any more. This command says why:
+        The oplog is no longer being archived. This command says why:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperBackupArchiveStopped)
 
@@ -359,7 +359,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: The coordinator of {{ $labels.namespace }}/{{ $labels.sharded_cluster }} waits for a person ({{ $labels.rule }})
+      summary: The coordinator of {{ $labels.namespace }}/{{ $labels.sharded_cluster }} needs manual intervention ({{ $labels.rule }})
       description: >-
         It can't add or drain a shard. Its log or this command says what to do:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
@@ -375,7 +375,7 @@ groups:
     annotations:
       summary: The shard {{ $labels.shard }} of {{ $labels.namespace }}/{{ $labels.sharded_cluster }} is not added
       description: >-
-        It takes no data yet. This command says what it waits for:
+        It receives no data yet. This command says what it waits for:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}
         (docs/operate/monitoring.md, SetkeeperShardNotAdded)
 
@@ -418,7 +418,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: An operation on {{ $labels.namespace }}/{{ $labels.sharded_cluster }} has not ended for a day
+      summary: An operation on {{ $labels.namespace }}/{{ $labels.sharded_cluster }} has been unfinished for a day
       description: >-
         Meanwhile no shard is added or drained, and the balancer may be off. This command names the operation:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} cluster/{{ $labels.sharded_cluster }}

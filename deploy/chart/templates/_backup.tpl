@@ -1,5 +1,5 @@
 {{/*
-The container that makes backups. It has mongod's image, because only the same mongod can open copies of the data. It can only
+The container that makes backups. It has mongod's image, because only the same MongoDB version can open the backups. It can only
 read the data, and it connects to the mongods as the sidecar does.
 */}}
 {{- define "setkeeper.backup" -}}
@@ -35,7 +35,7 @@ read the data, and it connects to the mongods as the sidecar does.
     value: /etc/setkeeper/backup-ca/ca.crt
   {{- end }}
   {{- if not (.Values.backup.workVolume).size }}
-  # The kubelet evicts the pod if a copy on the node's disk exceeds this limit.
+  # The kubelet evicts the pod if a backup on the node's disk exceeds this limit.
   - name: SETKEEPER_BACKUP_DISK_LIMIT
     valueFrom:
       resourceFieldRef:
@@ -108,14 +108,14 @@ setkeeper
 {{- else if not $keeper -}}
 setkeeper/backup:{{ .Chart.AppVersion }}
 {{- else if eq $beside $keeper -}}
-{{- fail (printf "keeper.image is %s, and the name of the backup's image does not follow from it. Set backup.image to the image that you pushed (docs/deploy/images.md#push-the-images)" $keeper) -}}
+{{- fail (printf "keeper.image is %s, and the backup image can't be derived from that name. Set backup.image to the image that you pushed (docs/deploy/images.md#push-the-images)" $keeper) -}}
 {{- else -}}
 {{/* A digest is that of the sidecar's image. Without a tag before it, the chart's version counts. */}}
 {{- regexReplaceAll "@.*$" (regexReplaceAll "(:[^/@]+)@.*$" $beside "${1}") (printf ":%s" .Chart.AppVersion) }}
 {{- end }}
 {{- end }}
 
-{{/* The init container that copies the program of the backup process into a volume. */}}
+{{/* The init container that copies the backup binaries into a volume. */}}
 {{- define "setkeeper.backupProgram" -}}
 - name: backup-program
   image: {{ include "setkeeper.backupImage" . | quote }}

@@ -22,10 +22,10 @@ it, so the applied values only have to say whether they had it.
 {{- $values = append $values "mongod.args without --transitionToAuth" -}}
 {{- end -}}
 {{- if and (ne $live $wanted) (or $isStale $skips) -}}
-The mode of the login is {{ $live }}, and the values say {{ $wanted }}.
+The authentication mode is {{ $live }}, and the values say {{ $wanted }}.
 {{- if $skips }} A running set takes one step at a time: off, transition, required.{{ if not (include "setkeeper.role" .) }} setkeeper auth takes them.{{ end }}{{ end }}|{{ join ", " $values }}
 {{ else if and (ne $live "required") (eq $wanted "required") (include "setkeeper.horizons" . | fromJsonArray) (not (get .Live.applied "setkeeper.io/external")) -}}
-The set is closed to the outside, and the values would open it before the members require a login.|external.pattern="" until this upgrade has ended
+The values would enable external access before the members require authentication.|external.pattern="" until this upgrade has finished
 {{ else if and $secret .Values.auth.generate (not .Values.auth.secret) (ne $secret (include "setkeeper.authSecret" .)) -}}
 The members have the key file of Secret {{ $secret }}, and would refuse a generated one.|{{ join ", " $values }}
 {{ end -}}
@@ -39,7 +39,7 @@ The members have the key file of Secret {{ $secret }}, and would refuse a genera
 {{- $secret := include "setkeeper.tlsSecret" . -}}
 {{- $isOtherSecret := and (include "setkeeper.certificateSource" .) (ne $secret (toString $live.secret)) -}}
 {{- if and $secret (has $live.mode (list "preferTLS" "requireTLS")) (or $isOtherSecret (not (deepEqual $issuer $applied))) -}}
-The values change who makes the certificate. The members refuse one of another CA.|
+The values change the issuer of the certificate. The members reject a certificate from another CA.|
 {{- if not $applied }}tls.secret={{ $live.secret }}, and no value for cert-manager
 {{- else if eq $applied.kind "ClusterIssuer" }}tls.clusterIssuer={{ $applied.name }}
 {{- else if eq $applied.name (print (include "setkeeper.sharedName" .) "-ca") }}tls.certManager=true
@@ -71,9 +71,9 @@ The annotation {{ $key }} names the Secret {{ . }}, and the values don't.|{{ $ki
 {{- if and $wanted (ne $wanted $live) (ne $live $applied) -}}
 The annotation setkeeper.io/external was changed outside Helm.|external.pattern={{ quote $live }}
 {{ else if and $isOpen $applied (not $wanted) -}}
-The set is open to the outside, and the values have no pattern. The pattern none closes it.|external.pattern={{ quote $live }}
+External access is enabled, and the values have no pattern. To disable it, use the pattern none.|external.pattern={{ quote $live }}
 {{ else if and $isOpen (not $wanted) (not (include "setkeeper.isSecured" .)) -}}
-The annotation setkeeper.io/external opens the set to the outside, which needs TLS and a login.|auth.mode=required and tls.mode=requireTLS, with their Secrets
+The annotation setkeeper.io/external enables external access, which needs TLS and authentication.|auth.mode=required and tls.mode=requireTLS, with their Secrets
 {{ end -}}
 {{- end }}
 

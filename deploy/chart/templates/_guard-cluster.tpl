@@ -51,16 +51,16 @@ delete the StatefulSets, and create empty ones. After an uninstall, the claims s
 {{- if not .Live.set -}}
 {{- $ofSet := include "setkeeper.firstClaim" (list . $name) -}}
 {{- if and .Parts $ofSet -}}
-{{- fail (printf "the claim %s/%s has the data of a replica set, which a new cluster would not have. Set sharding.shards=0, or give the release another name" $namespace $ofSet) -}}
+{{- fail (printf "the PVC %s/%s has the data of a replica set, which a new cluster would not have. Set sharding.shards=0, or give the release another name" $namespace $ofSet) -}}
 {{- else if and (not .Parts) (not (include "setkeeper.role" .)) (include "setkeeper.firstClaim" (list . (print $name "-config"))) (include "setkeeper.shardReport" .) -}}
-{{- fail (printf "the claims of the sharded cluster %s/%s exist, and a replica set would not have its data. Set %s, or give the release another name" $namespace $name (empty $ofSet | ternary "sharding.shards as before" "sharding.converted=true")) -}}
+{{- fail (printf "the PVCs of the sharded cluster %s/%s exist, and a replica set would not have its data. Set %s, or give the release another name" $namespace $name (empty $ofSet | ternary "sharding.shards as before" "sharding.converted=true")) -}}
 {{- end -}}
 {{- else if not .Parts -}}
 {{- $isShard := and (has "--shardsvr" (.Live.mongod.command | default list)) (dig "metadata" "labels" "setkeeper.io/cluster" "" .Live.set) -}}
 {{- if and $isShard (not (include "setkeeper.role" .)) (not (has "--shardsvr" (.Values.mongod.args | default list))) -}}
 {{- fail (printf "the StatefulSet %s/%s has become a shard, and would restart without --shardsvr. Set sharding.converted=true" $namespace $name) -}}
 {{- else if and (not $isShard) (include "setkeeper.role" .) -}}
-{{- fail (printf "sharding.converted is set, and the StatefulSet %s/%s is no shard. Run setkeeper shard -n %[1]s statefulset/%[2]s first" $namespace $name) -}}
+{{- fail (printf "sharding.converted is set, and the StatefulSet %s/%s is not a shard. Run setkeeper shard -n %[1]s statefulset/%[2]s first" $namespace $name) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
@@ -75,11 +75,11 @@ release counts as another release.
 {{- $live := .Live.mongod.image | default $wanted -}}
 {{- $to := include "setkeeper.release" $wanted -}}
 {{- if and (ne $wanted $live) (not (include "setkeeper.checkImage" .)) (or (not (contains "." $to)) (ne $to (include "setkeeper.release" $live))) -}}
-The cluster runs {{ $live }}, and Helm would start {{ $wanted }} out of order. Run setkeeper upgrade -n {{ .Release.Namespace }} cluster/{{ include "setkeeper.sharedName" . }} --to {{ $to | default "RELEASE" }} first, and then write the value.|mongod.image={{ $live }}
+The cluster runs {{ $live }}, and Helm would start {{ $wanted }} out of order. Run setkeeper upgrade -n {{ .Release.Namespace }} cluster/{{ include "setkeeper.sharedName" . }} --to {{ $to | default "VERSION" }} first, and then write the value.|mongod.image={{ $live }}
 {{ end -}}
 {{- $isConverting := dig "metadata" "annotations" "shard.setkeeper.io/routers" "" .Live.set -}}
 {{- with dig "metadata" "annotations" "setkeeper.io/cluster-hold" (and $isConverting "shard") .Live.set -}}
-An operation is under way ({{ replace "|" " " . }}), and Helm could restart pods out of its order. Finish it first: setkeeper status shows how.
+An operation is in progress ({{ replace "|" " " . }}), and Helm could restart pods in the wrong order. Finish it first: setkeeper status shows how.
 {{ end -}}
 {{- end -}}
 {{- end }}
@@ -90,7 +90,7 @@ An operation is under way ({{ replace "|" " " . }}), and Helm could restart pods
 {{- $changesTls := ne (include "setkeeper.wantedTls" . | fromJson).mode (include "setkeeper.liveTls" . | fromJson).mode -}}
 {{- $changesLogin := ne (eq (include "setkeeper.loginMode" .) "transition") (has "--transitionToAuth" (.Live.mongod.command | default list)) -}}
 {{- if or $changesTls $changesLogin -}}
-The last rollout has not ended, and the values change the mode of TLS or of the login. Wait until helm test passes.
+The last rollout has not finished, and the values change the TLS or authentication mode. Wait until helm test passes.
 {{ end -}}
 {{- end -}}
 {{- end }}
@@ -98,6 +98,6 @@ The last rollout has not ended, and the values change the mode of TLS or of the 
 {{/* MongoDB goes on with a drain that has begun, and takes no removed shard back. */}}
 {{- define "setkeeper.checkDrain" -}}
 {{- if and (hasKey .Live.applied "setkeeper.io/drain") (not (.Part).drains) (dig "metadata" "annotations" "setkeeper.io/drain" "" .Live.set) -}}
-The shard is leaving the cluster or has left it, and the values take the order back.|{{ trimPrefix "-shard-" .Part.suffix }} in sharding.drain
+The shard is leaving the cluster or has left it, and the values withdraw the drain request.|{{ trimPrefix "-shard-" .Part.suffix }} in sharding.drain
 {{ end -}}
 {{- end }}

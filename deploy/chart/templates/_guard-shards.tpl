@@ -22,7 +22,7 @@ StatefulSet. One that has never joined is `outside` once it has the order to dra
 {{- $state := eq (get $entry "uid") (toString .metadata.uid) | ternary (get $entry "state") "unknown" -}}
 {{- if and (eq $state "outside") (eq (dig "metadata" "annotations" "setkeeper.io/drain" "" .) "true") -}}
 {{- if ne ($.Values.confirm | default "") $token -}}
-{{- fail (printf "the values lack %s/%s. It is no shard, but nothing shows that the cluster has taken its data. If it has never joined, set confirm=%s. Its claims stay" $namespace $name $token) -}}
+{{- fail (printf "the values lack %s/%s. It is not a shard, but nothing shows that its data was moved to other shards. If it has never joined, set confirm=%s. Its PVCs are kept" $namespace $name $token) -}}
 {{- end -}}
 {{- else if ne $state "removed" -}}
 {{- fail (printf "the values lack the shard %s/%s, whose state is %s, so nothing was changed. Keep it in sharding.shards and out of sharding.omit until it is removed. To drain it, add %s to sharding.drain, or run setkeeper drain shard -n %[1]s %[2]s" $namespace $name $state (trimPrefix $prefix $name)) -}}
@@ -31,7 +31,7 @@ StatefulSet. One that has never joined is `outside` once it has the order to dra
 {{- end -}}
 {{- range .Live.applied.shards -}}
 {{- if and (not (has . $wanted)) (lookup "v1" "ConfigMap" $namespace (print . "-resize")) -}}
-{{- fail (printf "the values lack the shard %s/%s, whose StatefulSet setkeeper resize is replacing. Let that end, and drain the shard" $namespace .) -}}
+{{- fail (printf "the values lack the shard %s/%s, whose StatefulSet setkeeper resize is replacing. Wait for it to finish, and drain the shard" $namespace .) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
@@ -45,7 +45,7 @@ StatefulSet. One that has never joined is `outside` once it has the order to dra
 {{- range (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "").items -}}
 {{- $number := trimPrefix $prefix .metadata.name | trimSuffix "-0" | atoi -}}
 {{- if and (eq .metadata.name (printf "%s%d-0" $prefix $number)) (ge $number (int $.Values.sharding.shards)) (not (has .metadata.name $running)) -}}
-{{- fail (printf "the claim %s/%s is of a shard that the values lack. Set sharding.shards to %d or more. If that shard was removed, also add %d to sharding.omit" $.Release.Namespace .metadata.name (add1 $number) $number) -}}
+{{- fail (printf "the PVC %s/%s belongs to a shard that the values lack. Set sharding.shards to %d or more. If that shard was removed, also add %d to sharding.omit" $.Release.Namespace .metadata.name (add1 $number) $number) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -60,7 +60,7 @@ StatefulSet. One that has never joined is `outside` once it has the order to dra
 {{- $token := print "former-shards/" .Release.Revision -}}
 {{- $isLeft := or (include "setkeeper.firstClaim" (list . $name)) (lookup "v1" "ConfigMap" .Release.Namespace (include "setkeeper.account" .)) -}}
 {{- if and $isLeft (ne (.Values.confirm | default "") $token) -}}
-{{- fail (printf "the claims or the record of a former shard %s/%s are left, and a removed shard can't join again. If it was removed, add %s to sharding.omit, or delete its claims and the ConfigMap %[2]s-setkeeper. If setkeeper status still lists it, set confirm=%[4]s" .Release.Namespace $name (trimPrefix "-shard-" .Part.suffix) $token) -}}
+{{- fail (printf "the PVCs or the state ConfigMap of a former shard %s/%s are left, and a removed shard can't join again. If it was removed, add %s to sharding.omit, or delete its PVCs and the ConfigMap %[2]s-setkeeper. If setkeeper status still lists it, set confirm=%[4]s" .Release.Namespace $name (trimPrefix "-shard-" .Part.suffix) $token) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -77,7 +77,7 @@ StatefulSet. One that has never joined is `outside` once it has the order to dra
 {{- $domain := printf ".%s.%s.svc.%s" (include "setkeeper.name" .) .Release.Namespace .Values.clusterDomain -}}
 {{- if and $certificate (not (contains $domain $certificate)) -}}
 {{- $remedy := printf "Run setkeeper rotate certificates -n %s cluster/%s first, and add at most 16 shards at a time" .Release.Namespace (include "setkeeper.sharedName" .) -}}
-{{- if not .Live.peer }}{{ $remedy = "If nothing else uses the Secret, delete it, and the chart makes it again" }}{{ end -}}
+{{- if not .Live.peer }}{{ $remedy = "If nothing else uses the Secret, delete it, and the chart recreates it" }}{{ end -}}
 {{- if not $source }}{{ $remedy = "Add that name to it first" }}{{ end -}}
 {{- fail (printf "the certificate in the Secret %s/%s does not cover *%s. %s" .Release.Namespace $secret $domain $remedy) -}}
 {{- end -}}

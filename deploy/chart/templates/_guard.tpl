@@ -55,7 +55,7 @@ StatefulSets, so it works once, also with --reuse-values.
 {{- $place := eq (len (get $places .)) (len $) | ternary "" (print (get $places . | join ", ") ": ") -}}
 {{- $message = print $message "\n" $place (replace "|" "\n  To keep that, set " .) -}}
 {{- end -}}
-{{- if $isConfirmable }}{{ $message = printf "%s\n\nTo apply the values all the same, set confirm=%s" $message $token }}{{ end -}}
+{{- if $isConfirmable }}{{ $message = printf "%s\n\nTo apply the values anyway, set confirm=%s" $message $token }}{{ end -}}
 {{- if not $first.Chart.IsRoot }}{{ $message = printf "%s\nThese values are below %s in those of the parent chart" $message $first.Chart.Name }}{{ end -}}
 {{- fail $message -}}
 {{- end -}}
@@ -126,7 +126,7 @@ mongod runs {{ $live }}, and the values say {{ $wanted }}{{ if $isOlder }}, whic
 {{- if eq $live.mode $wanted.mode -}}
 The settings of TLS were changed outside Helm.
 {{- else -}}
-The mode of TLS is {{ $live.mode }}, and the values say {{ $wanted.mode }}.
+The TLS mode is {{ $live.mode }}, and the values say {{ $wanted.mode }}.
 {{- if $skips }} A running set takes one step at a time: disabled, allowTLS, preferTLS, requireTLS.{{ end }}
 {{- end -}}
 |{{ join ", " $values }}

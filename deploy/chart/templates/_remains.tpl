@@ -8,19 +8,19 @@ replacing it, or its claims are left from an earlier release.
 {{- range $set := .Live.sets -}}
 {{- if and (not $.Part) (include "setkeeper.isOfRelease" (list $ $set)) -}}
 {{- if ne ($.Values.confirm | default "") (print $set.metadata.name "/" $name) -}}
-{{- fail (printf "the values name the StatefulSet %s. Helm would delete %s/%s, and create an empty set. To keep the set, set fullnameOverride=%[3]s. To apply the values all the same, set confirm=%[3]s/%[1]s" $name $namespace $set.metadata.name) -}}
+{{- fail (printf "the values name the StatefulSet %s. Helm would delete %s/%s, and create an empty set. To keep the set, set fullnameOverride=%[3]s. To apply the values anyway, set confirm=%[3]s/%[1]s" $name $namespace $set.metadata.name) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
 {{- if lookup "v1" "ConfigMap" $namespace (print $name "-resize") -}}
-{{- fail (printf "setkeeper resize is replacing the StatefulSet %s/%s. Wait for its end, or run it again if it was interrupted" $namespace $name) -}}
+{{- fail (printf "setkeeper resize is replacing the StatefulSet %s/%s. Wait for it to finish, or run it again if it was interrupted" $namespace $name) -}}
 {{- end -}}
 {{- $claim := print "mongo-persistent-storage-" $name -}}
 {{- if and (not .Values.mongod.image) (lookup "v1" "PersistentVolumeClaim" $namespace (print $claim "-0")) -}}
-{{- fail (printf "the claim %s/%s-0 has the data of an earlier set, and the chart can't see which release of MongoDB wrote it. Set mongod.image to the image that this set ran" $namespace $claim) -}}
+{{- fail (printf "the PVC %s/%s-0 has the data of an earlier set, and the chart can't see which MongoDB version wrote it. Set mongod.image to the image that this set ran" $namespace $claim) -}}
 {{- end -}}
 {{- if and (not .Values.replicas) (lookup "v1" "PersistentVolumeClaim" $namespace (print $claim "-3")) -}}
-{{- fail (printf "the claim %s/%s-3 is of an earlier set with more than three members. Set %sreplicas to the number that you want" $namespace $claim ((.Part).values | default "")) -}}
+{{- fail (printf "the PVC %s/%s-3 belongs to an earlier set with more than three members. Set %sreplicas to the number that you want" $namespace $claim ((.Part).values | default "")) -}}
 {{- end -}}
 {{- end }}
 

@@ -56,7 +56,7 @@ the pods need, the annotation that is the `mark` of a generated one, and the `va
 {{- if not (dig "data" . "" $.secret) }}{{ fail (printf "%s lacks the entry %s, which the members need. %s" $start . $remedy) }}{{ end -}}
 {{- end -}}
 {{- if not (or (dig "metadata" "annotations" .mark "" .secret) (include "setkeeper.isMounted" (list .root $name))) -}}
-{{- fail (printf "%s the chart has not made it. To use it as it is, set %s=%s. %s" $start .value $name $remedy) -}}
+{{- fail (printf "%s the chart did not create it. To use it as it is, set %s=%s. %s" $start .value $name $remedy) -}}
 {{- end -}}
 {{- end }}
 
@@ -94,7 +94,7 @@ the pods need, the annotation that is the `mark` of a generated one, and the `va
 {{- $ca := dict -}}
 {{- with include "setkeeper.liveSecret" (list . $caName) | fromJson -}}
 {{- if ne (dig "metadata" "annotations" "setkeeper.io/ca-of" "" .) $set -}}
-{{- fail (printf "the Secret %s/%s exists, and is no CA that Setkeeper has made for this set. Delete it if nothing uses it, or set tls.secret" $.Release.Namespace $caName) -}}
+{{- fail (printf "the Secret %s/%s exists, and is not a CA that Setkeeper created for this set. Delete it if nothing uses it, or set tls.secret" $.Release.Namespace $caName) -}}
 {{- end -}}
 {{- if hasKey .data "former-ca.crt" }}{{ include "setkeeper.requireUnused" (list $ $name) }}{{ end -}}
 {{- $ca = buildCustomCert (get .data "tls.crt") (get .data "tls.key") -}}
@@ -119,7 +119,7 @@ annotation marks options that come from the values, so that removing the value r
 {{- define "setkeeper.generateUser" -}}
 {{- $live := include "setkeeper.liveSecret" (list .root .name) | fromJson -}}
 {{- if and $live (not (and (dig "metadata" "annotations" "chart.setkeeper.io/generated" "" $live) (dig "data" "database" "" $live))) -}}
-{{- fail (printf "the Secret %s/%s exists, and the chart has not made it for a user. To use it as it is, give that user only secret: %[2]s. Otherwise give the user another key" .root.Release.Namespace .name) -}}
+{{- fail (printf "the Secret %s/%s exists, and the chart did not create it for a user. To use it as it is, give that user only secret: %[2]s. Otherwise give the user another key" .root.Release.Namespace .name) -}}
 {{- end -}}
 {{- $present := dict -}}
 {{- range $key, $text := $live.data }}{{ $_ := set $present $key (b64dec $text) }}{{ end -}}

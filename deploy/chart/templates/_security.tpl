@@ -12,7 +12,7 @@ mongod must own its files, and those belong to root.
 {{- end -}}
 {{- end }}
 
-{{/* The security contexts of the pods and of mongod's container. Empty for a release whose mongods go on as root. */}}
+{{/* The security contexts of the pods and of mongod's container. Empty for a release whose mongods keep running as root. */}}
 {{- define "setkeeper.podSecurity" -}}
 {{- if not (include "setkeeper.root" .) }}{{ include "setkeeper.context" .Values.podSecurityContext }}{{ end -}}
 {{- end }}

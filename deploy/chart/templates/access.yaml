@@ -1,7 +1,7 @@
 {{- include "setkeeper.forEach" (list . "setkeeper.rights" "config" "shard") }}
 {{- define "setkeeper.rights" }}
 ---
-# The rights of the sidecar at the API server. It needs no others. docs/security/rbac.md says what fails without each right.
+# All Kubernetes API permissions that the sidecar needs. docs/security/rbac.md says what fails without each one.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

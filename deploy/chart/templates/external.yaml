@@ -1,7 +1,7 @@
 {{- /* The Services follow the first horizon. They are those of `setkeeper modernize --external`. */}}
 {{- with $horizon := include "setkeeper.horizons" . | fromJsonArray | first }}
 {{- if not (include "setkeeper.isSecured" $) }}
-{{- fail "external.pattern opens the set to the outside, so it needs TLS (preferTLS or requireTLS) and a required login. For a new set, set tls.generate=true and auth.generate=true. For a running one, run setkeeper tls on and setkeeper auth on --require first" }}
+{{- fail "external.pattern enables external access, so it needs TLS (preferTLS or requireTLS) and enforced authentication. For a new set, set tls.generate=true and auth.generate=true. For a running one, run setkeeper tls on and setkeeper auth on --require first" }}
 {{- end }}
 {{- $name := include "setkeeper.name" $ }}
 {{- $values := $.Values.external }}

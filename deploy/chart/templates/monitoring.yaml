@@ -16,7 +16,7 @@ spec:
   - port: setkeeper
 {{- if and .Values.networkPolicy.enabled (include "setkeeper.monitoringNamespaces" .) }}
 ---
-# Lets Prometheus in at the metrics' port.
+# Allows Prometheus to reach the metrics port.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

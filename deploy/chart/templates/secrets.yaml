@@ -15,7 +15,7 @@ so it must say in `withoutCluster` whether it wants them.
 {{- $choice := .Values.withoutCluster | default "refuse" }}
 {{- if or .Live.hasCluster (eq $choice "generate") }}
 {{- if and (include "setkeeper.isTemplate" .) (.Capabilities.APIVersions.Has "apps/v1/StatefulSet") }}
-{{- fail "with withoutCluster=generate, each sync of Argo CD would write other keys and passwords. Set withoutCluster=omit (docs/deploy/gitops.md#generated-secrets)" }}
+{{- fail "with withoutCluster=generate, each sync of Argo CD would write different keys and passwords. Set withoutCluster=omit (docs/deploy/gitops.md#generated-secrets)" }}
 {{- end }}
 {{- if $hasLogin }}{{ include "setkeeper.generateLogin" . }}{{ end }}
 {{- if $hasCa }}{{ include "setkeeper.generateCertificate" . }}{{ end }}
@@ -26,5 +26,5 @@ so it must say in `withoutCluster` whether it wants them.
 {{ include "setkeeper.generated" (dict "root" $ "name" $secret "entries" (omit $entries "username")) }}
 {{- end }}
 {{- else if or $hasLogin $hasCa $users }}
-{{- fail "the chart can't read the cluster here, so each rendering would have other keys and passwords. Create the Secrets once: helm template with your values and --set withoutCluster=generate -s templates/secrets.yaml | kubectl create -f -. Then set withoutCluster=omit. For a dry run, use --dry-run=server (docs/deploy/gitops.md#generated-secrets)" }}
+{{- fail "the chart can't read the cluster here, so each rendering would have different keys and passwords. Create the Secrets once: helm template with your values and --set withoutCluster=generate -s templates/secrets.yaml | kubectl create -f -. Then set withoutCluster=omit. For a dry run, use --dry-run=server (docs/deploy/gitops.md#generated-secrets)" }}
 {{- end }}

@@ -4,7 +4,7 @@
 {{- $name := printf "%s-snapshot" (include "setkeeper.name" .) | quote }}
 {{- $labels := dict "setkeeper.io/snapshot-of" (include "setkeeper.name" .) }}
 ---
-# The rights with which the sidecar takes a VolumeSnapshot for a backup, and starts a pod that saves it. Whoever may create pods
+# The permissions with which the sidecar takes a VolumeSnapshot for a backup, and starts a pod that saves it. Whoever may create pods
 # can read every Secret of the namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

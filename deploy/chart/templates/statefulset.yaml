@@ -114,7 +114,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         {{- if $isMember }}
-        # The sidecar's preStop hook. It returns when mongod may shut down: after the primary has handed over, or after
+        # The sidecar's preStop hook. It returns when mongod may shut down: after the primary has stepped down, or after
         # the member was removed.
         lifecycle:
           preStop:

@@ -1,5 +1,5 @@
-# Makes backups, and proves every night that they can be restored. Create the Secret mongo-backup first: docs/backup/configure.md says what
-# belongs into it.
+# Takes backups, and verifies every night that they can be restored. Create the Secret mongo-backup first: docs/backup/configure.md says what
+# it must contain.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 bases:

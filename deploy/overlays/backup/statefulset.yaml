@@ -1,4 +1,4 @@
-# Copies the program of the backup process into a volume. From there, it runs in mongod's own image.
+# Copies the backup binaries into a volume. From there, it runs in mongod's own image.
 - op: add
   path: /spec/template/spec/initContainers
   value:
@@ -27,7 +27,7 @@
   path: /spec/template/spec/containers/-
   value:
     name: backup
-    # Always the same as mongod's: only the same mongod can open copies of the data.
+    # Always the same as mongod's: only the same MongoDB version can open the backups.
     image: mongo
     command:
     - /opt/setkeeper/java/bin/java
@@ -40,7 +40,7 @@
           fieldPath: metadata.namespace
     - name: SETKEEPER_BACKUP_OF
       value: "$(SETKEEPER_NAMESPACE)/mongo"
-    # The kubelet evicts the pod if a copy on the node's disk exceeds this limit. Remove it if backup-work is no emptyDir.
+    # The kubelet evicts the pod if a backup on the node's disk exceeds this limit. Remove it if backup-work is not an emptyDir.
     - name: SETKEEPER_BACKUP_DISK_LIMIT
       valueFrom:
         resourceFieldRef:

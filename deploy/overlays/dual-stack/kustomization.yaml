@@ -1,4 +1,4 @@
-# Gives the Services addresses of both families. For a set that runs, roll out the overlay `ipv6` first: see docs/deploy/networking.md.
+# Gives the Services addresses of both families. For a running set, roll out the overlay `ipv6` first: see docs/deploy/networking.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 bases:

@@ -1,4 +1,4 @@
-# Lets the Prometheus Operator read the sidecars' metrics, and Grafana's sidecar load the board. docs/operate/monitoring.md says how to
+# Lets the Prometheus Operator read the sidecars' metrics, and Grafana's sidecar load the dashboard. docs/operate/monitoring.md says how to
 # load the alerts.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

@@ -1,4 +1,4 @@
-# Lets Prometheus in at the metrics' port, if it runs in the namespace monitoring.
+# Allows Prometheus to reach the metrics port, if it runs in the namespace monitoring.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

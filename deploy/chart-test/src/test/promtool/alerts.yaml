@@ -36,7 +36,7 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperNoPrimary", alertstate="firing", severity="critical", namespace="shop", statefulset="mongo"}', value: 1}
 
-- name: a voter that is away matters when the majority can spare no other
+- name: a voter that is unavailable matters when the majority can spare no other
   interval: 1m
   input_series:
   - {series: 'setkeeper_voters_spare{namespace="three", pod="mongo-0"}', values: '0x20'}
@@ -72,9 +72,9 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, statefulset: mongo, member: mongo-2, member_node: c}
       exp_annotations:
-        summary: The node c of shop/mongo-2 has been away since 2026-12-01 12:00:00 +0000 UTC
+        summary: The node c of shop/mongo-2 has been unavailable since 2026-12-01 12:00:00 +0000 UTC
         description: |-
-          The member does not come back without that node, unless you help.
+          The member does not come back without that node, unless you intervene.
           If its volume is local: setkeeper replace pod/mongo-2 --context CONTEXT -n shop
           If its volume can follow it, make sure that the machine is really off, or two mongods may write to one volume.
           Then: kubectl taint node c node.kubernetes.io/out-of-service=off:NoExecute
@@ -92,9 +92,9 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, statefulset: mongo, member: mongo-2}
       exp_annotations:
-        summary: The node with the volume of shop/mongo-2 has been away since 2026-12-01 12:00:00 +0000 UTC
+        summary: The node with the volume of shop/mongo-2 has been unavailable since 2026-12-01 12:00:00 +0000 UTC
         description: |-
-          The member does not come back without that node, unless you help.
+          The member does not come back without that node, unless you intervene.
           If its volume is local: setkeeper replace pod/mongo-2 --context CONTEXT -n shop
           This command says which applies: setkeeper status --context CONTEXT -n shop mongo
           (docs/operate/monitoring.md, SetkeeperNodeDead)

@@ -63,7 +63,8 @@ class LiveChecksTest {
     Run refused = openWhileAPodHas("--transitionToAuth");
 
     assertThat(refused.exitCode()).isEqualTo(2);
-    assertThat(refused.err()).contains("the pod shop-0 in context prod enforces no login");
+    assertThat(refused.err())
+        .contains("the pod shop-0 in context prod does not enforce authentication");
     assertThat(refused.out()).isEmpty();
     assertThat(openWhileAPodHas("--auth").out()).contains("shop-0-external");
   }

@@ -54,7 +54,8 @@ class SourceReaderTest {
   void aFileThatIsNotUtf8IsRemarkedWithItsLine() throws IOException {
     byte[] bytes = "a: 1\nb: für\n".getBytes(StandardCharsets.ISO_8859_1);
     assertThat(read(Files.write(folder.resolve("f.yaml"), bytes)).getFirst().remark())
-        .contains(new Remark(2, "it is not UTF-8, so its odd letters are read as Windows-1252"));
+        .contains(
+            new Remark(2, "it is not UTF-8, so its non-ASCII characters are read as Windows-1252"));
   }
 
   @Test

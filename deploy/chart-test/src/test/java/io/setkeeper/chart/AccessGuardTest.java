@@ -97,7 +97,7 @@ class AccessGuardTest {
     Release release = annotated(SECURED, "external", "x-{ordinal}.example.org");
 
     assertStops(release, SECURED + PATTERN, "x-{ordinal}.example.org");
-    assertStops(release, SECURED + "auth.mode=transition", "needs TLS and a login");
+    assertStops(release, SECURED + "auth.mode=transition", "needs TLS and authentication");
   }
 
   @Test
@@ -107,8 +107,8 @@ class AccessGuardTest {
     assertStops(
         Release.installed(split(SECURED + "auth.mode=transition")),
         SECURED + PATTERN,
-        "before the members require a login");
-    assertStops(open, SECURED, "The pattern none closes it");
+        "before the members require authentication");
+    assertStops(open, SECURED, "To disable it, use the pattern none");
     assertThat(open.upgrade(split(SECURED + "external.pattern=none")).notes())
         .doesNotContain("POD-external");
   }

@@ -108,7 +108,7 @@ class GeneratedSecretsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "mongo-app, replicas=3, the chart has not made it",
+    "mongo-app, replicas=3, the chart did not create it",
     "mongo-auth, replicas=3, lacks the entry username",
     "mongo-tls, replicas=3, lacks the entry tls-combined.pem",
     "mongo-tls, tls.issuer=vault, cert-manager would overwrite",

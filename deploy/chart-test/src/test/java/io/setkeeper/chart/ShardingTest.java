@@ -136,7 +136,7 @@ class ShardingTest {
     part(release, "config")
         .withObject("/metadata/annotations")
         .put("setkeeper.io/cluster-hold", "upgrade");
-    assertStops(release, ONE, "An operation is under way");
+    assertStops(release, ONE, "An operation is in progress");
   }
 
   @Test
@@ -159,7 +159,7 @@ class ShardingTest {
     Release release = rendered(converted + " users.a.secret=ann");
 
     assertStops(release, "replicas=3", converted);
-    assertStops(rendered("replicas=3"), converted, "is no shard");
+    assertStops(rendered("replicas=3"), converted, "is not a shard");
     Release upgraded = release.upgrade(converted, "users.a.secret=ann");
     assertThat(upgraded.statefulSet().toString())
         .contains("--shardsvr")
@@ -179,7 +179,7 @@ class ShardingTest {
     assertStops(
         release,
         ONE + "tls.secret=a",
-        "\nThe mode of TLS is disabled",
-        "mongo-router: The last rollout has not ended");
+        "\nThe TLS mode is disabled",
+        "mongo-router: The last rollout has not finished");
   }
 }

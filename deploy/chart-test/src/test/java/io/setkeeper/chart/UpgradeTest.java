@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The test of an upgrade, for which the chart reads the StatefulSet in the cluster. */
 class UpgradeTest {
-  private static final String ROOT = "The mongods go on as root";
+  private static final String ROOT = "The mongods keep running as root";
   private static final String SEVEN = "mongod.image=mongo:7.0";
   private static final String EIGHT = "mongod.image=mongo:8.0";
 
@@ -71,8 +71,8 @@ class UpgradeTest {
     Release upgraded = Release.ofOlderChart("mongod.image=mongo").upgrade();
 
     assertThat(upgraded.image()).isEqualTo("mongo");
-    assertThat(upgraded.notes()).contains("names no release");
-    assertThat(Release.installed(EIGHT).notes()).doesNotContain("names no release");
+    assertThat(upgraded.notes()).contains("has no version tag");
+    assertThat(Release.installed(EIGHT).notes()).doesNotContain("has no version tag");
   }
 
   @Test

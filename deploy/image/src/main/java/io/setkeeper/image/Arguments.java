@@ -64,7 +64,8 @@ public record Arguments(String family, Map<String, String> values) {
       return Instant.parse(text);
     } catch (DateTimeParseException e) {
       throw new Unbuildable(
-          "project.build.outputTimestamp is no time of the form 2026-01-01T00:00:00Z: " + text, e);
+          "project.build.outputTimestamp is not a time of the form 2026-01-01T00:00:00Z: " + text,
+          e);
     }
   }
 }

@@ -38,7 +38,7 @@ final class BackupImage {
   static String describe(Path restic, String version) {
     Matcher release = RELEASE.matcher(version);
     if (!release.find()) {
-      return "a restic of an unknown release, from " + restic;
+      return "an unknown version of restic, from " + restic;
     }
     boolean isOld = release.group(1).equals("0") && Integer.parseInt(release.group(2)) < CURRENT;
     String remedy =

@@ -27,7 +27,7 @@ public final class Commands {
       String output = result.output().strip();
       if (result.exitCode() != 0) {
         throw new Unbuildable(
-            "%s ended with code %d:%n%s"
+            "%s exited with code %d:%n%s"
                 .formatted(String.join(" ", command), result.exitCode(), output));
       }
       return output;

@@ -40,7 +40,7 @@ final class Dependencies {
       }
     }
     if (found.isEmpty()) {
-      throw new Unbuildable("The build's list of parts lacks " + jar);
+      throw new Unbuildable("The build's SBOM lacks " + jar);
     }
     return List.copyOf(found.values());
   }

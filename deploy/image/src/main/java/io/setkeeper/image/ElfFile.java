@@ -42,7 +42,7 @@ record ElfFile(String architecture, Optional<String> loader, List<String> librar
         switch (MachineBase.isElf(file) ? bytes.getShort(0x12) : 0) {
           case EM_X86_64 -> "amd64";
           case EM_AARCH64 -> "arm64";
-          default -> throw new Unbuildable(file + " is no program for Linux on amd64 or arm64");
+          default -> throw new Unbuildable(file + " is not a Linux binary for amd64 or arm64");
         };
     List<Segment> segments = segments(bytes);
     return new ElfFile(

@@ -94,7 +94,7 @@ final class GivenMongod {
    */
   static String release(Path binary, String property) throws IOException {
     if (!Files.isRegularFile(binary) || !MachineBase.isElf(binary)) {
-      throw new Unbuildable("-D%s is no program for Linux: %s".formatted(property, binary));
+      throw new Unbuildable("-D%s is not a Linux binary: %s".formatted(property, binary));
     }
     Set<String> missing = missing(Commands.run(List.of("ldd", binary.toString())));
     if (!missing.isEmpty()) {
@@ -104,7 +104,7 @@ final class GivenMongod {
     }
     Matcher version = RELEASE.matcher(Commands.run(List.of(binary.toString(), "--version")));
     if (!version.find()) {
-      throw new Unbuildable("%s --version does not say that it is a mongod".formatted(binary));
+      throw new Unbuildable("%s --version does not report a mongod version".formatted(binary));
     }
     return version.group(1);
   }

@@ -46,13 +46,13 @@ public final class JavaRuntime {
             .orElseThrow(
                 () ->
                     new Unbuildable(
-                        "This JDK has no %s: %s. Take a whole JDK 25, such as Temurin's"
+                        "This JDK has no %s: %s. Use a full JDK 25, such as Temurin's"
                             .formatted(name, System.getProperty("java.home"))));
     StringWriter said = new StringWriter();
     PrintWriter writer = new PrintWriter(said, true);
     int code = tool.run(writer, writer, arguments);
     if (code != 0) {
-      throw new Unbuildable("%s ended with code %d:%n%s".formatted(name, code, said));
+      throw new Unbuildable("%s exited with code %d:%n%s".formatted(name, code, said));
     }
     return said.toString();
   }

@@ -41,10 +41,11 @@ final class Machines {
             () ->
                 new Unbuildable(
                     platform.matches("linux/(amd64|arm64)")
-                        ? ("There are no JDK and no C library for %s: name a folder that has them"
+                        ? ("There is no JDK or C library for %s: name a directory that has them"
                                 + " (docs/deploy/images.md#multi-architecture-images)")
                             .formatted(platform)
-                        : "'%s' is no platform of the images: name linux/amd64, linux/arm64 or both"
+                        : ("'%s' is not a supported platform: use linux/amd64, linux/arm64 or"
+                                + " both")
                             .formatted(platform)));
   }
 }

@@ -64,7 +64,7 @@ public final class Main {
     } else {
       Files.deleteIfExists(order.tarball(Program.BACKUP));
       System.out.printf(
-          "%s is left out: it needs %s%n",
+          "%s is skipped: it needs %s%n",
           order.name(Program.BACKUP), order.machine().file("/bin/restic"));
     }
   }
@@ -98,7 +98,7 @@ public final class Main {
     } else {
       Files.deleteIfExists(order.tarball(Program.BACKUP));
       System.out.printf(
-          "%s is left out: it needs restic on the PATH (apt-get install restic)%n",
+          "%s is skipped: it needs restic on the PATH (apt-get install restic)%n",
           order.name(Program.BACKUP));
     }
     if (order.mongod().isPresent()) {

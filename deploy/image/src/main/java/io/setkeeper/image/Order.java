@@ -75,7 +75,7 @@ record Order(
   static Path absolute(String key, String text) {
     Path path = Path.of(text);
     if (!path.isAbsolute()) {
-      throw new Unbuildable("-Dimage.%s is no absolute path: %s".formatted(key, text));
+      throw new Unbuildable("-Dimage.%s is not an absolute path: %s".formatted(key, text));
     }
     return path;
   }

@@ -83,7 +83,7 @@ final class Packing {
           .toString();
     } catch (InvalidImageReferenceException e) {
       throw new Unbuildable(
-          "%s is no name of an image: see -Dimage.prefix, -Dimage.tag and -Dimage.base"
+          "%s is not a valid image name: see -Dimage.prefix, -Dimage.tag and -Dimage.base"
               .formatted(e.getInvalidReference()),
           e);
     } catch (RegistryException | ExecutionException | CacheDirectoryCreationException e) {

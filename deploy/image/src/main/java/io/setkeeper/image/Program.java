@@ -31,7 +31,7 @@ enum Program {
   /** The backup process, in a volume that containers with mongod's image mount. */
   BACKUP(
       "Setkeeper's backup process",
-      "Backs up a MongoDB replica set, and proves that the backups can be restored.",
+      "Backs up a MongoDB replica set, and verifies that the backups can be restored.",
       "65532:65532",
       ""),
   /** A real mongod that was built or installed on this machine, for tests. It needs no Java. */

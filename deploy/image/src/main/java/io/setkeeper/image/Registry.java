@@ -57,11 +57,12 @@ record Registry(String host, boolean insecure, DockerLogin login, Consumer<Strin
       return work.in(Repository.open(name, credential, http));
     } catch (RegistryUnauthorizedException | RegistryAuthenticationFailedException e) {
       throw new Unbuildable(
-          "%s does not let you push %s%s. Log in with an account that may: docker login %s"
+          ("%s does not let you push %s%s. Log in with an account that has push access: docker"
+                  + " login %s")
               .formatted(
                   host,
                   image,
-                  credential.isPresent() ? " with your login" : " without a login",
+                  credential.isPresent() ? " with your credentials" : " without credentials",
                   host),
           e);
     } catch (InsecureRegistryException e) {
@@ -72,7 +73,8 @@ record Registry(String host, boolean insecure, DockerLogin login, Consumer<Strin
           e);
     } catch (RegistryException | IOException e) {
       throw new Unbuildable(
-          "%s can't be pushed: %s. Check the name, and that the registry runs and has that folder"
+          ("%s can't be pushed: %s. Check the name, and that the registry is running and has that"
+                  + " repository")
               .formatted(image, e.getMessage()),
           e);
     } finally {
@@ -85,7 +87,8 @@ record Registry(String host, boolean insecure, DockerLogin login, Consumer<Strin
       return ImageReference.parse(image);
     } catch (InvalidImageReferenceException e) {
       throw new Unbuildable(
-          "%s is no name of an image: write the folder in lower case, and name a tag apart from it"
+          ("%s is not a valid image name: write the repository in lower case, and pass the"
+                  + " tag separately")
               .formatted(image),
           e);
     }

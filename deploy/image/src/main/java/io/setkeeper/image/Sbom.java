@@ -35,7 +35,7 @@ final class Sbom {
     }
     if (!missing.isEmpty()) {
       throw new Unbuildable(
-          "%s lacks %s: it is of an earlier build. Build without mvn's -o"
+          "%s lacks %s: it is from an earlier build. Build without mvn's -o"
               .formatted(order.work().resolve("bom.json"), missing));
     }
     components.add(runtime(order.machine()));

@@ -86,7 +86,7 @@ record Training(Root sidecar, Root standin, Path scratch) {
   private void make(Root root) throws IOException {
     if (!Files.exists(notes(root))) {
       throw new Unbuildable(
-          "The %s did not write down what it loaded: %s is missing"
+          "The %s did not record the classes that it loaded: %s is missing"
               .formatted(root.program().label(), notes(root)));
     }
     Files.createDirectories(root.cache().resolveSibling("."));

@@ -90,7 +90,7 @@ class ForeignMachineTest {
         "OS_ARCH=\"%s\"\n".formatted(OTHER.equals("arm64") ? "aarch64" : "x86_64"));
 
     assertThatThrownBy(() -> Machines.of(Arguments.of("image", both)))
-        .hasMessageContaining("no JDK and no C library for linux/" + OTHER);
+        .hasMessageContaining("no JDK or C library for linux/" + OTHER);
     assertThatThrownBy(() -> Machines.of(given)).hasMessageContaining("has no opt/jdk/jmods");
     Folders.write(folder.resolve("opt/jdk/jmods/java.base.jmod"), "");
     assertThat(Machines.of(given))

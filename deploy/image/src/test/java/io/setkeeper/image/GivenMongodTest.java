@@ -19,7 +19,7 @@ class GivenMongodTest {
 
     assertThatThrownBy(() -> GivenMongod.release(script, "image.releases"))
         .isInstanceOf(Unbuildable.class)
-        .hasMessage("-Dimage.releases is no program for Linux: " + script);
+        .hasMessage("-Dimage.releases is not a Linux binary: " + script);
   }
 
   @Test
@@ -28,7 +28,7 @@ class GivenMongodTest {
 
     assertThatThrownBy(() -> GivenMongod.release(java, "image.mongod"))
         .isInstanceOf(Unbuildable.class)
-        .hasMessage(java + " --version does not say that it is a mongod");
+        .hasMessage(java + " --version does not report a mongod version");
   }
 
   @Test

@@ -73,7 +73,7 @@ class OrderTest {
     assertThat(with("mongod=/opt/bin/mongod").mongod()).hasValue(Path.of("/opt/bin/mongod"));
     assertThatThrownBy(() -> with("mongod=bin/mongod"))
         .isInstanceOf(Unbuildable.class)
-        .hasMessage("-Dimage.mongod is no absolute path: bin/mongod");
+        .hasMessage("-Dimage.mongod is not an absolute path: bin/mongod");
   }
 
   @Test

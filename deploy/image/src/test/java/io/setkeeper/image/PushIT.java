@@ -66,10 +66,10 @@ class PushIT {
       Push push = push(registry.host(), false, "amd64");
       assertThatThrownBy(push::check)
           .isInstanceOf(Unbuildable.class)
-          .hasMessageContainingAll("without a login", "docker login " + registry.host());
+          .hasMessageContainingAll("without credentials", "docker login " + registry.host());
 
       logIn(registry, "builder:mistyped");
-      assertThatThrownBy(push::check).hasMessageContaining("with your login");
+      assertThatThrownBy(push::check).hasMessageContaining("with your credentials");
 
       logIn(registry, LocalRegistry.LOGIN);
       var _ = push.run();
@@ -93,7 +93,8 @@ class PushIT {
     try (ClosedPort port = ClosedPort.reserve()) {
       assertThatThrownBy(push("127.0.0.1:" + port.number(), false, "amd64")::check)
           .isInstanceOf(Unbuildable.class)
-          .hasMessageContainingAll(port.number() + "/db/keeper:1.2", "that the registry runs");
+          .hasMessageContainingAll(
+              port.number() + "/db/keeper:1.2", "that the registry is running");
     }
   }
 

@@ -102,13 +102,14 @@ final class BackupEvents implements ControlLoop.Listener {
         .ifPresent(
             proof -> {
               String text =
-                  "The backups can be restored%s: the proof took %d s, and found identical data"
+                  ("The backups can be restored%s: the restore test took %d s, and found"
+                          + " identical data")
                       .formatted(
                           report
                               .window()
                               .map(
                                   window ->
-                                      " to any second since "
+                                      " to any point in time since "
                                           + Instant.ofEpochSecond(window.from()))
                               .orElse(""),
                           proof.took().toSeconds());
@@ -123,7 +124,7 @@ final class BackupEvents implements ControlLoop.Listener {
     if (windows.size() > 1
         && old.window().filter(it -> it.to() < windows.getLast().from()).isPresent()) {
       String text =
-          "The archive of the oplog has a gap: no second between %s and %s can be restored"
+          "The oplog archive has a gap: point-in-time recovery is not possible between %s and %s"
               .formatted(
                   Instant.ofEpochSecond(windows.get(windows.size() - 2).to()),
                   Instant.ofEpochSecond(windows.getLast().from()));
@@ -162,14 +163,14 @@ final class BackupEvents implements ControlLoop.Listener {
         .map(ProofResult::ended)
         .or(() -> begun)
         .filter(last -> now.isAfter(last.plus(PROOF_MISSING)))
-        .map("The backups have not been proved since %s"::formatted);
+        .map("The backups have not been restore-tested since %s"::formatted);
   }
 
   private static Optional<String> failure(ProofResult proof) {
     return proof.fault().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The backups were restored at %s, and the data was not that of the member: %s"
+            "The restore test of the backups failed at %s: %s"
                 .formatted(proof.ended(), proof.fault()));
   }
 
@@ -184,7 +185,7 @@ final class BackupEvents implements ControlLoop.Listener {
     return now.isBefore(last.plus(COPY_MISSING))
         ? Optional.empty()
         : Optional.of(
-            "There has been no copy of the data for a day%s"
+            "There has been no base backup for a day%s"
                 .formatted(report.trouble().isEmpty() ? "" : ": " + report.trouble()));
   }
 

@@ -33,7 +33,7 @@ record BackupLockRelease(BooleanSupplier hasBackup, Predicate<Boolean> unlock)
       if (unlock.test(isVacant)) {
         log.warn(
             "Unlocked this pod's mongod, which a backup had locked: {}",
-            isVacant ? "the set has no primary" : "the backup does not run any more");
+            isVacant ? "the set has no primary" : "the backup is no longer running");
       }
     }
   }

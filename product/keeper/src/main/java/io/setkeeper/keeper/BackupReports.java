@@ -52,7 +52,7 @@ final class BackupReports implements Endpoints.Receiver {
   public synchronized EndpointResponse receive(String text) {
     Optional<BackupReport> report = BackupReport.parse(text);
     if (report.isEmpty() && !text.isEmpty()) {
-      return EndpointResponse.refused("this is no report of a backup process");
+      return EndpointResponse.refused("this is not a valid backup report");
     }
     isKnown = true;
     latest = report;

@@ -40,7 +40,8 @@ final class LoginReporter implements ControlLoop.Listener {
         why.contains("MONGODB_PASSWORD")
             ? ". It reads these variables when it starts: after you have corrected the Secret, delete the pod"
             : "";
-    String text = "The sidecar can't log in to this pod's mongod: %s%s".formatted(why, restart);
+    String text =
+        "The sidecar can't authenticate to this pod's mongod: %s%s".formatted(why, restart);
     log.warn("{}", text);
     writeEvent.accept(text);
   }

@@ -52,7 +52,7 @@ final class MongodEndReporter {
 
   private void report(MongodEnd end) {
     ExitReason why = end.why();
-    String text = "%s. Its whole log: %s%s".formatted(why, readLog, end.container().name());
+    String text = "%s. Its full log: %s%s".formatted(why, readLog, end.container().name());
     log.warn("{}", text);
     writeEvent.accept(text);
     count.accept(why.kind());

@@ -11,6 +11,6 @@ record SnapshotRequests(VolumeSnapshots snapshots) implements Endpoints.Receiver
   public EndpointResponse receive(String text) {
     return SnapshotRequest.parse(text)
         .map(request -> EndpointResponse.ok(snapshots.take(request).text()))
-        .orElseGet(() -> EndpointResponse.refused("this is no request of a backup process"));
+        .orElseGet(() -> EndpointResponse.refused("this is not a valid snapshot request"));
   }
 }

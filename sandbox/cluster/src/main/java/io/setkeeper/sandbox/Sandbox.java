@@ -184,7 +184,8 @@ public final class Sandbox implements AutoCloseable {
         .orElseThrow(
             () ->
                 new SandboxException(
-                    "port %d is in use on %s.1 and on the %d other addresses tried: stop the sandboxes that use them, or use another state folder"
+                    ("port %d is in use on %s.1 and on the %d other addresses tried: stop the"
+                            + " sandboxes that use them, or use another state directory")
                         .formatted(PORT, blocks.getFirst(), blocks.size() - 1)));
   }
 

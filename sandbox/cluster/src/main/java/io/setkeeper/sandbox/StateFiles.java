@@ -47,7 +47,8 @@ final class StateFiles implements AutoCloseable {
       if (!locked(channel)) {
         channel.close();
         throw new SandboxException(
-            "a sandbox with the state folder %s is already running%s: stop it first, or use another folder"
+            ("a sandbox with the state directory %s is already running%s: stop it first, or use"
+                    + " another directory")
                 .formatted(folder, pid(folder).map(pid -> " (process " + pid + ")").orElse("")));
       }
       forgetProcessesOfTheOriginal(folder);
@@ -100,7 +101,8 @@ final class StateFiles implements AutoCloseable {
           default -> Optional.ofNullable(e.getMessage()).orElse(e.toString());
         };
     return new SandboxException(
-        "the state folder %s can't be used: %s; use another folder, or make this one writable and free some space"
+        ("the state directory %s can't be used: %s; use another directory, or make this one"
+                + " writable and free some space")
             .formatted(folder, why),
         e);
   }

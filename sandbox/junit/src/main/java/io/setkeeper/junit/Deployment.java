@@ -13,8 +13,8 @@ final class Deployment {
       """
       ********************************************************************************
       WARNING: these tests do NOT run on MongoDB, but on Setkeeper's stand-in.
-      It has no transactions, no change streams and no logins, and answers some
-      queries differently. To get a real mongod, or else a failure, name a release:
+      It has no transactions, no change streams and no authentication, and answers some
+      queries differently. To require a real mongod, specify a version:
       @MongoReplicaSet(mongod = "8.0"), or SETKEEPER_MONGOD=8.0
       ********************************************************************************\
       """;

@@ -85,7 +85,7 @@ final class Sandbox implements AutoCloseable {
       requests.println(request);
       String answer = answers.readLine();
       if (answer == null) {
-        throw new IllegalStateException("The sandbox has ended.\n" + lastWords());
+        throw new IllegalStateException("The sandbox has stopped.\n" + lastWords());
       }
       if (!answer.startsWith("ok ")) {
         throw new IllegalStateException(answer.replaceFirst("^error ", ""));

@@ -54,8 +54,8 @@ public final class SandboxFolder {
   /** The refusal to delete a folder that is not a sandbox's. */
   public static Refusal notOne(StateFolder state) {
     return new Refusal(
-        state.path() + " does not look like a sandbox's folder, so it is not deleted",
-        "Delete it by hand");
+        state.path() + " does not look like a sandbox's directory, so it is not deleted",
+        "Delete it manually");
   }
 
   /** Kills what a killed server has left running, and deletes the folder. */
@@ -82,7 +82,7 @@ public final class SandboxFolder {
       FileTree.delete(folder);
     } catch (IOException e) {
       throw new Refusal(
-          "%s can't be deleted: %s".formatted(folder, e), "Delete it by hand: rm -r " + folder);
+          "%s can't be deleted: %s".formatted(folder, e), "Delete it manually: rm -r " + folder);
     }
   }
 }

@@ -70,7 +70,7 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
   public static Refusal notRunning(StateFolder state) {
     return new Refusal(
         "No sandbox is running in " + state.path(),
-        "Start one: setkeeper up; or name the folder of another: --state DIR");
+        "Start one: setkeeper up; or specify another sandbox's directory: --state DIR");
   }
 
   private static Optional<Long> pid(StateFolder state) {
@@ -81,7 +81,7 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
       return Optional.empty();
     } catch (AccessDeniedException e) {
       throw new Refusal(
-          "No permission to read " + state.ready(), "Run it as the owner of that folder");
+          "No permission to read " + state.ready(), "Run it as the owner of that directory");
     } catch (IOException unreadable) {
       return Optional.empty();
     }
@@ -142,7 +142,8 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
       Files.createDirectories(state.path());
       if (!Files.exists(state.lock()) && !isUnused(state)) {
         throw new Refusal(
-            "The folder %s holds files, but is not a sandbox's".formatted(state.path()),
+            "The directory %s is not empty, and does not belong to a sandbox"
+                .formatted(state.path()),
             "Name an empty or new one: --state DIR");
       }
       Files.deleteIfExists(state.ready());
@@ -156,8 +157,8 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
             default -> String.valueOf(e.getMessage());
           };
       throw new Refusal(
-          "Can't write to the sandbox's folder %s: %s".formatted(state.path(), why),
-          "Make room there, or name another folder: --state DIR");
+          "Can't write to the sandbox's directory %s: %s".formatted(state.path(), why),
+          "Free some space there, or name another directory: --state DIR");
     }
   }
 
@@ -215,9 +216,9 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
         }
       }
     } catch (IOException unreadable) {
-      return "The sandbox's server exited at once";
+      return "The sandbox's server exited immediately";
     }
-    return "The sandbox's server exited at once";
+    return "The sandbox's server exited immediately";
   }
 
   /**

@@ -43,8 +43,8 @@ public record StateFolder(Path path) {
       return new StateFolder(Files.createTempDirectory(parent, "setkeeper-"));
     } catch (IOException e) {
       throw new Refusal(
-          "Can't create a folder for the sandbox in %s: %s".formatted(parent, e.getMessage()),
-          "Make room there, or name another folder: --state DIR");
+          "Can't create a directory for the sandbox in %s: %s".formatted(parent, e.getMessage()),
+          "Free some space there, or name another directory: --state DIR");
     }
   }
 

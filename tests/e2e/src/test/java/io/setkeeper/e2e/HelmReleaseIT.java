@@ -66,7 +66,7 @@ class HelmReleaseIT {
 
     String refusal = refused(release.helm().run("rollback", "mongo", "1"));
     assertThat(refusal)
-        .contains("the set has 4, and the revision 3", "MongoDB's release", "from 2Gi to 1Gi");
+        .contains("the set has 4, and the revision 3", "the MongoDB version", "from 2Gi to 1Gi");
     release.kubectl(refusal.replaceFirst("(?s).*kubectl (delete .*pending-rollback).*", "$1"));
 
     release.upgrade("commonLabels.team=sales").succeeded();

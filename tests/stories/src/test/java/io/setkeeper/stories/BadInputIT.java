@@ -97,7 +97,7 @@ class BadInputIT {
   void aStateFolderWithOtherFiles() throws IOException {
     Files.createDirectories(folder.resolve("state"));
     Files.writeString(folder.resolve("state/letter.txt"), "Dear");
-    isRefused("holds files", "up", "--detach", "--mongod", "standin");
+    isRefused("is not empty", "up", "--detach", "--mongod", "standin");
   }
 
   @Test

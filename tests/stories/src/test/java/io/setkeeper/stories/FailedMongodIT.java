@@ -91,7 +91,7 @@ class FailedMongodIT {
           status ->
               status.path("problems").findValuesAsString("cause").toString().contains(WHY)
                   && status.path("keeper").path("reason").asString().contains(WHY));
-      assertThat(setkeeper.ok("explain")).contains("unknown: it ended " + WHY, "Correct them in");
+      assertThat(setkeeper.ok("explain")).contains("unknown: it exited " + WHY, "Correct them in");
       await()
           .atMost(Duration.ofMinutes(2))
           .untilAsserted(() -> assertThat(ends(client)).anyMatch(text -> text.contains(WHY)));

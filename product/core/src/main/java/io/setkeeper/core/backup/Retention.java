@@ -51,7 +51,7 @@ public record Retention(Duration period, int daily, int weekly, int monthly) {
         name = count.group(1);
         value = Long.parseLong(count.group(2));
         if (value > MOST) {
-          throw mistake("'%s' is more than %d copies".formatted(part, MOST));
+          throw mistake("'%s' is more than %d backups".formatted(part, MOST));
         }
       } else {
         throw mistake(

@@ -142,7 +142,7 @@ public final class PassMarks {
                     at,
                     Mark.Kind.RECONFIG,
                     "",
-                    "Somebody else changed the config",
+                    "The config was changed outside Setkeeper",
                     String.join("; ", changes))
                 .named(own.config().version().toString()));
   }
@@ -160,7 +160,7 @@ public final class PassMarks {
                         switch (it.state()) {
                           case SILENT -> "Node failed";
                           case RUNNING -> "Node stopped reporting";
-                          case STRANDED -> "Volume is out of reach";
+                          case STRANDED -> "Volume is unreachable";
                         },
                         it.cause())
                     .warning(true)

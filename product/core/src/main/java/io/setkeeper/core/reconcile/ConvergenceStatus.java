@@ -65,7 +65,7 @@ final class ConvergenceStatus {
     MemberState state = view.state(member);
     String seen = "the primary sees it as " + state;
     if (view.ordinal(member).isEmpty()) {
-      return "%s; it is not a pod of this StatefulSet; if it is lost for good, remove it: %s"
+      return "%s; it is not a pod of this StatefulSet; if it is permanently lost, remove it: %s"
           .formatted(
               seen,
               KubectlCommands.annotate(
@@ -126,7 +126,7 @@ final class ConvergenceStatus {
     return new Decision.Refuse(
         Reason.of(
             "annotations",
-            "Not applying annotations that can't be understood",
+            "Ignoring invalid annotations",
             annotations.faults().stream()
                 .map(fault -> fault.annotation() + ": " + fault.why())
                 .collect(Collectors.joining("; "))));
@@ -142,7 +142,9 @@ final class ConvergenceStatus {
             "annotations",
             "Not removing %s, although %s names it"
                 .formatted(view.name(member), Annotations.REMOVE_MEMBERS),
-            "the StatefulSet wants this pod, and the annotation only removes members that are not pods; take it out of the annotation; to have fewer members, scale the StatefulSet (%s) or set %s, which removes the highest ordinal first"
+            ("this pod belongs to the StatefulSet, and the annotation only removes members that"
+                    + " are not pods; take it out of the annotation; to have fewer members, scale the"
+                    + " StatefulSet (%s) or set %s, which removes the highest ordinal first")
                 .formatted(KubectlCommands.scale(view.wanted()), Annotations.SIZE)));
   }
 

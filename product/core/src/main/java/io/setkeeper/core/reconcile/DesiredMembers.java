@@ -53,7 +53,7 @@ public record DesiredMembers(List<Wanted> members) {
       return new Wanted(member, "an arbiter, kept as it is");
     }
     if (!VoteAssignment.isManaged(end, member)) {
-      return new Wanted(member, "kept as it is: a person configured it this way");
+      return new Wanted(member, "kept as it is: it was configured manually");
     }
     double priority = votes ? MemberAttributes.priority(end, member.with(1, member.priority())) : 0;
     Member desired = MemberAttributes.desired(end, member.with(votes ? 1 : 0, priority));

@@ -52,7 +52,9 @@ final class EmptyVolumeCheck {
         .findFirst()
         .map(
             claim ->
-                "the pod of claim %s does not exist yet, and nobody can know before whether the volume has a replica-set config; if no pod is to come, scale up so that it can be checked, or delete the claim if you don't need its data"
+                ("the pod of PVC %s does not exist yet, so its volume can't be checked for a"
+                        + " replica-set config; if the pod will not be created, scale up so that it"
+                        + " can be checked, or delete the PVC if you don't need its data")
                     .formatted(claim.name()));
   }
 
@@ -62,7 +64,7 @@ final class EmptyVolumeCheck {
         .filter(claim -> !claim.listed())
         .map(
             claim ->
-                "the claims can't be listed, and any of them may hold a replica-set config: "
+                "the PVCs can't be listed, and any of them may hold a replica-set config: "
                     + claim.name())
         .findFirst();
   }

@@ -115,15 +115,17 @@ record FeatureCompatibility(PrimaryView view, Compatibility now) {
       Optional<Pod> pod = view.snapshot().pod(member.host());
       if (pod.isEmpty()) {
         return Optional.of(
-            "%s is not a pod of this StatefulSet, so its release is not known; when it runs %s, too, run on the primary: %s"
+            ("%s is not a pod of this StatefulSet, so its MongoDB version is not known; when it"
+                    + " runs %s, too, run on the primary: %s")
                 .formatted(member.host(), now.release(), now.raiseCommand()));
       }
       if (pod.get().terminating()) {
-        return Optional.of("%s terminates".formatted(pod.get().name()));
+        return Optional.of("%s is terminating".formatted(pod.get().name()));
       }
       if (!image(pod).equals(image)) {
         return Optional.of(
-            "%s runs another image than %s, so perhaps another release; if their tag moves, as mongo:8.0 does, give all pods one version, such as mongo:8.0.4"
+            ("%s runs a different image than %s, so its MongoDB version may differ; if their tag"
+                    + " moves, as mongo:8.0 does, give all pods one version, such as mongo:8.0.4")
                 .formatted(pod.get().name(), view.snapshot().self()));
       }
     }
@@ -137,7 +139,8 @@ record FeatureCompatibility(PrimaryView view, Compatibility now) {
   private Decision advice() {
     return rests(
         "the feature compatibility version is still " + now.features(),
-        "the members run MongoDB %s; until you raise the version, you can go back to %s, but not on to the next major release; to raise it: %s"
+        ("the members run MongoDB %s; until you raise the version, you can downgrade to %s, but"
+                + " not upgrade to the next major version; to raise it: %s")
             .formatted(now.release(), now.features(), how()));
   }
 

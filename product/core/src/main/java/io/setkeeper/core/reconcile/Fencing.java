@@ -231,7 +231,7 @@ final class Fencing {
         : new Decision.ReadAgain(
             Reason.of(
                 RULE,
-                "Reading everything again before the recorded config is given up",
+                "Reading everything again before the recorded config is discarded",
                 "no pod has it any more"));
   }
 
@@ -270,8 +270,8 @@ final class Fencing {
   }
 
   private static String why(Snapshot snapshot, StartedRecovery order) {
-    return "the set continued without them, as ordered (%s); they join again when they reach the survivor%s"
-        .formatted(order.order(), recoveryAdvice(snapshot, "the survivor is lost for good"));
+    return "the set continued without them, as requested (%s); they join again when they reach the survivor%s"
+        .formatted(order.order(), recoveryAdvice(snapshot, "the survivor is permanently lost"));
   }
 
   private static String why(
@@ -304,8 +304,8 @@ final class Fencing {
       return new Decision.ReadAgain(
           Reason.of(
               RULE,
-              "Reading the set's record before a primary is elected",
-              "a recovery may have been ordered while this member had no majority"));
+              "Reading the state ConfigMap before a primary is elected",
+              "a recovery may have been requested while this member had no majority"));
     }
     boolean starts =
         snapshot.memory().unreadSince().filter(it -> now.isBefore(it.plus(START))).isPresent();
@@ -314,8 +314,8 @@ final class Fencing {
         : freeze(
             snapshot,
             now,
-            "Keeping this member out of elections until the set's record can be read",
-            "a recovery may have been ordered while this member had no majority; "
+            "Keeping this member out of elections until the state ConfigMap can be read",
+            "a recovery may have been requested while this member had no majority; "
                 + whyUnread(snapshot));
   }
 

@@ -180,7 +180,8 @@ public final class Horizons {
     Protection protection = answers.get(pod);
     return protection == null
         ? Optional.of(
-            "%s has not shown its options and its certificate; if this lasts, give the sidecar's user the role clusterMonitor"
+            ("%s has not reported its options and its certificate; if this persists, give the"
+                    + " sidecar's user the role clusterMonitor")
                 .formatted(pod))
         : protection.objection(pod, member.horizons().values());
   }

@@ -40,7 +40,13 @@ final class ImplicitWriteConcern {
   static final String RULE = "implicit-write-concern";
 
   private static final String BY_HAND =
-      "with this many arbiters, the default write concern of this shard would change to 1, unless its cluster has one, and this mongod does not find that out; if the shard is in no cluster yet, add it first (sh.addShard), and from MongoDB 5.1 on the sidecar goes on by itself; on 5.0, set the default on a mongos: db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}}); then make this change by hand on the shard's primary, with rs.addArb(\"HOST:PORT\") or rs.remove(\"HOST:PORT\")";
+      "with this many arbiters, the default write concern of this shard would change to 1,"
+          + " unless the cluster has an explicit default, which this mongod can't check; if the"
+          + " shard is in no cluster yet, add it first (sh.addShard), and from MongoDB 5.1 on the"
+          + " sidecar continues automatically; on 5.0, set the default on a mongos:"
+          + " db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}});"
+          + " then make this change manually on the shard's primary, with"
+          + " rs.addArb(\"HOST:PORT\") or rs.remove(\"HOST:PORT\")";
 
   private ImplicitWriteConcern() {}
 

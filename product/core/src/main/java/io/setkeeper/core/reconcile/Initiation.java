@@ -113,14 +113,17 @@ final class Initiation {
             "Not initiating %s: this pod's mongod has databases but no replica-set config"
                 .formatted(policy.setName()),
             first
-                ? "only a person can decide to form a set from existing data; if no other pod is in a set, initiate it by hand (rs.initiate with this pod's name), and the sidecar continues from there"
+                ? "the sidecar never forms a set from existing data; if no other pod is in a"
+                    + " set, initiate it manually (rs.initiate with this pod's name), and the"
+                    + " sidecar continues from there"
                 : "an initial sync would delete that data; save it, empty the volume, and the pod is added"));
   }
 
   private static Decision byRecord(
       Snapshot snapshot, StatefulSetView.Known wanted, Policy policy, Instant now) {
     return switch (snapshot.record()) {
-      case SetRecord.Unknown(String why) -> waits(policy, "the set's record can't be read: " + why);
+      case SetRecord.Unknown(String why) ->
+          waits(policy, "the state ConfigMap can't be read: " + why);
       case SetRecord.Initiated record -> afterInitiation(snapshot, wanted, record, policy, now);
       case SetRecord.Initiating record -> resume(snapshot, wanted, record, policy, now);
       case SetRecord.None none -> begin(snapshot, wanted, none, policy, now);
@@ -163,7 +166,7 @@ final class Initiation {
             "every volume of the set is known to be empty, and "
                 + (from instanceof SetRecord.None
                     ? "there is no record of a set"
-                    : "a person ordered a new set in place of " + from.identity())));
+                    : "an annotation requests a new set in place of " + from.identity())));
   }
 
   private static Decision takeLease(LeaseView lease, Policy policy, Instant now) {
@@ -205,7 +208,8 @@ final class Initiation {
               RULE,
               "Not initiating %s: a volume on which it may have been initiated is gone"
                   .formatted(policy.setName()),
-              "the record names claims that no longer exist" + howToStartAfresh(wanted, record)));
+              "the state ConfigMap names PVCs that no longer exist"
+                  + howToStartAfresh(wanted, record)));
     }
     Optional<String> obstacle = EmptyVolumeCheck.mayHoldAConfig(snapshot);
     if (obstacle.isPresent()) {
@@ -214,7 +218,7 @@ final class Initiation {
     List<Member> members = firstMembers(snapshot, wanted);
     Optional<HostPort> self = snapshot.selfPod().map(Pod::host);
     if (members.stream().noneMatch(m -> self.equals(Optional.of(m.host())))) {
-      return waits(policy, "this pod is terminating, or the StatefulSet does not want it");
+      return waits(policy, "this pod is terminating, or was scaled down");
     }
     return new Decision.Act(
         new Action.Initiate(record, ReplicaSetConfig.initial(policy.setName(), members)),
@@ -226,7 +230,8 @@ final class Initiation {
                     members.stream()
                         .map(m -> MemberNames.of(snapshot, m))
                         .collect(Collectors.joining(", "))),
-            "these pods answer and are empty, and the record says that this pod initiates the set"));
+            "these pods answer and are empty, and the state ConfigMap says that this pod"
+                + " initiates the set"));
   }
 
   /**
@@ -239,7 +244,7 @@ final class Initiation {
       SetRecord.Initiating record,
       Policy policy,
       Instant now) {
-    String why = "the set's record names that pod";
+    String why = "the state ConfigMap names that pod";
     if (snapshot.pods().stream().anyMatch(p -> p.name().equals(record.pod()))) {
       return waitsForPod(record.pod(), policy, why);
     }
@@ -306,7 +311,8 @@ final class Initiation {
       return new Decision.Refuse(
           Reason.of(
               RULE,
-              "Not initiating %s: the record names a set that is on no volume any more"
+              ("Not initiating %s: the state ConfigMap names a set that no longer exists on any"
+                      + " volume")
                   .formatted(policy.setName()),
               "set %s was initiated here, but every volume is empty now; bring a volume with its data back"
                       .formatted(record.replicaSetId())
@@ -337,7 +343,7 @@ final class Initiation {
    * set if the annotation stays.
    */
   private static String howToStartAfresh(StatefulSetView.Known wanted, SetRecord record) {
-    return "; if you don't need the old data, order a new set: "
+    return "; if you don't need the old data, request a new set: "
         + KubectlCommands.annotate(wanted, Annotations.START_AFRESH, record.identity());
   }
 

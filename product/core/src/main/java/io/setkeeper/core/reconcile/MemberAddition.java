@@ -113,7 +113,7 @@ final class MemberAddition {
         ? new Decision.Refuse(
             Reason.of(
                 RULE,
-                "Can't add %s without its outside address".formatted(ready.getFirst().name()),
+                "Can't add %s without its external address".formatted(ready.getFirst().name()),
                 faults.getFirst()))
         : add(view, addressed);
   }
@@ -146,8 +146,8 @@ final class MemberAddition {
         "Adding %s %s"
             .formatted(next.stream().map(Pod::name).collect(Collectors.joining(", ")), how),
         next.size() == 1
-            ? "the StatefulSet wants it, and its mongod answers and has no other data"
-            : "the StatefulSet wants them, and their mongods answer and have no other data");
+            ? "it belongs to the StatefulSet, and its mongod answers and has no other data"
+            : "they belong to the StatefulSet, and their mongods answer and have no other data");
   }
 
   private static boolean isArbiter(PrimaryView view, Pod pod) {

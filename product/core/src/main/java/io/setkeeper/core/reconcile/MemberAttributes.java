@@ -116,6 +116,6 @@ final class MemberAttributes {
         next,
         RULE,
         "Changing " + String.join("; ", ConfigDiff.between(view.config(), next)),
-        "the StatefulSet's annotations or the nodes' zones say so");
+        "the StatefulSet's annotations or the nodes' zones require it");
   }
 }

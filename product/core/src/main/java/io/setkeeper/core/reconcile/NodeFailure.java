@@ -93,7 +93,8 @@ public record NodeFailure(String pod, Optional<String> node, Instant since, Stat
           "its node %s has not been ready since %s, but a mongod there still answers"
               .formatted(name(), since);
       case STRANDED ->
-          "the volume of %s is on %s has not been available since %s, so no node takes the pod"
+          ("the volume of %s is on %s has not been available since %s, so the pod can't be"
+                  + " scheduled")
               .formatted(
                   pod,
                   node.map("the node %s, which"::formatted).orElse("a node or in a zone that"),
@@ -113,8 +114,8 @@ public record NodeFailure(String pod, Optional<String> node, Instant since, Stat
         "give the member a new volume on another node: setkeeper replace pod/" + pod + options;
     if (state == State.RUNNING) {
       return List.of(
-          "The machine runs, so do not mark it as out of service. Repair its kubelet, or its link"
-              + " to the API server");
+          "The machine is still running, so do not mark it as out of service. Repair its"
+              + " kubelet, or its link to the API server");
     }
     if (state == State.STRANDED) {
       return List.of("If it does not come back, " + replace);

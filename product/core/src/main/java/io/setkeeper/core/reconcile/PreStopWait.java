@@ -53,9 +53,10 @@ public record PreStopWait(String pod, Instant asked, Duration grace) {
         latest
             .filter(seen -> isOver || isNews(seen))
             .map(seen -> answer(seen.step(), rule))
-            .orElseGet(() -> new PreStopCheck.Shut("the sidecar still reads the state of the set"));
+            .orElseGet(
+                () -> new PreStopCheck.Shut("the sidecar is still reading the state of the set"));
     return isOver && answer instanceof PreStopCheck.Shut(String why)
-        ? new PreStopCheck.Open(why + ", but the grace period allows no more waiting")
+        ? new PreStopCheck.Open(why + ", but the grace period is about to expire")
         : answer;
   }
 
@@ -63,7 +64,7 @@ public record PreStopWait(String pod, Instant asked, Duration grace) {
       Reconciliation step, Function<Snapshot, PreStopCheck.Answer> rule) {
     return switch (rule.apply(step.snapshot())) {
       case PreStopCheck.Granted(String why) when couldNotWrite(step) ->
-          new PreStopCheck.Open(why + ", but the record can't be written");
+          new PreStopCheck.Open(why + ", but the state ConfigMap can't be written");
       case PreStopCheck.Granted(String why) ->
           new PreStopCheck.Shut(why + ", but this is not recorded yet");
       case PreStopCheck.Open open -> open;

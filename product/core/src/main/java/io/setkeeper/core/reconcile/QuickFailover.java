@@ -66,7 +66,8 @@ final class QuickFailover {
         : change(
             view,
             DEFAULT,
-            "the voters are on several nodes, and writes wait when the primary's node dies; %s sets another time"
+            ("the voters are on several nodes, and writes stall for this long when the primary's"
+                    + " node fails; %s overrides the timeout")
                 .formatted(Annotations.ELECTION_TIMEOUT));
   }
 

@@ -50,7 +50,7 @@ public final class Reconciler {
           waits(
               "statefulset-known",
               "Changing nothing: the StatefulSet is gone",
-              "without it the wanted members are unknown, and no member is removed");
+              "without it the desired members are unknown, and no member is removed");
       case StatefulSetView.Known wanted when wanted.paused() ->
           waits(
               "paused",

@@ -110,7 +110,7 @@ final class ReconfigPreconditions {
     }
     boolean isGone = view.isScaledDown(member) && view.snapshot().pod(member.host()).isEmpty();
     return isGone
-        ? " (its pod ended before the member was removed: scale up to bring it back)"
+        ? " (its pod terminated before the member was removed: scale up to bring it back)"
         : "";
   }
 }

@@ -34,13 +34,14 @@ final class RecordMaintenance {
     return switch (view.snapshot().record()) {
       case SetRecord.Unknown(String why) ->
           Optional.of(
-              new Decision.Wait(Reason.of(RULE, "Waiting for the set's record to be read", why)));
+              new Decision.Wait(
+                  Reason.of(RULE, "Waiting for the state ConfigMap to be read", why)));
       case SetRecord.None none ->
           write(
               view,
               none,
               adopted(id),
-              "the set has no record yet, and is adopted with the config that it has");
+              "the set has no state ConfigMap yet, and is adopted with the config that it has");
       case SetRecord.Initiating initiating ->
           write(view, initiating, adopted(id), "mongod has given the set its replicaSetId");
       case SetRecord.Initiated record when !record.replicaSetId().equals(id) ->
@@ -48,10 +49,11 @@ final class RecordMaintenance {
               new Decision.Refuse(
                   Reason.of(
                       RULE,
-                      "Changing nothing: this is not the set that the record names",
-                      "the record names %s, but the primary's config %s; delete the volume of the wrong set or,"
+                      "Changing nothing: this is not the set that the state ConfigMap names",
+                      ("the state ConfigMap names %s, but the primary's config %s; delete the"
+                                  + " volume of the wrong set or,")
                               .formatted(record.replicaSetId(), id)
-                          + " if the record is wrong, the record")));
+                          + " if the record is wrong, the ConfigMap")));
       case SetRecord.Initiated record when record.highestId() < view.config().highestId() ->
           write(view, record, record, "a higher _id is in use");
       case SetRecord.Initiated record -> Optional.empty();

@@ -89,7 +89,7 @@ final class Recovery {
           .orElseGet(
               () ->
                   new Decision.Refuse(
-                      Reason.of(RULE, "Not recovering as ordered: " + order, objection.get())));
+                      Reason.of(RULE, "Not recovering as requested: " + order, objection.get())));
     }
     if (!wanted.fresh()) {
       return new Decision.ReadAgain(
@@ -100,7 +100,7 @@ final class Recovery {
     }
     return switch (snapshot.record()) {
       case SetRecord.Unknown(String why) ->
-          new Decision.Wait(Reason.of(RULE, "Waiting for the set's record to be read", why));
+          new Decision.Wait(Reason.of(RULE, "Waiting for the state ConfigMap to be read", why));
       case SetRecord.Initiated record when record.hasBegun(order) ->
           force(snapshot, wanted, survivor, givenUp, record);
       case SetRecord.Initiated record -> writeRecord(record, record.begun(order));
@@ -128,11 +128,12 @@ final class Recovery {
                 Reason.of(
                     RULE,
                     "Recording that the config is not forced",
-                    "the recovery order was taken back, or no longer fits"))
+                    "the recovery request was withdrawn, or no longer matches the state of the"
+                        + " set"))
             : new Decision.ReadAgain(
                 Reason.of(
                     RULE,
-                    "Reading everything again before the recorded order is given up",
+                    "Reading everything again before the recorded request is discarded",
                     "a cache may be out of date")));
   }
 
@@ -165,8 +166,8 @@ final class Recovery {
         new Action.WriteRecord(from, to),
         Reason.of(
             RULE,
-            "Recording the recovery order",
-            "it fits the state of the set, and is recorded before it is carried out"));
+            "Recording the recovery request",
+            "it matches the state of the set, and is recorded before it is carried out"));
   }
 
   private static Decision force(
@@ -190,9 +191,9 @@ final class Recovery {
         new Action.ForceReconfig(survivor.config(), next),
         Reason.of(
             RULE,
-            "Forcing the config, as ordered: " + ConfigDiff.between(survivor.config(), next),
-            "the majority is lost for good. Writes that only the members given up had are lost;"
-                + " this survivor has everything up to "
+            "Forcing the config, as requested: " + ConfigDiff.between(survivor.config(), next),
+            "the majority is permanently lost. Writes that only the abandoned members had are"
+                + " lost; this survivor has everything up to "
                 + survivor.applied().words()
                 + horizonsOf(new HorizonPlan(snapshot, wanted, survivor.config()))
                 + claimsOf(snapshot, wanted, order.order())));
@@ -202,7 +203,7 @@ final class Recovery {
   private static String horizonsOf(HorizonPlan before) {
     return before.namesAll()
         ? ""
-        : "; new members need outside addresses (" + before.suggestion() + ")";
+        : "; new members need external addresses (" + before.suggestion() + ")";
   }
 
   private static boolean namesPod(RecoveryOrder order, String pod) {
@@ -226,8 +227,8 @@ final class Recovery {
             .toList();
     return claims.isEmpty()
         ? ""
-        : "; delete the claims of the members given up, so that no volume comes back with the old"
-            + " config: "
+        : "; delete the PVCs of the abandoned members, so that no volume comes back with the"
+            + " old config: "
             + KubectlCommands.deleteClaims(wanted, claims);
   }
 

@@ -39,7 +39,7 @@ record RecoveryPreconditions(
     return snapshot.record() instanceof SetRecord.Initiated record
             && !record.replicaSetId().equals(id)
         ? Optional.of(
-            "the record names set %s, but the survivor's config %s"
+            "the state ConfigMap names set %s, but the survivor's config %s"
                 .formatted(record.replicaSetId(), id))
         : Optional.empty();
   }
@@ -49,17 +49,19 @@ record RecoveryPreconditions(
     return stays
         ? Optional.empty()
         : Optional.of(
-            "the survivor itself is about to end: its pod is terminating or was scaled down; scale up first (or remove %s), so that it stays"
+            ("the survivor itself is about to stop: its pod is terminating or was scaled down;"
+                    + " scale up first (or remove %s), so that it stays")
                 .formatted(Annotations.SIZE));
   }
 
   private Optional<String> wrongNames() {
     if (survivor.self().filter(givenUp::contains).isPresent()) {
-      return Optional.of("the order gives up the survivor itself");
+      return Optional.of("the request gives up the survivor itself");
     }
     return givenUp.isEmpty() && !order.givesUpNobody()
         ? Optional.of(
-            "the order names no member to give up: write pod names, or host:port as in the config")
+            "the request names no member to give up: write pod names, or host:port as in the"
+                + " config")
         : Optional.empty();
   }
 
@@ -79,7 +81,8 @@ record RecoveryPreconditions(
         .findFirst()
         .map(
             name ->
-                "%s does not answer, or has the set's newest config: an order may give up nobody only if no pod has it any more"
+                ("%s does not answer, or has the set's newest config: a request that names no"
+                        + " lost member is valid only if no pod has that config")
                     .formatted(name));
   }
 
@@ -187,7 +190,7 @@ record RecoveryPreconditions(
       if (!pod.name().equals(snapshot.self())
           && written(snapshot.mongod(pod.name())).compareTo(survivor.applied()) > 0) {
         return Optional.of(
-            "%s has more data than the survivor: order the recovery from %s"
+            "%s has more data than the survivor: request the recovery from %s"
                 .formatted(pod.name(), pod.name()));
       }
     }

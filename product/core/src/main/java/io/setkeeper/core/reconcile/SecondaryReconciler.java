@@ -41,7 +41,9 @@ final class SecondaryReconciler {
           Reason.of(
               RULE,
               "Changing nothing: no pod has any of the set's data",
-              "all members are empty, and none can sync from another; bring a volume with the data back or, if you don't need the data, empty every volume of the set, those of arbiters too: then you can order a new set"));
+              "all members are empty, and none can sync from another; bring a volume with the"
+                  + " data back or, if you don't need the data, empty every volume of the set,"
+                  + " those of arbiters too: then you can request a new set"));
     }
     List<Member> voters = own.config().voters();
     List<Member> silent =
@@ -69,7 +71,9 @@ final class SecondaryReconciler {
     }
     return waits(
         "Waiting for a majority",
-        "%d of %d voters can be reached, and it takes %d to elect a primary; if the others are lost for good, continue with the most up-to-date member that is left, by the command that its sidecar prints; for this member it is: %s"
+        ("%d of %d voters can be reached, and it takes %d to elect a primary; if the others"
+                + " are permanently lost, continue with the most up-to-date member that is left,"
+                + " using the command that its sidecar prints; for this member it is: %s")
             .formatted(
                 voters.size() - away.size(),
                 voters.size(),
@@ -92,7 +96,8 @@ final class SecondaryReconciler {
     if (itself.isPresent()) {
       return waits(
           "Waiting for this pod's mongod to find itself in its config",
-          "its config has %s, but it did not recognize this address as its own; the name may not have resolved when it started; if this lasts, delete the pod"
+          ("its config has %s, but it did not recognize this address as its own; the name may not"
+                  + " have resolved when it started; if this persists, delete the pod")
               .formatted(itself.get()));
     }
     if (own.config().isPresent()
@@ -110,7 +115,8 @@ final class SecondaryReconciler {
           Reason.of(
               RULE,
               "Changing nothing: no pod that has the set's data is still a member",
-              "%s, continue with the pod that has the most data, by the command that its sidecar prints; for this pod, which has everything up to %s, it is: %s"
+              ("%s, continue with the pod that has the most data, using the command that its"
+                      + " sidecar prints; for this pod, which has everything up to %s, it is: %s")
                   .formatted(
                       condition(gone),
                       own.written().words(),
@@ -125,7 +131,8 @@ final class SecondaryReconciler {
   private static String condition(List<Member> gone) {
     return gone.isEmpty()
         ? "the members that answer have an older config, and elect no primary; if no other machine has the set's newest config"
-        : "the config names %s, and no pod answers as one of them; if no other machine does either, and all of these members are lost for good"
+        : ("the config names %s, and no pod answers as one of them; if no other machine does"
+                + " either, and all of these members are permanently lost")
             .formatted(
                 gone.stream().map(m -> m.host().toString()).collect(Collectors.joining(", ")));
   }

@@ -71,9 +71,9 @@ final class TerminationGrants {
                   Reason.of(
                       RULE,
                       "Waiting a moment for the deletion of other pods",
-                      "if a pod with a lower ordinal is deleted too, it must end first"))
+                      "if a pod with a lower ordinal is deleted too, it must stop first"))
               : write(
-                  record, record.departing(snapshot.self()), "Allowing this mongod to end", why));
+                  record, record.departing(snapshot.self()), "Allowing this mongod to stop", why));
     }
     return isRecorded && isBack(own)
         ? Optional.of(
@@ -81,7 +81,7 @@ final class TerminationGrants {
                 record,
                 record.returned(snapshot.self()),
                 "Recording that this member is back",
-                "it follows a primary again, so another member may end"))
+                "it follows a primary again, so another member may stop"))
         : Optional.empty();
   }
 

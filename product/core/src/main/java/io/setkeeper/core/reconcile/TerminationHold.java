@@ -36,7 +36,7 @@ public final class TerminationHold {
   /** What the pod is held for; empty if its sidecar may exit. */
   public static Optional<String> reason(Snapshot snapshot) {
     if (!hasEnded(snapshot.ownMongod())) {
-      return Optional.of("until its mongod has ended");
+      return Optional.of("until its mongod has exited");
     }
     if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set)
         || set.paused() // no member is removed

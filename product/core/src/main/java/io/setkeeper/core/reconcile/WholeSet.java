@@ -25,7 +25,7 @@ public final class WholeSet {
   public static Optional<String> lack(
       StatefulSetView.Known set, List<Pod> pods, Mongod.InSet primary) {
     if (!set.definesMembers() || pods.isEmpty() || pods.stream().anyMatch(Pod::terminating)) {
-      return Optional.of("its pods are ending, or its size is unknown");
+      return Optional.of("its pods are terminating, or its size is unknown");
     }
     ReplicaSetConfig config = primary.config();
     String self =

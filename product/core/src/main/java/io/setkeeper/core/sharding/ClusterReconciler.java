@@ -135,7 +135,8 @@ public final class ClusterReconciler {
       return new ClusterDecision.Wait(
           "cluster-hold",
           what,
-          "an operation is under way (%s); finish it, which removes the annotation %s from statefulset/%s"
+          ("an operation is in progress (%s); finish it, which removes the annotation %s from"
+                  + " statefulset/%s")
               .formatted(config.orders().hold().get(), ClusterAnnotations.HOLD, config.name()));
     }
     return Optional.ofNullable(layout.failures().get(part.name()))

@@ -14,7 +14,8 @@ final class Remedies {
   static Optional<String> known(ClusterAction action, String refusal) {
     String text = refusal.toLowerCase(Locale.ROOT);
     if (text.startsWith("13 ")) {
-      return Optional.of("the sidecar's user lacks a right; give it the role root on a router");
+      return Optional.of(
+          "the sidecar's user lacks a permission; give it the role root on a router");
     }
     return action instanceof ClusterAction.AddShard ? ofAddition(text) : Optional.empty();
   }
@@ -39,7 +40,8 @@ final class Remedies {
       return Optional.of("its mongod does not run as a shard; add --shardsvr, and keep its --port");
     }
     if (text.startsWith("188 ") || text.matches("(?s).*(wire|binary) version.*")) {
-      return Optional.of("the set runs another release; give it the image of the config servers");
+      return Optional.of(
+          "the set runs a different MongoDB version; give it the image of the config servers");
     }
     return Optional.empty();
   }
@@ -49,7 +51,8 @@ final class Remedies {
     return "the command keeps failing; "
         + switch (action) {
           case ClusterAction.AddShard _ ->
-              "check that the config servers reach the set's members, and that both have the same key file, CA and release";
+              "check that the config servers reach the set's members, and that both have the"
+                  + " same key file, CA and MongoDB version";
           case ClusterAction.MoveCollection(String namespace, String to) ->
               "check that %s is healthy and has room; if MongoDB can't move this collection, stop the writes to its database, and run on a router: db.adminCommand({movePrimary: \"%s\", to: \"%s\"})"
                   .formatted(to, Recipients.databaseOf(namespace), to);

@@ -45,7 +45,7 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
           new ClusterDecision.Converged(
               "shard-outside",
               "leave statefulset/%s out of the cluster".formatted(part.name()),
-              "it is no shard, and has the annotation " + ClusterAnnotations.DRAIN);
+              "it is not a shard, and has the annotation " + ClusterAnnotations.DRAIN);
       case Candidate.Unknown(String why) -> await(RULE, why);
       case Candidate.New set ->
           directClients()
@@ -77,7 +77,9 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
             other ->
                 refuse(
                     DIRECT,
-                    "a second shard would fail the clients that connect to %s directly; move them to the routers, then run setkeeper shard statefulset/%s --finish -n %s"
+                    ("a second shard would break the clients that connect to %s directly; move"
+                            + " them to the routers, then run setkeeper shard statefulset/%s --finish"
+                            + " -n %s")
                         .formatted(other.name(), other.name(), other.statefulSet().namespace())));
   }
 
@@ -114,7 +116,8 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
         Reason.of(
             RULE,
             "add shard " + name,
-            "statefulset/%s has the cluster's label, and its set is whole".formatted(part.name())));
+            "statefulset/%s has the cluster's label, and its set has converged"
+                .formatted(part.name())));
   }
 
   private ClusterDecision nameTaken(String name) {

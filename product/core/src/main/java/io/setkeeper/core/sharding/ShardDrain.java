@@ -84,7 +84,8 @@ public record ShardDrain(
       return shard.draining()
           ? refuse(
               "drain-unordered",
-              "MongoDB drains it, but statefulset/%s has no annotation %s; to go on, run setkeeper drain shard %s; %s"
+              ("MongoDB is draining it, but statefulset/%s has no annotation %s; to continue, run"
+                      + " setkeeper drain shard %s; %s")
                   .formatted(part.name(), ClusterAnnotations.DRAIN, shard.name(), cancellation()))
           : new ClusterDecision.Converged(
               "cluster-converged", "nothing to do", shard.name() + " is a shard");
@@ -134,7 +135,7 @@ public record ShardDrain(
           new ClusterAction.MoveCollection(collection, to),
           "move-collection",
           "move collection %s to %s".formatted(collection, to),
-          "%s drains, and has %s left"
+          "%s is draining, and has %s left"
               .formatted(
                   shard.name(), Plural.of(left.collections().size(), "unsharded collection")));
     }
@@ -148,7 +149,7 @@ public record ShardDrain(
           new ClusterAction.MovePrimary(database, to),
           "move-primary",
           "move database %s to %s".formatted(database, to),
-          "its primary shard %s drains%s"
+          "its primary shard %s is draining%s"
               .formatted(
                   shard.name(),
                   catalog.features().isSince(8, 0)
@@ -188,7 +189,9 @@ public record ShardDrain(
                     .balancer()
                     .window()
                     .map(it -> "the balancer's activeWindow is " + it)
-                    .orElse("one that came lately can go back only after orphanCleanupDelaySecs")));
+                    .orElse(
+                        "a chunk that arrived recently can move back only after"
+                            + " orphanCleanupDelaySecs")));
   }
 
   private String cancellation() {

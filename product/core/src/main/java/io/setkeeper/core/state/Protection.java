@@ -24,7 +24,7 @@ public record Protection(boolean login, boolean tls, Set<String> names) {
     return lack()
         .map(
             it ->
-                "%s %s, and access from outside needs both TLS and a login; run %s"
+                "%s %s, and external access requires both TLS and authentication; run %s"
                     .formatted(pod, it.what(), it.remedy()))
         .or(
             () ->
@@ -41,12 +41,15 @@ public record Protection(boolean login, boolean tls, Set<String> names) {
   public Optional<Lack> lack() {
     String auth = "setkeeper auth on, then setkeeper auth on --require";
     if (tls) {
-      return login ? Optional.empty() : Optional.of(new Lack("enforces no login", auth));
+      return login
+          ? Optional.empty()
+          : Optional.of(new Lack("does not enforce authentication", auth));
     }
     return Optional.of(
         login
             ? new Lack("has no TLS", "setkeeper tls on")
-            : new Lack("has no TLS and enforces no login", "setkeeper tls on, " + auth));
+            : new Lack(
+                "has no TLS and does not enforce authentication", "setkeeper tls on, " + auth));
   }
 
   private boolean covers(String host) {

@@ -40,7 +40,9 @@ public record RecoveryOrder(String survivor, ConfigVersion version, List<String>
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "'%s' is not an order: write SURVIVOR@TERM/VERSION without POD[,POD...]".formatted(text));
+          ("'%s' is not a valid recovery request: write SURVIVOR@TERM/VERSION without"
+                  + " POD[,POD...]")
+              .formatted(text));
     }
     ConfigVersion version =
         new ConfigVersion(Long.parseLong(matcher.group(2)), Long.parseLong(matcher.group(3)));

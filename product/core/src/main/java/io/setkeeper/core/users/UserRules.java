@@ -58,7 +58,9 @@ record UserRules(UsersView.Known view) {
       return is(
           wanted,
           State.PROBLEM,
-          "it exists, but Setkeeper has not made it, and leaves it alone. Write another name into Secret %s, or hand it over (docs/security/users.md#manage-an-existing-user)"
+          ("it exists, but Setkeeper did not create it and does not change it. Use another name"
+                  + " in Secret %s, or let Setkeeper manage it"
+                  + " (docs/security/users.md#manage-an-existing-user)")
               .formatted(wanted.secret()));
     }
     String owner = owner(wanted.principal());
@@ -66,7 +68,7 @@ record UserRules(UsersView.Known view) {
       return is(
           wanted,
           State.PROBLEM,
-          "it belongs to Secret %s. Write another name into Secret %s"
+          "it belongs to Secret %s. Use another name in Secret %s"
               .formatted(owner, wanted.secret()));
     }
     if (!wanted.missingRoles().isEmpty()) {
@@ -142,7 +144,7 @@ record UserRules(UsersView.Known view) {
         : is(
             wanted,
             State.PROBLEM,
-            fact + ". Correct that role's Secret; roles can't inherit from each other in a circle");
+            fact + ". Correct that role's Secret; roles can't inherit from each other in a cycle");
   }
 
   private UserStatus undeclared(Stored stored, String secret) {
@@ -163,12 +165,12 @@ record UserRules(UsersView.Known view) {
                     principal,
                     secret,
                     State.UNDECLARED,
-                    "the order to drop it waits, because " + why))
+                    "the request to drop it is postponed, because " + why))
         .orElseGet(
             () ->
                 due(
                     new UserChange(UserChange.Type.DROP, principal, secret),
-                    annotation + " orders it, and no Secret declares it"));
+                    annotation + " requests it, and no Secret declares it"));
   }
 
   private Optional<String> stillNeeded(Principal principal, String secret) {
@@ -191,7 +193,7 @@ record UserRules(UsersView.Known view) {
     List<String> faults = new ArrayList<>();
     view.annotations()
         .fault(kind)
-        .ifPresent(it -> faults.add(it + ". Write names of Secrets, with commas"));
+        .ifPresent(it -> faults.add(it + ". Use a comma-separated list of Secret names"));
     List<String> orders = view.annotations().orders(kind);
     if (!orders.stream().allMatch(it -> it.matches(".+@.+/\\w+"))) {
       faults.add(
@@ -203,7 +205,8 @@ record UserRules(UsersView.Known view) {
         .forEach(
             it ->
                 faults.add(
-                    "%s is not dropped, because a Secret declares it. Remove the declaration, or the order in %s"
+                    ("%s is not dropped, because a Secret declares it. Remove the declaration, or"
+                            + " the request in %s")
                         .formatted(it.principal().described(), kind.droppedBy())));
     return faults.stream();
   }

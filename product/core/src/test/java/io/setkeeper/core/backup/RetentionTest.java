@@ -31,7 +31,7 @@ class RetentionTest {
         "99999999999999999999d | is neither a period",
         "0d | is not between 1h and 3660d",
         "999999999w | is not between 1h and 3660d",
-        "daily=4000 | is more than 3660 copies",
+        "daily=4000 | is more than 3660 backups",
         "7d,2w | has the period twice"
       })
   void aMistakeIsNamedWithAnExample(String text, String fault) {

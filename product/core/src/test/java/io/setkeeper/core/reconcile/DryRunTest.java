@@ -129,7 +129,7 @@ class DryRunTest {
   void aHiddenMemberOfAPersonsConfigSaysWhyItIsKept() {
     Member hidden = new Member(2, Scene.host(2), 1, 0, true, 0, false, false, Map.of());
     assertThat(why(Scene.wholeSetOf(2).replicas(3).pod(2).member(hidden), 2))
-        .contains("a person configured it");
+        .contains("it was configured manually");
   }
 
   @Test

@@ -53,8 +53,9 @@ class FeatureCompatibilityTest {
   @Test
   void aMemberThatMayRunTheFormerReleaseIsWaitedFor() {
     Expect.waits(
-        upgraded().runs(2, "mongo@5", HOUR).annotations(asked(TO_6)), "mongo-2 runs another image");
-    Expect.waits(upgraded().terminating(2).annotations(asked(TO_6)), "mongo-2 terminates");
+        upgraded().runs(2, "mongo@5", HOUR).annotations(asked(TO_6)),
+        "mongo-2 runs a different image");
+    Expect.waits(upgraded().terminating(2).annotations(asked(TO_6)), "mongo-2 is terminating");
   }
 
   @Test

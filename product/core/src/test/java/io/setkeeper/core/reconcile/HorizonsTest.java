@@ -129,7 +129,7 @@ class HorizonsTest {
   void aSilentMongodIsNotTakenForProtected() {
     Decision decision =
         decide(having("none").annotations(external(PATTERN)), _ -> Optional.empty());
-    assertThat(decision.reason().why()).contains("mongo-0 has not shown");
+    assertThat(decision.reason().why()).contains("mongo-0 has not reported");
     assertThat(Horizons.isRefusal(decision)).isFalse();
   }
 

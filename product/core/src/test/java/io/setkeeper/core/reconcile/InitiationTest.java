@@ -106,7 +106,7 @@ class InitiationTest {
   void anOldClaimWhosePodIsNotCreatedYetMayHoldAConfig() {
     Expect.waits(
         Scene.emptyPods(1, 3).claim(2).ownLease(),
-        "the pod of claim data-mongo-2 does not exist yet");
+        "the pod of PVC data-mongo-2 does not exist yet");
   }
 
   @Test
@@ -177,7 +177,7 @@ class InitiationTest {
   void anUnreadableRecordIsNoMissingRecord() {
     Expect.waits(
         Scene.emptyPods(1, 3).ownLease().record(new SetRecord.Unknown("forbidden")),
-        "the set's record can't be read: forbidden");
+        "the state ConfigMap can't be read: forbidden");
   }
 
   @Test
@@ -220,7 +220,7 @@ class InitiationTest {
   void aClaimThatHidesTheLastConfigIsNamedWhereEverythingElseIsEmpty() {
     Expect.waits(
         Scene.emptyPods(2, 2).claim(2).highestId(2),
-        "the pod of claim data-mongo-2 does not exist yet");
+        "the pod of PVC data-mongo-2 does not exist yet");
   }
 
   // A person orders a new set.

@@ -125,7 +125,7 @@ class PrimaryReconcilerTest {
         Scene.wholeSetOf(5)
             .replicas(3)
             .record(new SetRecord.Initiated("7", "000000000000000000000000", 4)),
-        "not the set that the record names");
+        "not the set that the state ConfigMap names");
   }
 
   @Test

@@ -65,8 +65,9 @@ class ReconfigPreconditionsTest {
   void theWaitSaysWhomItWaitsForAndHowToHaveBackWhoWasScaledAwayTooEarly() {
     Expect.waits(
         Scene.wholeSetOf(5).replicas(3).down(2).down(3).down(4).withoutPod(3).withoutPod(4),
-        "when more of these members are healthy: mongo-2, mongo-3.mongo.default.svc.cluster.local:27017"
-            + " (its pod ended before the member was removed: scale up to bring it back)");
+        "when more of these members are healthy: mongo-2,"
+            + " mongo-3.mongo.default.svc.cluster.local:27017 (its pod terminated before the"
+            + " member was removed: scale up to bring it back)");
   }
 
   @Test

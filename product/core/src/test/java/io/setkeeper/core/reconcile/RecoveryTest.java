@@ -120,7 +120,7 @@ class RecoveryTest {
   void nothingIsForcedWhereTheRecordNamesAnotherSet() {
     Expect.refuses(
         ordered().record(new SetRecord.Initiated("7", "000000000000000000000000", 2)),
-        "the record names set 000000000000000000000000");
+        "the state ConfigMap names set 000000000000000000000000");
   }
 
   @Test

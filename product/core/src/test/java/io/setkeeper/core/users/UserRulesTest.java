@@ -38,7 +38,7 @@ class UserRulesTest {
   void whatAPersonHasMadeIsNeitherChangedNorDropped() {
     scene.declares("a", APP).stored("", APP).stored("", CLERK).order(CLERK, "1");
     assertThat(scene.changes()).isEmpty();
-    assertThat(scene.problems()).singleElement().asString().contains("has not made it");
+    assertThat(scene.problems()).singleElement().asString().contains("did not create it");
   }
 
   @Test

@@ -29,6 +29,6 @@ public final class EndedMongods {
 
   /** Why a mongod does not answer. */
   public static String words(MongodEnd end) {
-    return "it ended " + end.why().how();
+    return "it exited " + end.why().how();
   }
 }

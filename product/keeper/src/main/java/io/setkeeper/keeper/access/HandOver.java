@@ -34,10 +34,11 @@ record HandOver(Mongods mongods, HostPort own, Consumer<String> warn) {
     }
     WriteDrain.Result result = mongods.drainAndStepDown(own);
     if (result.risk().isEmpty()) {
-      log.info("Drained the writes before the step-down: the members' login modes may differ");
+      log.info(
+          "Drained the writes before the step-down: the members' authentication modes may differ");
     } else if (loss == SessionLoss.UNKNOWN) {
       log.info(
-          "A member's login mode is not known, and the writes are not drained: {}",
+          "A member's authentication mode is not known, and the writes are not drained: {}",
           result.risk().get());
     } else {
       String text =

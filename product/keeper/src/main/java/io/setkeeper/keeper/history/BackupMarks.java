@@ -19,7 +19,7 @@ final class BackupMarks {
           .ifPresent(
               at ->
                   marks.add(
-                      Mark.of(at, Mark.Kind.COPY, "", "Backup copied the data", "")
+                      Mark.of(at, Mark.Kind.COPY, "", "Base backup completed", "")
                           .named(at.toString())));
     }
     if (!report.proof().equals(before.proof())) {
@@ -27,7 +27,7 @@ final class BackupMarks {
     }
     if (!report.trouble().isEmpty() && !report.trouble().equals(before.trouble())) {
       marks.add(
-          Mark.of(report.at(), Mark.Kind.COPY, "", "Backup is held up", report.trouble())
+          Mark.of(report.at(), Mark.Kind.COPY, "", "Backup is delayed", report.trouble())
               .warning(true));
     }
     return marks;
@@ -39,9 +39,9 @@ final class BackupMarks {
             proof.ended(),
             Mark.Kind.PROOF,
             "",
-            "Backup was proved",
+            "Restore test passed",
             "a restore took %d s, and the data was identical".formatted(proof.took().toSeconds()))
-        : Mark.of(proof.ended(), Mark.Kind.PROOF, "", "Proof of the backup failed", proof.fault())
+        : Mark.of(proof.ended(), Mark.Kind.PROOF, "", "Restore test failed", proof.fault())
             .warning(true);
   }
 }

@@ -70,7 +70,8 @@ record ClusterRollbackCheck(ClusterObjects cluster, Map<String, Revision> revisi
     String hold = Meta.annotation(set.tree(), ClusterAnnotations.HOLD);
     if (!hold.isEmpty()) {
       objections.add(
-          "It could restart pods out of the order of an operation (%s).".formatted(hold));
+          "It could restart pods in the wrong order for the operation in progress (%s)."
+              .formatted(hold));
     }
     return objections;
   }

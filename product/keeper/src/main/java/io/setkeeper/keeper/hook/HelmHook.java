@@ -89,7 +89,7 @@ public final class HelmHook {
 
   private int verdict(String kind, String release, List<String> objections) {
     if (objections.isEmpty()) {
-      System.out.println("The rollback may go on.");
+      System.out.println("The rollback may proceed.");
       return 0;
     }
     System.out.println(RollbackCheck.refusal(kind, namespace, name, release, objections));
@@ -115,7 +115,7 @@ public final class HelmHook {
       Thread.sleep(PAUSE);
     }
     System.out.printf(
-        "The %s does not work. For the cause: setkeeper status -n %s %s%s%n",
+        "The %s is not healthy. For the cause: setkeeper status -n %s %s%s%n",
         isCluster ? "cluster" : "set", namespace, isCluster ? CLUSTER : "statefulset/", name);
     return FAILED;
   }

@@ -84,7 +84,7 @@ record Revision(
         .connections()
         .forEach(it -> declared.add("the Secret " + it));
     if (!List.of("", ExternalAccess.NONE).contains(Json.text(fields, Annotations.EXTERNAL))) {
-      declared.add("the Services for clients outside");
+      declared.add("the Services for external clients");
     }
     return declared;
   }

@@ -43,7 +43,7 @@ record RollbackCheck(SetObjects set, Revision revision) {
         .map(it -> it.container().image())
         .map(
             image ->
-                "It may change MongoDB's release: mongod runs %s, and the revision has %s."
+                "It may change the MongoDB version: mongod runs %s, and the revision has %s."
                     .formatted(image, revision.image()))
         .ifPresent(objections::add);
     present
@@ -51,16 +51,16 @@ record RollbackCheck(SetObjects set, Revision revision) {
         .filter(it -> !undoesUnusedMode(it.tlsMode()))
         .map(
             it ->
-                "It would change the mode of TLS from %s to %s."
+                "It would change the TLS mode from %s to %s."
                     .formatted(it.tlsMode(), revision.tlsMode()))
         .ifPresent(objections::add);
     if (present.isPresent() && !isAnywhere(it -> it.loginMode() == revision.login())) {
       objections.add(
-          "It would switch the login %s."
+          "It would switch authentication %s."
               .formatted(
                   switch (revision.login()) {
                     case OFF -> "off";
-                    case TRANSITION -> "to the transition";
+                    case TRANSITION -> "to transition mode";
                     case REQUIRED -> "on";
                   }));
     }
@@ -151,8 +151,8 @@ record RollbackCheck(SetObjects set, Revision revision) {
       String kind, String namespace, String name, String release, List<String> objections) {
     return """
     The rollback was refused, and the %5$s %1$s/%2$s is unchanged. %4$s \
-    Upgrade with the values that you want instead, or add --no-hooks to roll back all the same. \
-    Helm takes no upgrade until you delete its record of this rollback: \
+    Upgrade with the values that you want instead, or add --no-hooks to roll back anyway. \
+    Helm refuses upgrades until you delete its record of this rollback: \
     kubectl delete secret -n %1$s -l owner=helm,name=%3$s,status=pending-rollback\
     """
         .formatted(namespace, name, release, String.join(" ", objections), kind);

@@ -33,43 +33,43 @@ public final class BackupMetrics {
         registry,
         "restorable.from.timestamp",
         SECONDS,
-        "The first second that can be restored, since 1970",
+        "Start of the point-in-time recovery window, as a Unix timestamp",
         report -> report.window().map(window -> window.from()));
     add(
         registry,
         "restorable.to.timestamp",
         SECONDS,
-        "The last second that can be restored, since 1970",
+        "End of the point-in-time recovery window, as a Unix timestamp",
         report -> report.window().map(window -> window.to()));
     add(
         registry,
         "proof.timestamp",
         SECONDS,
-        "When the last proof ended, in seconds since 1970; 0 before the first one",
+        "When the last restore test finished, as a Unix timestamp; 0 before the first one",
         report -> Optional.of(report.proof().map(p -> p.ended().getEpochSecond()).orElse(0L)));
     add(
         registry,
         "proof.duration",
         SECONDS,
-        "How long the last proof took",
+        "How long the last restore test took",
         report -> report.proof().map(proof -> proof.took().toSeconds()));
     add(
         registry,
         "proof.failed",
         "",
-        "1 if the last proof failed",
+        "1 if the last restore test failed",
         report -> report.proof().map(proof -> proof.fault().isEmpty() ? 0L : 1L));
     add(
         registry,
         "lock.timestamp",
         SECONDS,
-        "When a copy had this member locked for the last time, in seconds since 1970",
+        "When a backup last held a lock on this member, as a Unix timestamp",
         report -> report.progress().lock().map(lock -> lock.to().getEpochSecond()));
     add(
         registry,
         "lock.duration",
         SECONDS,
-        "How long that lock has lasted",
+        "Duration of the last backup lock on this member",
         report -> report.progress().lock().map(lock -> lock.duration().toSeconds()));
   }
 

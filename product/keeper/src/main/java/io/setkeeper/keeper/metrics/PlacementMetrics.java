@@ -21,8 +21,7 @@ final class PlacementMetrics {
     deadNodes =
         MultiGauge.builder("setkeeper.node.dead.timestamp")
             .baseUnit("seconds")
-            .description(
-                "When Kubernetes noticed that a member's node failed, in seconds since 1970")
+            .description("When Kubernetes noticed that a member's node failed, as a Unix timestamp")
             .register(registry);
     singlePoints =
         MultiGauge.builder("setkeeper.single.point.votes")

@@ -62,7 +62,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         .description("preStop hooks that are waiting for an answer")
         .register(registry);
     Gauge.builder("setkeeper.login.refused", this, meters -> meters.loginRefused ? 1 : 0)
-        .description("1 while this mongod refuses the sidecar's login")
+        .description("1 while this mongod rejects the sidecar's credentials")
         .register(registry);
     show("members", "Members of this mongod's config", s -> s.members());
     show("voters", "Voters of this mongod's config", s -> s.quorum().voters());
@@ -71,7 +71,10 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         "Voters with data that this mongod sees as healthy",
         s -> s.quorum().healthy());
     show("voters.unhealthy", "Voters with data that are not healthy", s -> s.unhealthy());
-    show("voters.spare", "Healthy voters that the majority can spare", s -> s.quorum().spare());
+    show(
+        "voters.spare",
+        "Healthy voters that the set can lose without losing its majority",
+        s -> s.quorum().spare());
     show("primary.known", "1 while this mongod sees a primary", s -> s.primaryKnown() ? 1 : 0);
     show("primary", "1 while this mongod is the primary", s -> s.primary() ? 1 : 0);
     Gauge.builder("setkeeper.lag", this, SidecarMetrics::lag)
@@ -104,7 +107,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
             this,
             meters -> meters.latest.unfinished().contains(command) ? 1 : 0)
         .tag("command", command)
-        .description("1 while a command has begun to change the set, and has not ended")
+        .description("1 while a CLI operation on the set is unfinished")
         .register(registry);
   }
 
@@ -114,7 +117,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
             this,
             meters -> meters.latest.pendingOrders().contains(annotation) ? 1 : 0)
         .tag("order", annotation.substring(annotation.indexOf('/') + 1))
-        .description("1 while an order on the StatefulSet is not carried out")
+        .description("1 while a request annotation on the StatefulSet is pending")
         .register(registry);
   }
 
@@ -197,7 +200,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
               certificateExpiry,
               latestExpiry -> latestExpiry.get().getEpochSecond())
           .baseUnit("seconds")
-          .description("When the certificate of this mongod expires, in seconds since 1970")
+          .description("When the certificate of this mongod expires, as a Unix timestamp")
           .register(registry);
     }
   }

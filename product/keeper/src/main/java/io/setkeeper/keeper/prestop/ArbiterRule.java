@@ -42,7 +42,7 @@ public final class ArbiterRule implements Function<Snapshot, PreStopCheck.Answer
   @Override
   public PreStopCheck.Answer apply(Snapshot snapshot) {
     return appliesTo(snapshot)
-        ? new PreStopCheck.Open("this pod's mongod is an arbiter: it has nothing to hand over")
+        ? new PreStopCheck.Open("this pod's mongod is an arbiter: it never needs to step down")
         : otherwise.apply(snapshot);
   }
 }

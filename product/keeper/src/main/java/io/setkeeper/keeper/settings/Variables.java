@@ -121,7 +121,7 @@ final class Variables {
   static final Variable<Path> SERVICE_ACCOUNT =
       variable(
               Values.FOLDER,
-              "the folder with the service account's token, ca.crt and namespace",
+              "the directory with the service account's token, ca.crt and namespace",
               "SETKEEPER_SERVICE_ACCOUNT_DIR")
           .or(
               Path.of("/var/run/secrets/kubernetes.io/serviceaccount"),
@@ -138,7 +138,7 @@ final class Variables {
           .required();
 
   static final Variable<Integer> API_PORT =
-      variable(Values.PORT, "its port; Kubernetes sets it", "KUBERNETES_SERVICE_PORT")
+      variable(Values.PORT, "the API server's port; Kubernetes sets it", "KUBERNETES_SERVICE_PORT")
           .or(443, "443");
 
   /** All variables, in the order of the table. */

@@ -125,7 +125,8 @@ public final class SidecarUserAccess implements UserAccess {
           // Without a pause, the sidecar would repeat this change as fast as it can.
           outcome =
               new Outcome.Refused(
-                  "the change does not last. Check whether another tool undoes it, or whether mongod stores something else than Secret %s has"
+                  ("the change does not persist. Check whether another tool undoes it, or whether"
+                          + " mongod stores different values than Secret %s declares")
                       .formatted(change.secret()));
         }
       }
@@ -215,7 +216,8 @@ public final class SidecarUserAccess implements UserAccess {
                             "Create it, or take it out of the annotation " + kind.declaredBy())));
     if (declaration instanceof Declaration.User user && !PasswordCheck.isAllowed(user.password())) {
       throw new UnusableManifest(
-          "the password in Secret %s has characters that MongoDB's login does not allow (RFC 4013)"
+          ("the password in Secret %s has characters that SCRAM authentication does not allow"
+                  + " (RFC 4013)")
               .formatted(name),
           "Choose another one");
     }
@@ -224,7 +226,7 @@ public final class SidecarUserAccess implements UserAccess {
         .filter(own -> Principal.user(own.user(), own.authSource()).equals(declaration.principal()))
         .isPresent()) {
       throw new UnusableManifest(
-          "Secret %s declares the sidecar's own user".formatted(name), "Write another username");
+          "Secret %s declares the sidecar's own user".formatted(name), "Use another username");
     }
     return declaration;
   }

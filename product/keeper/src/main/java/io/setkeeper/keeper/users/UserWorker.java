@@ -90,12 +90,12 @@ public final class UserWorker {
       return UsersView.NONE;
     }
     if (request.isPresent()) {
-      return new UsersView.Pending("the last change is still under way");
+      return new UsersView.Pending("the last change is still in progress");
     }
     return result
         .filter(it -> it.task().equals(now.get()))
         .map(Result::view)
-        .orElseGet(() -> new UsersView.Pending("the sidecar reads their Secrets"));
+        .orElseGet(() -> new UsersView.Pending("the sidecar is reading their Secrets"));
   }
 
   /** Makes a change. One that takes long goes on, and a later view shows its result. */
@@ -105,7 +105,7 @@ public final class UserWorker {
     signals.release();
     return outcome
         .completeOnTimeout(
-            new Outcome.Unknown("it goes on in the background"),
+            new Outcome.Unknown("it continues in the background"),
             PATIENCE.toMillis(),
             TimeUnit.MILLISECONDS)
         .join();
@@ -148,7 +148,7 @@ public final class UserWorker {
                   new Result(
                       it,
                       new UsersView.Unavailable(
-                          "the sidecar failed to apply the users. Its log has the place")));
+                          "the sidecar failed to apply the users. See its log")));
       if (!result.equals(before)) {
         // The message is left out: a parser's may quote a Secret.
         log.error(

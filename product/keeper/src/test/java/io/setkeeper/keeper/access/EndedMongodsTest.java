@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class EndedMongodsTest {
   private static final Mongod REFUSED = new Mongod.Unknown("Connection refused", true);
   private static final Mongod SILENT = new Mongod.Unknown("no answer in time", false);
-  private static final String WHY = "it ended because its volume is full (No space left on device)";
+  private static final String WHY =
+      "it exited because its volume is full (No space left on device)";
 
   private static Mongod explained(Mongod answer, MongodEnd end) {
     return EndedMongods.explained(Map.of("mongo-0", answer), Map.of("mongo-0", end))

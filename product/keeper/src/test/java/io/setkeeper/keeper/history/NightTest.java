@@ -224,6 +224,6 @@ class NightTest {
     night.at(100).sees(0, "PSS").write().at(5000).sees(1, "PSS").write();
 
     assertThat(night.marks())
-        .containsExactly("50  Backup copied the data", "90  Backup was proved");
+        .containsExactly("50  Base backup completed", "90  Restore test passed");
   }
 }

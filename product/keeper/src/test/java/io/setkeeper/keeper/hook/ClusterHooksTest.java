@@ -114,7 +114,7 @@ class ClusterHooksTest {
     annotations(parts.getFirst()).put("setkeeper.io/cluster-hold", "upgrade --to 8.0");
 
     assertThat(String.join(" ", objections()))
-        .contains("(upgrade --to 8.0)", "shard: It may change MongoDB's release");
+        .contains("(upgrade --to 8.0)", "shard: It may change the MongoDB version");
   }
 
   @Test

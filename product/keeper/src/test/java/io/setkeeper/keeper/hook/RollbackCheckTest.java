@@ -47,10 +47,10 @@ class RollbackCheckTest {
           """
           : 5        | : 3       | remove members: the set has 5, and the revision 3
           8.0.23     | 7.0.34    | mongod runs mongo:8.0.23, and the revision has mongo:7.0.34
-          :8.0.23    | @sha256:a | may change MongoDB's release
+          :8.0.23    | @sha256:a | may change the MongoDB version
           requireTLS | disabled  | from requireTLS to disabled
-          true       | false     | switch the login off
-          true       | true, "transition": true | switch the login to the transition
+          true       | false     | switch authentication off
+          true       | true, "transition": true | switch authentication to transition mode
           1Ti        | 100Gi     | size of the volumes from 1Ti to 100Gi
           ssd        | disk      | class of the volumes from 'ssd' to 'disk'
           """)
@@ -96,7 +96,7 @@ class RollbackCheckTest {
     assertThat(objections(check, applied))
         .containsExactly(
             "It would remove the Secret bob-connection.",
-            "It would remove the Services for clients outside.");
+            "It would remove the Services for external clients.");
   }
 
   @Test
@@ -124,7 +124,7 @@ class RollbackCheckTest {
     assertThat(objections(check(revision, POD), applied)).isEmpty();
     assertThat(objections(check(revision, ready.toString()), applied))
         .containsExactly(
-            "It would change the mode of TLS from requireTLS to disabled.",
+            "It would change the TLS mode from requireTLS to disabled.",
             "It would remove the Certificate of the issuer vault.");
   }
 

@@ -22,8 +22,8 @@ final class AccessCheck implements Check {
               "key-file",
               set.item(),
               container
-                  + ": mongod has --auth and no --keyFile, and a member of a replica set does not"
-                  + " start so",
+                  + ": mongod has --auth and no --keyFile, which a replica set member needs to"
+                  + " start with authentication",
               "Put a key into a Secret, mount it, and add --keyFile PATH"));
     }
     member
@@ -49,7 +49,8 @@ final class AccessCheck implements Check {
           Finding.error(
               "sidecar-login",
               set.item(),
-              "mongod requires a login, and container %s has none".formatted(sidecar.name()),
+              "mongod requires authentication, and container %s has no credentials"
+                  .formatted(sidecar.name()),
               "Give it MONGODB_USERNAME and MONGODB_PASSWORD from a Secret, or the key file"
                   + " as SETKEEPER_KEY_FILE"));
     }

@@ -50,7 +50,8 @@ final class BackupCheck implements Check {
                 Finding.warning(
                     NAME,
                     set.item(),
-                    "container %s does not know that its work folder has a sizeLimit of %s: a large copy gets the pod evicted, with its mongod"
+                    ("container %s does not know that its work directory has a sizeLimit of"
+                            + " %s: a large backup gets the pod evicted, with its mongod")
                         .formatted(container.name(), limit.text()),
                     "Give it the variable %s with the value \"%d\""
                         .formatted(BackupDisk.VOLUME_LIMIT, limit.bytes())));
@@ -65,7 +66,8 @@ final class BackupCheck implements Check {
                 Finding.warning(
                     NAME,
                     set.item(),
-                    "container %s does not know the pod's limit of ephemeral-storage: a large copy gets the pod evicted, with its mongod"
+                    ("container %s does not know the pod's limit of ephemeral-storage: a large"
+                            + " backup gets the pod evicted, with its mongod")
                         .formatted(container.name()),
                     "Run setkeeper modernize, which adds the variable " + BackupDisk.LIMIT));
   }
@@ -78,7 +80,8 @@ final class BackupCheck implements Check {
           Finding.error(
               NAME,
               set.item(),
-              "container %s has the image %s, and mongod has %s: only the same mongod can open copies of the data"
+              ("container %s has the image %s, and mongod has %s: only the same MongoDB version"
+                      + " can open the backups")
                   .formatted(container.name(), container.image(), image),
               "Give container %s the image %s".formatted(container.name(), image)));
     }

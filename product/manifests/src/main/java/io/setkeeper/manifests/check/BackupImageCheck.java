@@ -28,8 +28,8 @@ final class BackupImageCheck implements Check {
     return Finding.warning(
         "backup-image",
         set.item(),
-        ("container %s has the image %s, and the sidecar has %s: a node that lacks the first asks"
-                + " Docker Hub, where Setkeeper publishes nothing")
+        ("container %s has the image %s, and the sidecar has %s: a node that lacks the backup"
+                + " image pulls it from Docker Hub, where Setkeeper publishes nothing")
             .formatted(program.name(), program.image(), sidecar),
         "Name the image in your registry: with modernize --backup-image, or the chart's"
             + " backup.image (docs/deploy/images.md#push-the-images)");

@@ -37,7 +37,8 @@ final class ClusterAccessCheck implements Check {
             Finding.error(
                 KEY,
                 set.item(),
-                "only one of it and %s requires a login, so they refuse each other"
+                ("it and %s differ in whether they require authentication, so they reject each"
+                        + " other's connections")
                     .formatted(config.item()),
                 "Give all parts of the cluster the same --keyFile"))
         : Optional.empty();
@@ -96,7 +97,8 @@ final class ClusterAccessCheck implements Check {
             Finding.error(
                 TLS,
                 set.item(),
-                "its --tlsMode does not fit that of %s, so they can't connect to each other"
+                ("its --tlsMode is incompatible with that of %s, so they can't connect to each"
+                        + " other")
                     .formatted(config.item()),
                 "Give all parts of the cluster the same options for TLS"))
         : Optional.empty();

@@ -42,7 +42,7 @@ final class ClusterPartsCheck implements Check {
                 set.item(),
                 "it has the label %s, but its mongod has neither --shardsvr nor --configsvr"
                     .formatted(ClusterAnnotations.LABEL),
-                "Add the role and --port %d. For a set that runs, use setkeeper shard"
+                "Add the role and --port %d. For a running set, use setkeeper shard"
                     .formatted(set.port())));
   }
 
@@ -63,7 +63,8 @@ final class ClusterPartsCheck implements Check {
                 Finding.error(
                     NAME,
                     set.item(),
-                    "%s has the replica set name %s, too, and a cluster takes each name once"
+                    ("%s has the replica set name %s, too, and names must be unique in a sharded"
+                            + " cluster")
                         .formatted(other.item(), name),
                     "Give the new set the name of its StatefulSet as --replSet"));
   }

@@ -32,7 +32,8 @@ final class ClusterRoleCheck implements Check {
                 Finding.warning(
                     "cluster-label",
                     set.item(),
-                    "its pods lack the label %s: %s, by which the cluster's NetworkPolicies let them in"
+                    ("its pods lack the label %s: %s, which the cluster's NetworkPolicies require"
+                            + " to allow their traffic")
                         .formatted(ClusterAnnotations.LABEL, name),
                     "Write it into spec.template.metadata.labels, but not into the selector"));
   }
@@ -61,7 +62,7 @@ final class ClusterRoleCheck implements Check {
                 set.item(),
                 "without --dbpath, config servers keep their data in %s, where no volume is mounted"
                     .formatted(CONFIG_FOLDER),
-                "Before the first start, add --dbpath with the folder of the volume"))
+                "Before the first start, add --dbpath with the mount path of the volume"))
         : Optional.empty();
   }
 

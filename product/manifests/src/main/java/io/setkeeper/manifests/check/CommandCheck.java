@@ -19,15 +19,14 @@ final class CommandCheck implements Check {
               "unknown-options",
               item,
               "%s: %s, so what mongod does is not checked".formatted(container, gap),
-              "Name the file with that ConfigMap, too, if there is one"));
+              "If a ConfigMap provides it, pass that ConfigMap's file too"));
     }
     if (!set.member().has("--replSet") && set.member().gaps().isEmpty()) {
       findings.add(
           Finding.error(
               "set-name",
               item,
-              "%s: mongod has no --replSet, so it is a member of no replica set"
-                  .formatted(container),
+              "%s: mongod has no --replSet, so it is not a replica set member".formatted(container),
               "Add --replSet NAME to its command, or replication.replSetName to its config file"));
     }
     if (!set.member().listensForOthers()) {

@@ -54,7 +54,7 @@ final class ExternalCheck implements Check {
                     set.item(),
                     "it has %s, but mongod %s: the sidecar sets no horizons"
                         .formatted(Annotations.EXTERNAL, lack.what()),
-                    "Run %s. Until then, let no Service lead to the pods from outside"
+                    "Run %s. Until then, do not expose the pods outside the cluster"
                         .formatted(lack.remedy())));
   }
 
@@ -91,7 +91,8 @@ final class ExternalCheck implements Check {
             Finding.warning(
                 "external-service",
                 set.item(),
-                "no Service in %s leads to %s from outside: clients there can't write while such a member is primary"
+                ("no Service in %s exposes %s: external clients can't write while such a member"
+                        + " is primary")
                     .formatted(scope.place("Service"), String.join(", ", missing)),
                 "setkeeper modernize --external '%s' adds a Service for each pod"
                     .formatted(access.toString().replace("'", "'\\''"))));
@@ -104,7 +105,7 @@ final class ExternalCheck implements Check {
                 Finding.warning(
                     "network-policy",
                     policy,
-                    "it cuts off the clients that come from outside through the pods' Services",
+                    "it blocks external clients that connect through the pods' Services",
                     "Add a rule for port %d, without `from` or with an ipBlock"
                         .formatted(set.port())));
   }
@@ -119,7 +120,7 @@ final class ExternalCheck implements Check {
             Finding.warning(
                 "external-service",
                 set.item(),
-                "%s has no pattern, but these Services still lead to its pods: %s"
+                "%s has no pattern, but these Services still expose its pods: %s"
                     .formatted(Annotations.EXTERNAL, String.join(", ", open)),
                 "Name the horizons that stay. If none does, run setkeeper modernize --external none, and delete the Services in the cluster"));
   }

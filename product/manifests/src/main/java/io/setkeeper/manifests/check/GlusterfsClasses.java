@@ -49,7 +49,7 @@ final class GlusterfsClasses {
             Finding.warning(
                 StorageClassCheck.NAME,
                 storageClass,
-                "its resturl is no URL, and its claims stay pending",
+                "its resturl is not a URL, and its PVCs stay pending",
                 "Write the URL that setkeeper glusterfs serve prints on the storage machine"));
   }
 }

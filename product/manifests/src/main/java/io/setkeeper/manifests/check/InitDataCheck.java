@@ -51,6 +51,6 @@ public final class InitDataCheck implements Check {
                 + " joins, and a replica set takes only empty ones")
             .formatted(set.mongod().name(), cause),
         "Remove it from mongod. The sidecar creates the first user from MONGODB_USERNAME and"
-            + " MONGODB_PASSWORD; other data belongs into the set once it has formed");
+            + " MONGODB_PASSWORD; load other data after the set has formed");
   }
 }

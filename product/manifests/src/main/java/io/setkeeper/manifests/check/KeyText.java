@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 public final class KeyText {
   private static final int SHORTEST = 6;
   private static final int LONGEST = 1024;
-  private static final String NOT_BASE64 = "has characters that base64 lacks";
+  private static final String NOT_BASE64 = "has characters that are not valid in base64";
 
   /** What a tool replaces on the way to the cluster: a variable, or a reference to a store. */
   static final Pattern PLACEHOLDER =

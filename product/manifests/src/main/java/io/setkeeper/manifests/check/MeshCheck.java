@@ -95,7 +95,8 @@ final class MeshCheck implements Check {
     return Finding.warning(
         "service-mesh",
         set.item(),
-        "its pods get the proxy of %s. Unless that is a native sidecar, it stops before a primary has handed over"
+        ("its pods get the proxy of %s. Unless that is a native sidecar, it stops before a"
+                + " primary has stepped down")
             .formatted(proxy.mesh()),
         "Give the pods the annotation %s: \"true\" (docs/deploy/networking.md#service-meshes)"
             .formatted(proxy.annotation()));

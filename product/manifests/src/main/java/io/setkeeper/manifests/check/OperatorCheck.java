@@ -37,7 +37,8 @@ public final class OperatorCheck implements Check {
                 Finding.error(
                     "operator",
                     set.item(),
-                    "it belongs to %s, which changes it back and manages the replica set itself"
+                    ("it belongs to %s, which reverts changes to it and manages the replica set"
+                            + " itself")
                         .formatted(operator),
                     REMEDY));
   }

@@ -77,7 +77,7 @@ final class RouterCheck implements Check {
                 routers.item(),
                 option.isEmpty()
                     ? "mongos has no --configdb, and does not start"
-                    : "--configdb %s does not lead to its config servers, %s"
+                    : "--configdb %s does not point to its config servers, %s"
                         .formatted(value, config.item()),
                 "Write --configdb " + wanted.seeds()));
   }

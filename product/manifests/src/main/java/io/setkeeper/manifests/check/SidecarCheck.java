@@ -48,7 +48,7 @@ final class SidecarCheck implements Check {
           Finding.error(
               "sidecar-labels",
               set.item(),
-              "%s has no %s, and ends at once"
+              "%s has no %s, and exits immediately"
                   .formatted(container, SidecarContract.POD_LABELS.getFirst()),
               MODERNIZE));
     }

@@ -45,7 +45,7 @@ final class StorageClassCheck implements Check {
                     scope.missing(KIND),
                     set.item().file(),
                     set.item().toString(),
-                    ("its claims have StorageClass %s, which is not in %s: without it they stay"
+                    ("its PVCs have StorageClass %s, which is not in %s: without it they stay"
                             + " pending")
                         .formatted(name, scope.place(KIND)),
                     "Use a class of the cluster: kubectl get storageclass lists them, and"
@@ -73,8 +73,8 @@ final class StorageClassCheck implements Check {
                     Finding.warning(
                         NAME,
                         item,
-                        ("from Kubernetes %s on nothing provisions this class, and its claims stay"
-                                + " pending")
+                        ("from Kubernetes %s on nothing provisions this class, and its PVCs"
+                                + " stay pending")
                             .formatted(gone),
                         "There, use --storage-class NAME with a class of the cluster (kubectl get"
                             + " storageclass lists them)"))

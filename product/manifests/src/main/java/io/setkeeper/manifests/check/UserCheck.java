@@ -47,7 +47,7 @@ final class UserCheck implements Check {
               fault ->
                   findings.add(
                       Finding.error(
-                          NAME, set.item(), fault, "Write names of Secrets, with commas")));
+                          NAME, set.item(), fault, "Use a comma-separated list of Secret names")));
       for (Item secret : readable(named.secrets(kind), set, scope)) {
         try {
           Declaration declaration = Declarations.read(kind, secret.tree());
@@ -134,7 +134,7 @@ final class UserCheck implements Check {
               "Role",
               set,
               scope,
-              "no Role in %s gives the sidecar its rights for Secret %s"
+              "no Role in %s gives the sidecar permissions for Secret %s"
                   .formatted(scope.place("Role"), String.join(", ", denied))));
     }
     return findings.stream();

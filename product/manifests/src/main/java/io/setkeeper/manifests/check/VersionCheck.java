@@ -59,8 +59,8 @@ final class VersionCheck implements Check {
             : Finding.error(
                 NAME,
                 set.item(),
-                ("the image is %s, but the sidecar needs MongoDB 5.0 or later, or 4.4 for a set"
-                        + " that runs already")
+                ("the image is %s, but the sidecar needs MongoDB 5.0 or later, or 4.4 for a"
+                        + " running set")
                     .formatted(image),
                 "Upgrade one major version at a time, before the sidecar is replaced"));
   }

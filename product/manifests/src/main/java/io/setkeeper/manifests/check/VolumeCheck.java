@@ -34,7 +34,8 @@ final class VolumeCheck implements Check {
     return Finding.warning(
         "no-volume",
         set.item(),
-        "%s: a member loses its data when its pod is deleted, and the set loses all of it with all"
+        ("%s: a member loses its data when its pod is deleted, and all data is lost if you delete"
+                    + " all")
                 .formatted(problem)
             + " pods",
         "Add a volumeClaimTemplate, and mount it there");
@@ -47,10 +48,9 @@ final class VolumeCheck implements Check {
             Finding.error(
                 "shared-claim",
                 set.item(),
-                ("all its pods keep their data on one claim, %s: only one mongod can use it, and"
-                        + " the others end at once")
+                ("all its pods keep their data on one PVC, %s: only one mongod can use it,"
+                        + " and the others exit immediately")
                     .formatted(claim),
-                "Replace the volume by a volumeClaimTemplate, so that each pod has a claim of its"
-                    + " own"));
+                "Replace the volume with a volumeClaimTemplate, so that each pod has its own PVC"));
   }
 }

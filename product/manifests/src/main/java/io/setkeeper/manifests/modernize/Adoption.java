@@ -39,9 +39,10 @@ final class Adoption {
                 Note.of(
                     before.item(),
                     ("WARNING: its old sidecar does not have the variable %s. If the set runs"
-                            + " already, its members are named by pod IPs, which end with the pods."
-                            + " Before you apply this, name each member by its pod with rs.reconfig,"
-                            + " one at a time (./setkeeper explain shows the names)")
+                            + " already, its members are named by pod IPs, which change when the"
+                            + " pods restart. Before you apply this, name each member by its pod"
+                            + " with rs.reconfig, one at a time (./setkeeper explain shows the"
+                            + " names)")
                         .formatted(SidecarContract.SERVICE.getFirst())));
   }
 
@@ -76,13 +77,13 @@ final class Adoption {
                 ? "if it runs already: kubectl apply changes it in place, and " + restart
                 : "if it runs already: kubectl apply is refused, because "
                     + String.join(" and ", fixed)
-                    + " can't be changed in place (template, replicas and updateStrategy can). Run"
-                    + " kubectl delete statefulset "
+                    + " can't be changed in place (template, replicas and updateStrategy"
+                    + " can). Run kubectl delete statefulset "
                     + after.name()
                     + " --cascade=orphan (pods and volumes stay, mongods keep running), then"
                     + " kubectl apply: the StatefulSet adopts its pods, and "
                     + restart
-                    + ". Existing claims keep their class"));
+                    + ". Existing PVCs keep their class"));
   }
 
   /** The way to apply a governing Service that became headless. */

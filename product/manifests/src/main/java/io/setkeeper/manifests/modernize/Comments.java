@@ -22,16 +22,18 @@ public record Comments(List<ObjectChange> changes, Map<String, String> fields) {
       Map.of(
           "publishNotReadyAddresses", "A member must be reachable before its pod is ready.",
           "terminationGracePeriodSeconds",
-              "The time for a primary to hand over, and for mongod to shut down.",
+              "The time for a primary to step down, and for mongod to shut down.",
           "affinity", "Spreads the members over nodes and zones, if there are enough.",
           "\"--setParameter=oplogNetwork",
-              "With these two, a secondary soon gives up a primary whose machine has died.",
+              "These two parameters let a secondary detect sooner that the primary's node has"
+                  + " failed.",
           "lifecycle",
-              "mongod stops only when the sidecar allows it: after a handover, or after its"
+              "mongod stops only when the sidecar allows it: after a step-down, or after its"
                   + " removal.",
           "terminationMessagePolicy",
               "If mongod fails, the sidecar reads the reason from the pod's status.",
-          "name: backup", "Makes the backups and proves them. It must have mongod's image.");
+          "name: backup",
+              "Takes backups and runs restore tests. It must use the same image as mongod.");
 
   /** For config servers and shards. */
   public static final Map<String, String> OF_CLUSTER_SETS =
@@ -39,13 +41,15 @@ public record Comments(List<ObjectChange> changes, Map<String, String> fields) {
               OF_SETS,
               Map.of(
                   "\"--port",
-                      "The role changes the default port, and for config servers also the folder.",
+                  "The role changes the default port, and for config servers also the data"
+                      + " directory.",
                   "setkeeper.io/users",
-                      "The Secrets that declare the cluster's users. After you add one, run setkeeper modernize --in-place.",
+                  "The Secrets that declare the cluster's users. After you add one, run setkeeper modernize --in-place.",
                   "sandbox.setkeeper.io/backups",
-                      "setkeeper up leaves any backups out, so that no laptop writes to their repository.",
+                  "setkeeper up disables backups, so that a sandbox never writes to their"
+                      + " repository.",
                   "volumeClaimTemplates",
-                      "The volumes outlive the StatefulSet. To change their size or class, run setkeeper resize first."))
+                  "The volumes outlive the StatefulSet. To change their size or class, run setkeeper resize first."))
           .flatMap(it -> it.entrySet().stream())
           .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 

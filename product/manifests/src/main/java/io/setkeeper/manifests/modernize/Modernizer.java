@@ -92,7 +92,7 @@ public final class Modernizer {
       after = after.apply(step.get());
       changes.add(ObjectChange.of(step.get()));
       if (changes.size() > most) {
-        throw new IllegalStateException("a rule is never content: " + changes.getLast());
+        throw new IllegalStateException("a rule does not converge: " + changes.getLast());
       }
     }
     return after.inOrder();

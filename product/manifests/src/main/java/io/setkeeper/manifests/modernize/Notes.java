@@ -128,7 +128,8 @@ final class Notes {
         ? Optional.of(
             Note.of(
                 set.item(),
-                "the RoleBinding names the account's namespace, %s: for another one, use --namespace NAMESPACE"
+                ("the RoleBinding names the ServiceAccount's namespace, %s: for another one, use"
+                        + " --namespace NAMESPACE")
                     .formatted(options.namespace())))
         : Optional.empty();
   }

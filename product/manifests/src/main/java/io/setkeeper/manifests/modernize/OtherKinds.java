@@ -50,7 +50,8 @@ final class OtherKinds {
               .formatted(owner.get()));
     }
     return new UnusableManifest(
-        "%s in %s runs %s, and has to become a StatefulSet: only that gives each member a lasting name and a volume of its own"
+        ("%s in %s runs %s, and has to become a StatefulSet: only that gives each member a stable"
+                + " name and a volume of its own")
             .formatted(
                 item, item.file(), mongod.has("--replSet") ? "the replica set's mongod" : "mongod"),
         "Write a StatefulSet with this pod as its template, the name of a headless Service as"

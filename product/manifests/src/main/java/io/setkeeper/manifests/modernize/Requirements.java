@@ -86,7 +86,8 @@ public final class Requirements {
                     .ifPresent(
                         operator -> {
                           throw new UnusableManifest(
-                              "%s in %s belongs to %s, which changes it back and manages the replica set itself"
+                              ("%s in %s belongs to %s, which reverts changes to it and manages"
+                                      + " the replica set itself")
                                   .formatted(item, item.file(), operator),
                               OperatorCheck.REMEDY);
                         }));
@@ -122,7 +123,7 @@ public final class Requirements {
             mongod -> {
               throw mongod.gaps().isEmpty()
                   ? new UnusableManifest(
-                      "%s in %s runs mongod without --replSet, so it is no replica set"
+                      "%s in %s runs mongod without --replSet, so it is not a replica set"
                           .formatted(item, item.file()),
                       "Add --replSet NAME to mongod's command line to make it one. Its data stays")
                   : new UnusableManifest(

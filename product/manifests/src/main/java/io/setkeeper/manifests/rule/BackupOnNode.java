@@ -45,7 +45,7 @@ final class BackupOnNode implements Rule.OfSet {
                 new Edit.Append(
                     variables, Yaml.block(BackupDisk.variable(set.pod(), backup.tree())))),
             "variable %s for container %s".formatted(BackupDisk.LIMIT, backup.name()),
-            "the kubelet evicts the pod if a copy exceeds its limit of ephemeral-storage"));
+            "the kubelet evicts the pod if a backup exceeds its limit of ephemeral-storage"));
   }
 
   /** A list that the user wrote stays as it is. */

@@ -62,7 +62,7 @@ final class BackupProcess implements Rule.OfSet {
         set.item(),
         edits,
         "container backup, and Secret %s with the repository".formatted(Names.of("Secret", set)),
-        "requested with --backup: it makes backups, and proves that they can be restored");
+        "requested with --backup: it takes backups, and verifies that they can be restored");
   }
 
   /** The Secrets that another set of the same cluster uses, or else those that the files have. */
@@ -90,8 +90,8 @@ final class BackupProcess implements Rule.OfSet {
         .orElseThrow(
             () ->
                 new UnusableManifest(
-                    ("The sidecar of %s in %s has the image %s, and the name of the backup's image"
-                            + " does not follow from it")
+                    ("The sidecar of %s in %s has the image %s, and the backup image can't be"
+                            + " derived from that name")
                         .formatted(set.item(), set.item().file(), sidecar),
                     "Name the image that you pushed: --backup-image IMAGE (docs/deploy/images.md#push-the-images)"));
   }

@@ -75,7 +75,8 @@ final class BackupSnapshots implements Rule.OfSet {
                                 + (kind.equals("Role")
                                     ? rules(name)
                                     : Rights.grant(name, set, options)))),
-                    "adds %s %s, so that the pods' account may create pods".formatted(kind, name),
+                    "adds %s %s, so that the pods' ServiceAccount may create pods"
+                        .formatted(kind, name),
                     WHY));
   }
 

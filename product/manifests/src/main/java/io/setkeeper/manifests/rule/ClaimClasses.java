@@ -65,7 +65,7 @@ public final class ClaimClasses implements Rule.OfSet {
             new Step(
                 item,
                 edits,
-                "claim %s: %s %s".formatted(Json.name(claim), FIELD, wanted),
+                "PVC template %s: %s %s".formatted(Json.name(claim), FIELD, wanted),
                 "requested with --storage-class"
                     + of(claim)
                         .filter(now -> !now.equals(wanted))

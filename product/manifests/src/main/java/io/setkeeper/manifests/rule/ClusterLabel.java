@@ -27,7 +27,8 @@ final class ClusterLabel implements Rule.OfSet {
                     set.item(),
                     new Edit.Put(LABELS, label, Optional.empty()),
                     "the pods' label " + label,
-                    "the NetworkPolicies of the cluster's other parts let these pods in by it"))
+                    "the NetworkPolicies of the cluster's other parts allow traffic from pods"
+                        + " with this label"))
         .stream();
   }
 }

@@ -21,7 +21,7 @@ final class CompanionObjects implements Rule.OfSet {
           new Companion(
               "ServiceAccount",
               "ServiceAccount %s",
-              "the account of the pods",
+              "the identity of the pods",
               Rights::hasAccount,
               Rights::account),
           new Companion(
@@ -33,7 +33,7 @@ final class CompanionObjects implements Rule.OfSet {
           new Companion(
               "RoleBinding",
               "RoleBinding %s",
-              "it gives the Role to the pods' account",
+              "it grants the Role to the pods' ServiceAccount",
               Rights::hasBinding,
               Rights::binding),
           new Companion(

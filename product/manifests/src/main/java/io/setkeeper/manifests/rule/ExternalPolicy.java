@@ -51,7 +51,7 @@ public final class ExternalPolicy {
                       it,
                       new Edit.Drop(),
                       "removed; also run kubectl delete networkpolicy " + name,
-                      "no client comes from outside any more"));
+                      "external access is disabled"));
     }
     String policy =
         Names.head("networking.k8s.io/v1", "NetworkPolicy", name, set)
@@ -76,6 +76,6 @@ public final class ExternalPolicy {
                     new Edit.AddObjects(List.of(policy)),
                     "adds NetworkPolicy %s, which opens port %d for every source"
                         .formatted(name, set.port()),
-                    "%s would cut off the clients from outside".formatted(other)));
+                    "%s would block external clients".formatted(other)));
   }
 }

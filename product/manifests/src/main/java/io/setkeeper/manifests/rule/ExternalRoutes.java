@@ -65,9 +65,10 @@ public final class ExternalRoutes implements Rule.OfSet {
   /** The refusal of {@code --external} for a sharded cluster. */
   public static UnusableManifest refusalFor(String cluster) {
     return new UnusableManifest(
-        "--external gives the members of a replica set outside addresses, and %s is a sharded cluster"
+        ("--external gives the members of a replica set external addresses, and %s is a sharded"
+                + " cluster")
             .formatted(cluster),
-        "Omit it. For clients outside, give each router a Service: docs/deploy/external-access.md#sharded-clusters");
+        "Omit it. For external clients, give each router a Service: docs/deploy/external-access.md#sharded-clusters");
   }
 
   /** The annotation and the pods of a set. */
@@ -158,7 +159,8 @@ public final class ExternalRoutes implements Rule.OfSet {
         set.item(),
         edits,
         entry,
-        "the sidecar sets the members' horizons from it; the Services open at once, so all running pods must have TLS and a login before");
+        "the sidecar sets the members' horizons from it; the Services expose the pods"
+            + " immediately, so all running pods must already have TLS and authentication");
   }
 
   /** The steps for the Services that have the names that this rule gives. */
@@ -176,7 +178,7 @@ public final class ExternalRoutes implements Rule.OfSet {
                         service,
                         new Edit.Drop(),
                         "removed; also run kubectl delete service " + service.name(),
-                        "it leads to its pod, with or without horizons"));
+                        "it exposes its pod, with or without horizons"));
               }
               return wanted(set, ordinal).stream()
                   .map(
@@ -213,7 +215,7 @@ public final class ExternalRoutes implements Rule.OfSet {
                   new Edit.AddObjects(List.of(Yaml.block(service) + "\n")),
                   "adds Service %s of type %s, for %s"
                       .formatted(Json.name(service), PodService.typeOf(service), it.address()),
-                  "a driver connects to each member; this address must lead to this Service");
+                  "a driver connects to each member; this address must route to this Service");
             });
   }
 

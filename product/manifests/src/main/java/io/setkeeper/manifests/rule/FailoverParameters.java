@@ -27,13 +27,13 @@ final class FailoverParameters implements Rule.OfSet {
             bundle,
             "oplogNetworkTimeoutBufferSeconds",
             1,
-            "a secondary would wait 4 s longer for a primary whose machine has died"),
+            "a secondary would wait 4 s longer for a primary whose node has failed"),
         add(
             set,
             bundle,
             "oplogFetcherSteadyStateMaxFetcherRestarts",
             0,
-            "a secondary would connect again to a primary whose machine has died"));
+            "a secondary would connect again to a primary whose node has failed"));
   }
 
   private static Stream<Step> add(

@@ -38,7 +38,7 @@ final class GracePeriod implements Rule.OfSet {
             set.item(),
             edit,
             "%s %d in place of %s".formatted(FIELD, SECONDS, now.isNumber() ? now : "30"),
-            "the hand-over takes time, and mongod quiesces for 15 s before it ends; killing it"
+            "the step-down takes time, and mongod quiesces for 15 s before it exits; killing it"
                 + " earlier causes a failover"));
   }
 }

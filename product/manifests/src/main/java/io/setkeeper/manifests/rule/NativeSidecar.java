@@ -38,7 +38,7 @@ final class NativeSidecar implements Rule.OfSet {
             new Edit.Move(sidecar.at(), Pods.POD, INIT),
             new Edit.Put(moved, "restartPolicy: Always", Optional.of("env"))),
         "container %s is a native sidecar".formatted(sidecar.name()),
-        "every node of this version knows native sidecars (1.29): it starts before mongod and ends"
-            + " after it");
+        "every node of this version supports native sidecars (1.29): it starts before mongod and"
+            + " stops after it");
   }
 }

@@ -60,7 +60,7 @@ public final class PreStopGate implements Rule.OfSet {
             set.item(),
             edit,
             "mongod's preStop hook: the sidecar's %s".formatted(WITH_SLASH),
-            "a primary hands over, and a scaled-down member is removed, before mongod ends"));
+            "a primary steps down, and a scaled-down member is removed, before mongod stops"));
   }
 
   /** Whether mongod already has a preStop hook. */

@@ -54,7 +54,7 @@ public final class RemovedProvisioners implements Rule {
               item,
               new Edit.Drop(),
               "is removed",
-              "Kubernetes %s removed %s, and the claims now have the class %s"
+              "Kubernetes %s removed %s, and the PVCs now have the class %s"
                   .formatted(gone, provisioner(item), options.storageClass().get())));
     }
     if (options.isFor(gone) && !isGlusterfs(item)) {

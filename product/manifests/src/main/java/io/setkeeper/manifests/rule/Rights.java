@@ -48,7 +48,7 @@ final class Rights {
         - apiGroups: [""]
           resources: [persistentvolumeclaims]
           verbs: [list]
-        # Keeps the set's durable record.
+        # Maintains the state ConfigMap.
         - apiGroups: [""]
           resources: [configmaps]
           resourceNames: [SET-setkeeper]

@@ -36,8 +36,8 @@ final class ServiceAccountRule implements Rule.OfSet {
             set.item(),
             edit,
             NAME + " " + name,
-            "the sidecar reads pods and writes its record: its own account is allowed that, and"
-                + " nothing else"));
+            "the sidecar reads pods and writes its state ConfigMap: a dedicated ServiceAccount"
+                + " has only those permissions"));
   }
 
   private static Optional<Step> token(DeclaredSet set) {

@@ -54,7 +54,7 @@ final class SidecarContainer implements Rule.OfSet {
                                 image,
                                 options.backupImage().isPresent()
                                     ? "requested with --backup-image"
-                                    : "it is beside the sidecar's image, as before")));
+                                    : "it is derived from the sidecar's image, as before")));
   }
 
   private static Optional<String> following(

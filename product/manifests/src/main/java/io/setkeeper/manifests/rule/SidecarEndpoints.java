@@ -52,7 +52,7 @@ final class SidecarEndpoints implements Rule.OfSet {
         "readinessProbe",
         probe,
         "readinessProbe /readyz",
-        "a rollout waits at this pod until the replica set can do without the next one");
+        "a rollout waits at this pod until the next one can safely restart");
   }
 
   private static Optional<Step> liveness(DeclaredSet set, Container sidecar) {

@@ -60,7 +60,8 @@ final class SidecarFiles implements Rule.OfSet {
                       new Needed(
                           "SETKEEPER_KEY_FILE",
                           path,
-                          "the members require a login, and accept it also before they know a user")));
+                          "the members require authentication, and accept the key file even"
+                              + " before the first user exists")));
     }
     if (member.demandsTls()) {
       member

@@ -75,7 +75,7 @@ final class UserRights implements Rule.OfSet {
         return Optional.empty();
       }
       throw new UnusableManifest(
-          "%s in %s has the name that the sidecar's rights for declared users need"
+          "%s in %s has a name that is reserved for the sidecar's permissions on user Secrets"
               .formatted(role, role.file()),
           "Rename it. If modernize may replace its rules, give it the label %s: %s"
               .formatted(UserObjects.LABEL, objects.statefulSet()));

@@ -88,7 +88,7 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
   private ObjectNode withOptions(JsonNode pod, Mongod mongod, String name, boolean isSmall) {
     if (mongod.options().stream()
         .anyMatch(it -> !it.known() && List.of("--port", "--dbpath").contains(it.flag()))) {
-      throw parts.hiddenOptions("mongod's port or folder is known only when it runs");
+      throw parts.hiddenOptions("mongod's port or data directory is known only at run time");
     }
     List<List<String>> options =
         List.of(

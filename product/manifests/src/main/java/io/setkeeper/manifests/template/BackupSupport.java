@@ -19,7 +19,7 @@ public final class BackupSupport {
    */
   public static Optional<String> obstacle(JsonNode pod, Mongod member) {
     if (member.mount(pod, member.dataFolder()).isEmpty()) {
-      return Optional.of("its mongods have their data in no volume");
+      return Optional.of("its mongods do not store their data on a volume");
     }
     return UNUSUAL_FILES.stream()
         .filter(option -> isOn(member, option))

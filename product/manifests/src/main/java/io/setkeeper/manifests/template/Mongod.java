@@ -54,7 +54,7 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
         .filter(option -> !option.flag().startsWith("-"))
         .forEach(
             option ->
-                gaps.add("its argument %s is known only when it runs".formatted(option.flag())));
+                gaps.add("its argument %s is known only at run time".formatted(option.flag())));
     options.stream()
         .filter(option -> option.flag().equals("--config"))
         .map(MongodOption::value)

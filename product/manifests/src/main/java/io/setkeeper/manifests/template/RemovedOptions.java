@@ -11,7 +11,7 @@ import java.util.Set;
 public final class RemovedOptions {
   private static final String MMAP = "it belonged to the MMAPv1 storage engine";
   private static final String HTTP = "it belonged to the HTTP interface";
-  private static final String JOURNAL = "there is a journal always";
+  private static final String JOURNAL = "journaling is always enabled";
   private static final String INDEX = "index builds resume by themselves";
   private static final String MASTER = "it belonged to master/slave replication";
   private static final String MONITORING = "it belonged to free monitoring";

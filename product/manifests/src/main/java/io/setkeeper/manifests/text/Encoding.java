@@ -105,7 +105,7 @@ public record Encoding(Charset charset, boolean mark) {
     int fault = UTF_8.fault(file);
     int line = 1 + (int) IntStream.range(0, fault).filter(i -> file[i] == '\n').count();
     return Optional.of(
-        new Remark(line, "it is not UTF-8, so its odd letters are read as Windows-1252"));
+        new Remark(line, "it is not UTF-8, so its non-ASCII characters are read as Windows-1252"));
   }
 
   /**

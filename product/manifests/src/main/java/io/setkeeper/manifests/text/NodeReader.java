@@ -135,7 +135,7 @@ final class NodeReader {
   private Entry entry(SourceNode key, SourceNode value) {
     if (!((key instanceof Alias alias ? alias.target() : key) instanceof Scalar scalar)) {
       throw new SyntaxException(
-          key.from(), SyntaxHints.in(text, key.from()).orElse("a key must be a text"));
+          key.from(), SyntaxHints.in(text, key.from()).orElse("a key must be a string"));
     }
     String written = text.substring(scalar.from(), scalar.to());
     String name = scalar.value().isNull() ? written : scalar.value().asString();

@@ -38,7 +38,7 @@ public final class ParsedFile {
                   key ->
                       new Remark(
                           lines.number(key.offset()),
-                          "'%s' is there twice, and its last value counts".formatted(key.key())))
+                          "'%s' appears twice, and the last value is used".formatted(key.key())))
               .toList();
       return new ParsedFile(name, file.parts(), remarks);
     } catch (SyntaxException e) {

@@ -83,7 +83,7 @@ public final class Declarations {
     if (!isLocal && !role.database().equals("admin")) {
       throw data.fault(
           "database",
-          "is not admin, but the role has rights outside its database",
+          "is not admin, but the role has privileges outside its database",
           "Write admin, and give the role to users as %s@admin".formatted(role.name()));
     }
     return new Declaration.Role(data.name(), role, inherited, privileges);

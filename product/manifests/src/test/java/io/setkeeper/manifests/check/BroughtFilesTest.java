@@ -123,9 +123,10 @@ class BroughtFilesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "stringData: {key: open-sesame} | characters that base64 lacks",
-        "data: {key: b3Blbi1zZXNhbWU=} | characters that base64 lacks",
-        "stringData: {key: \"- abcdefgh\\n- open_sesame\"} | characters that base64 lacks",
+        "stringData: {key: open-sesame} | characters that are not valid in base64",
+        "data: {key: b3Blbi1zZXNhbWU=} | characters that are not valid in base64",
+        "stringData: {key: \"- abcdefgh\\n- open_sesame\"} | characters that are not valid in"
+            + " base64",
         "stringData: {key: abc} | a key of 3 characters"
       })
   void aKeyThatMongodRefusesIsAnErrorThatDoesNotShowIt(String content, String problem) {

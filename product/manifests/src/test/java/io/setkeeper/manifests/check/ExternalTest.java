@@ -150,7 +150,7 @@ class ExternalTest {
             .replace(
                 "hostname: db-1.example.org",
                 "hostname: db-1.example.org\n    internal: \"true\"\n    name: lb-db-1");
-    assertThat(check(scaled)).contains("leads to db-2 from outside");
+    assertThat(check(scaled)).contains("exposes db-2: external clients");
     JsonNode service = object(modernized(scaled, NetworkWish.NONE), "db-2-external");
     assertThat(Fields.texts(service, "spec", "loadBalancerSourceRanges"))
         .containsExactly("10.0.0.0/8");
@@ -174,7 +174,7 @@ class ExternalTest {
   @Test
   void servicesThatOutliveTheirHorizonAreNamed() {
     assertThat(check(opened(opened(SET, HOSTS), "external=none")))
-        .contains("still lead to its pods: db-0-external, db-1-external");
+        .contains("still expose its pods: db-0-external, db-1-external");
   }
 
   @Test
@@ -185,8 +185,8 @@ class ExternalTest {
   @ParameterizedTest
   @CsvSource({
     "preferTLS, disabled, has no TLS",
-    "--keyFile, --pidfilepath, enforces no login",
-    "--bind_ip_all, --transitionToAuth, enforces no login"
+    "--keyFile, --pidfilepath, does not enforce authentication",
+    "--bind_ip_all, --transitionToAuth, does not enforce authentication"
   })
   void anUnprotectedSetIsNotOpened(String option, String instead, String lack) {
     assertThatThrownBy(() -> opened(SET.replace(option, instead), HOSTS))
@@ -203,6 +203,6 @@ class ExternalTest {
             check(
                 opened(SET, HOSTS)
                     .replace("- ports:\n    - port: 27017", "- ports:\n    - port: 1")))
-        .contains("cuts off");
+        .contains("blocks external clients");
   }
 }

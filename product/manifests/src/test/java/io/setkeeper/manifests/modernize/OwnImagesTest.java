@@ -99,7 +99,7 @@ class OwnImagesTest {
   void besideAnotherNameTheUserMustNameTheBackupsImage() {
     assertThatThrownBy(() -> Runs.of(withSidecar(HELPER), Runs.backup()))
         .isInstanceOf(UnusableManifest.class)
-        .hasMessageContaining(HELPER, "does not follow");
+        .hasMessageContaining(HELPER, "can't be derived");
     assertThat(text(withSidecar(HELPER), options("", "r.example/db/saver:1", true)))
         .contains("image: r.example/db/saver:1");
   }

@@ -86,7 +86,7 @@ class StorageTest {
           .contains("provisioner: kubernetes.io/glusterfs");
       assertThat(Runs.findings(result))
           .contains("from Kubernetes 1.26 on, only Setkeeper's provisioner serves this class")
-          .contains("its resturl is no URL");
+          .contains("its resturl is not a URL");
     }
   }
 

@@ -171,7 +171,7 @@ class ClusterPartsTest {
         "--keyFile=/data/db/key | would not have the file /data/db/key",
         "--config=/etc/other.conf | /etc/other.conf",
         "--dbpath=/keys | would share the volume",
-        "--port=$(PORT) | known only when it runs"
+        "--port=$(PORT) | known only at run time"
       })
   void aModelThatCannotBeCopiedIsRefused(String option, String why) {
     ClusterParts parts = parts("[mongod, --replSet, rs0, '%s']".formatted(option));

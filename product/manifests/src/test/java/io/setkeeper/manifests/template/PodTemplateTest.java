@@ -194,7 +194,7 @@ class PodTemplateTest {
   void argumentsThatOnlyTheRunningPodKnowsAreAGap(String command) {
     String sidecar = "- {name: side, image: cvallance/mongo-k8s-sidecar}";
     Mongod member = member("mongo:7.0", command, sidecar).orElseThrow();
-    assertThat(member.gaps()).singleElement().asString().contains("known only when it runs");
+    assertThat(member.gaps()).singleElement().asString().contains("known only at run time");
     assertThat(member.listensForOthers()).isTrue();
   }
 

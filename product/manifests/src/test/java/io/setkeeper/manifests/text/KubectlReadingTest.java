@@ -133,6 +133,6 @@ class KubectlReadingTest {
     ParsedFile file = ParsedFile.of("f.yaml", "a: 1\n---\na: 1\nb: 2\na: 3\n");
     assertThat(file.trees().getLast()).isEqualTo(json("{'a': 3, 'b': 2}"));
     assertThat(file.remarks())
-        .containsExactly(new Remark(5, "'a' is there twice, and its last value counts"));
+        .containsExactly(new Remark(5, "'a' appears twice, and the last value is used"));
   }
 }

@@ -105,7 +105,7 @@ class BackupContainerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'\"--dbpath\", \"/elsewhere\"', in no volume",
+    "'\"--dbpath\", \"/elsewhere\"', do not store their data on a volume",
     "'\"--directoryperdb\"', --directoryperdb"
   })
   void aSetThatCantBeBackedUpIsRefused(String options, String why) {

@@ -147,6 +147,8 @@ class NodeProblemsTest {
   void aMachineWhoseMongodAnswersGetsNoCommand() {
     heard.add("tea-0");
 
-    assertThat(text(UNREPORTED)).contains("The machine runs").doesNotContain(TAINT, REPLACE);
+    assertThat(text(UNREPORTED))
+        .contains("The machine is still running")
+        .doesNotContain(TAINT, REPLACE);
   }
 }

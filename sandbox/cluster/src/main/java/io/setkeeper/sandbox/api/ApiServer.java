@@ -56,7 +56,7 @@ public final class ApiServer implements AutoCloseable {
     try {
       certificates = Certificates.in(pki, settings.address(), settings.clock());
     } catch (GeneralSecurityException e) {
-      throw new IOException("cannot use the keys in " + pki + ": delete the folder", e);
+      throw new IOException("cannot use the keys in " + pki + ": delete the directory", e);
     }
     Tokens tokens = Tokens.in(pki);
     ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor();

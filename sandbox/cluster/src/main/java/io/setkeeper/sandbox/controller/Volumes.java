@@ -172,7 +172,7 @@ final class Volumes {
     String provisioner = Json.text(storageClass, "provisioner");
     boolean stored = provisioner.equals(FOLDERS) || provisioner.equals(view.stored());
     String name = provisioner.equals("kubernetes.io/glusterfs") ? "Gluster" : provisioner;
-    String what = stored ? "" : ": a folder stands in for " + name;
+    String what = stored ? "" : ": a directory stands in for " + name;
     return Note.happened(
         claim,
         provisioner,

@@ -93,7 +93,7 @@ public final class Writer {
         Files.createDirectories(folder);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot make the folder of a volume: " + e.getMessage(), e);
+      throw new UncheckedIOException("cannot make the directory of a volume: " + e.getMessage(), e);
     }
   }
 
@@ -105,7 +105,8 @@ public final class Writer {
         FileTree.delete(folder);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot delete the folder of a volume: " + e.getMessage(), e);
+      throw new UncheckedIOException(
+          "cannot delete the directory of a volume: " + e.getMessage(), e);
     }
   }
 }

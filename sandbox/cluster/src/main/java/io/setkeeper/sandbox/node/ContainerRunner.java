@@ -166,7 +166,7 @@ final class ContainerRunner {
     int exit = begun.get().waitFor();
     probes.close();
     Instant finished = pod.context().clock().instant();
-    LOG.info("{} {} (process {}) ended with exit code {}", pod.key(), name(), pid, exit);
+    LOG.info("{} {} (process {}) exited with code {}", pod.key(), name(), pid, exit);
     return Optional.of(
         new ContainerState.Terminated(exit, failureMessage(exit), started, finished, pid));
   }

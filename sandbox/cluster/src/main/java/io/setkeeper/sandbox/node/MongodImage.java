@@ -71,7 +71,7 @@ public record MongodImage(List<String> command, boolean jvm) implements ImageLau
         .orElseThrow(
             () ->
                 new CannotRunException(
-                    "there is no mongos beside %s: install that of the same release there"
+                    "there is no mongos beside %s: install the same version of mongos there"
                         .formatted(command.getFirst())));
   }
 }

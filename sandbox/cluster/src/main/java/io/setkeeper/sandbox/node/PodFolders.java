@@ -61,7 +61,8 @@ record PodFolders(Path folder) {
   static Path within(Path folder, String name, String what) {
     Path path = folder.resolve(name).normalize();
     if (!path.startsWith(folder.normalize())) {
-      throw new ConfigMissingException("%s \"%s\" points outside its folder".formatted(what, name));
+      throw new ConfigMissingException(
+          "%s \"%s\" points outside its directory".formatted(what, name));
     }
     return path;
   }
@@ -97,7 +98,7 @@ record PodFolders(Path folder) {
         .flatMap(volume -> Fields.optional(volume, "spec", "hostPath", "path"))
         .map(Path::of)
         .map(PodFolders::make)
-        .orElseThrow(() -> new ConfigMissingException("claim \"" + name + "\" is not bound"));
+        .orElseThrow(() -> new ConfigMissingException("PVC \"" + name + "\" is not bound"));
   }
 
   private static Map<String, String> data(
@@ -141,7 +142,7 @@ record PodFolders(Path folder) {
     try {
       return Files.createDirectories(path);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot make a volume's folder: " + e.getMessage(), e);
+      throw new UncheckedIOException("cannot make a volume's directory: " + e.getMessage(), e);
     }
   }
 

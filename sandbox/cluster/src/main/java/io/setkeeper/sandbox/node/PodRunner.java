@@ -97,7 +97,7 @@ final class PodRunner {
           pod.pod(),
           Note.Type.Warning,
           "FailedCreatePodSandBox",
-          "the pod's folder can't be made: " + e.getMessage());
+          "the pod's directory can't be made: " + e.getMessage());
     } finally {
       ended.countDown();
     }

@@ -87,7 +87,7 @@ final class ProcessTable {
     }
     awaitEnd(left, KILLED);
     if (!left.isEmpty()) {
-      LOG.info("ended {} processes that an earlier server left behind", left.size());
+      LOG.info("stopped {} processes that an earlier server left behind", left.size());
     }
     return left.size();
   }

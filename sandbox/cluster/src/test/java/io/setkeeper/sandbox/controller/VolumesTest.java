@@ -73,7 +73,7 @@ class VolumesTest {
             Change.Create.class,
             create ->
                 assertThat(create.notes().getFirst().message())
-                    .endsWith("a folder stands in for Gluster"));
+                    .endsWith("a directory stands in for Gluster"));
   }
 
   @Test

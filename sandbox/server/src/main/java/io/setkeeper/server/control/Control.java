@@ -126,7 +126,7 @@ public final class Control {
     if (!poll.pause()) {
       throw new Refusal(
           "%s: after %d s, %s".formatted(target.name(), TIMEOUT.toSeconds(), why),
-          "See the logs of the pods in the sandbox's folder");
+          "See the logs of the pods in the sandbox's directory");
     }
   }
 }

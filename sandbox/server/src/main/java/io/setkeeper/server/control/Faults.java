@@ -39,7 +39,7 @@ public final class Faults {
         .orElseThrow(
             () ->
                 new Refusal(
-                    "The mongod of %s does not run".formatted(pod), "Wait until it has started"))
+                    "The mongod of %s is not running".formatted(pod), "Wait until it has started"))
         .destroyForcibly();
     thaw(pod);
   }

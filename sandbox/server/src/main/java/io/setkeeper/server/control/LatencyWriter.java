@@ -104,7 +104,7 @@ public final class LatencyWriter implements AutoCloseable {
       begun = Optional.empty();
       error = "";
     } catch (MongoSecurityException e) {
-      error = "The set refuses the writer's login. Stop the writer, and start it again.";
+      error = "The set rejects the writer's credentials. Stop the writer, and start it again.";
     } catch (MongoException e) {
       error = e instanceof MongoCommandException refused ? refused.getErrorMessage() : "";
     }

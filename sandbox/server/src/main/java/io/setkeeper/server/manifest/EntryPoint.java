@@ -47,7 +47,7 @@ final class EntryPoint {
               .orElse("");
       lines.add(
           start
-              + "run %s. Put the scripts into a folder, and name it: --seed DIR%s"
+              + "run %s. Put the scripts into a directory, and name it: --seed DIR%s"
                   .formatted(String.join(", ", scripts), database));
     }
     if (variables.containsKey(USER) || variables.containsKey(USER + "_FILE")) {
@@ -58,7 +58,7 @@ final class EntryPoint {
                       USER,
                       set.member().demandsLogin()
                           ? "The sidecar creates the one in its MONGODB_USERNAME"
-                          : "For a set with a login: --auth"));
+                          : "To enable authentication: --auth"));
     }
     return lines;
   }

@@ -196,7 +196,7 @@ public final class Manifests {
       throw new Refusal(
           "The files have no StatefulSet that the sandbox can run, only " + names, REMEDY);
     }
-    out.accept("Left out, because the sandbox can't have them: " + names);
+    out.accept("Left out, because the sandbox does not support them: " + names);
   }
 
   /**

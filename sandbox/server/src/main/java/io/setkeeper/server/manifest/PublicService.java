@@ -33,7 +33,7 @@ final class PublicService {
     Json.with(object, "spec").remove(FIELDS);
     Fields.objects(object, "spec", "ports").forEach(port -> port.remove("nodePort"));
     return Optional.of(
-        "Service %s is an ordinary one here, and no %s: clients outside use setkeeper uri"
+        "Service %s has the type ClusterIP in the sandbox, not %s: to connect, use setkeeper uri"
             .formatted(Json.name(object), type));
   }
 }

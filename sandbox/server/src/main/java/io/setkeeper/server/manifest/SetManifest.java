@@ -136,8 +136,8 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
   public Refusal existsWithout(String option) {
     return new Refusal(
         "The sandbox has %s already, without %s".formatted(manifest.ref(), option),
-        "Omit the option, delete the data with setkeeper down --volumes, or name another folder:"
-            + " --state DIR");
+        "Omit the option, delete the data with setkeeper down --volumes, or name another"
+            + " directory: --state DIR");
   }
 
   /**

@@ -81,7 +81,7 @@ final class AutomaticMongod {
     try {
       return Optional.of(MongodCache.of(environment));
     } catch (Refusal e) {
-      reasons.add("there is no folder for downloads (HOME is not set)");
+      reasons.add("there is no directory for downloads (HOME is not set)");
       return Optional.empty();
     }
   }

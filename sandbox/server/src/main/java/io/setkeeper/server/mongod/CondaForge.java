@@ -65,7 +65,7 @@ record CondaForge(Environment environment, ToolRun.Timing timing, Consumer<Strin
             timing,
             passed ->
                 out.accept(
-                    "mongod: %s is still at work (%d s)"
+                    "mongod: %s is still running (%d s)"
                         .formatted(tool.kind(), passed.toSeconds())));
     Runnable cleanUp =
         () -> {

@@ -40,7 +40,7 @@ final class MongodBinary {
     Matcher version = VERSION.matcher(output);
     if (!version.find()) {
       throw new Refusal(
-          "%s --version does not say that it is a mongod: %s"
+          "%s --version does not report a mongod version: %s"
               .formatted(binary, output.lines().findFirst().orElse("no output")),
           "Name the mongod binary of MongoDB 4.4 or later");
     }

@@ -56,7 +56,7 @@ public final class MongodMemory {
           "The volumes in %s were written by %s, which %s can't read"
               .formatted(state.path(), named(before), standIn ? "the stand-in" : "a real mongod"),
           ("Use --mongod %s, delete the data with setkeeper down --volumes, or name another"
-                  + " folder: --state DIR")
+                  + " directory: --state DIR")
               .formatted(before));
     }
     checkRelease(state, program);

@@ -51,9 +51,10 @@ public final class Mongos {
   private static String remedy(
       MongodProgram.Native mongod, MongoVersion release, Environment environment) {
     return mongod.binary().startsWith(MongodCache.of(environment).folder())
-        ? "Earlier versions of Setkeeper kept only mongod. Delete the folder %s, and the next start downloads both"
+        ? ("Earlier versions of Setkeeper kept only mongod. Delete the directory %s, and the"
+                + " next start downloads both")
             .formatted(mongod.binary().getParent())
-        : "Install mongos %s into that folder, or let Setkeeper download both: --mongod %s"
+        : "Install mongos %s into that directory, or let Setkeeper download both: --mongod %s"
             .formatted(release, release);
   }
 }

@@ -61,7 +61,7 @@ record NamedRelease(MongodCache cache, PublishedReleases published, CondaForge c
       case MISSING ->
           new Refusal(
               "There is no MongoDB %s for this machine: %s".formatted(wanted, why),
-              "There are %s, and the earlier releases of these series. Name one, or %s"
+              "There are %s, and the earlier versions of these series. Name one, or %s"
                   .formatted(String.join(", ", published.newest()), others));
       case UNREACHED ->
           new Refusal(

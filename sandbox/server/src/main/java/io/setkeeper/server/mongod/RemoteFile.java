@@ -65,7 +65,7 @@ record RemoteFile(HttpURLConnection connection, Optional<Tunnel> tunnel) impleme
     if (address.getRawAuthority() == null
         || !String.valueOf(address.getScheme()).matches("(?i)https?")) {
       throw new IllegalArgumentException(
-          "it is no web address; %s must begin with https:// or http://"
+          "it is not a URL; %s must begin with https:// or http://"
               .formatted(MongodDownload.SERVER_VARIABLE));
     }
     return address;

@@ -88,7 +88,7 @@ final class BsonFile implements AutoCloseable {
   private byte[] bytes(int count) throws IOException {
     byte[] bytes = in.readNBytes(count);
     if (bytes.length < count) {
-      throw new EOFException("it is cut off");
+      throw new EOFException("it is truncated");
     }
     return bytes;
   }

@@ -28,7 +28,8 @@ public final class SeedData {
   private static final int DEPTH = 2;
 
   private static final String FORMATS =
-      "Name scripts (*.js, *.sh), a folder or an archive of mongodump, or a folder with these";
+      "Name scripts (*.js, *.sh), a directory or an archive of mongodump, or a directory with"
+          + " these";
 
   private final List<SeedFile> files = new ArrayList<>();
   private final List<Path> leftOut = new ArrayList<>();
@@ -135,7 +136,7 @@ public final class SeedData {
             .formatted(
                 path,
                 e instanceof FileSystemException
-                    ? "it is missing, or not yours to read"
+                    ? "it is missing, or not readable"
                     : e.getMessage()),
         "Correct it, or take it out of the seed data");
   }

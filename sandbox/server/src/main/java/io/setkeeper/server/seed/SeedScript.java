@@ -49,7 +49,7 @@ record SeedScript(Path path, Path program) implements SeedFile {
                           "The seed script %s needs mongosh, which is not on the PATH"
                               .formatted(path),
                           "Install it (npm install --global mongosh), or use mongodump's files,"
-                              + " which need no program")));
+                              + " which need no other tool")));
     }
     if (!text.contains(VARIABLE)) {
       throw new Refusal(
@@ -117,7 +117,7 @@ record SeedScript(Path path, Path program) implements SeedFile {
                       "  " + line.replaceAll("(mongodb://[^:/@\\s]+):[^@/\\s]+@", "$1:***@")));
       if (process.waitFor() != 0) {
         throw new IOException(
-            "%s ended with exit code %d".formatted(program.getFileName(), process.exitValue()));
+            "%s failed with exit code %d".formatted(program.getFileName(), process.exitValue()));
       }
     }
   }

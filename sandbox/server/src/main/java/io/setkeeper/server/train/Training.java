@@ -161,7 +161,7 @@ public final class Training {
       throw new IOException("the training took too long");
     }
     if (process.exitValue() != 0) {
-      throw new IOException("the training ended with code " + process.exitValue());
+      throw new IOException("the training exited with code " + process.exitValue());
     }
   }
 }

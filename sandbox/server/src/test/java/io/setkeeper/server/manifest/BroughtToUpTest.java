@@ -69,7 +69,7 @@ class BroughtToUpTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "abcdefgh | open-sesame | has characters that base64 lacks",
+        "abcdefgh | open-sesame | has characters that are not valid in base64",
         "', defaultMode: 0400' | '' | has the mode 0644",
         "Context: {} | Context: {fsGroup: 999} | 0440 because of the pod's fsGroup",
         "Context: {} | Context: {runAsUser: 999} | only root can read the key file",

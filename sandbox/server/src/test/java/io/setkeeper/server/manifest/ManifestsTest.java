@@ -109,7 +109,8 @@ class ManifestsTest {
     assertThat(names(read(MONGO + WEB + monitor))).containsExactly("statefulset.apps/db");
     assertThat(said)
         .containsExactly(
-            "Left out, because the sandbox can't have them: Deployment web, ServiceMonitor db");
+            "Left out, because the sandbox does not support them: Deployment web, ServiceMonitor"
+                + " db");
   }
 
   @Test
@@ -167,7 +168,7 @@ class ManifestsTest {
                 .formatted(type))
             .getFirst();
     assertThat(service.object().path("spec").toString()).isEqualTo("{\"ports\":[{\"port\":1}]}");
-    assertThat(said).hasSize(1).first().asString().contains("Service out", "no " + type);
+    assertThat(said).hasSize(1).first().asString().contains("Service out", "not " + type);
   }
 
   @Test

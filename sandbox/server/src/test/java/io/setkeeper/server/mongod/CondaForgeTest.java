@@ -206,7 +206,7 @@ class CondaForgeTest {
                 .fetch(new WantedVersion("8.0"), MongodCache.of(environment()), reasons))
         .isEmpty();
     assertThat(reasons).last().asString().contains("micromamba", "not done after");
-    assertThat(told).anyMatch(line -> line.contains("still at work"));
+    assertThat(told).anyMatch(line -> line.contains("still running"));
     assertThat(installations()).isEmpty();
     long pid = Long.parseLong(Files.readString(child).strip());
     // A process that has ended has no command, also if nobody has collected it yet.

@@ -34,7 +34,7 @@ class MongosTest {
     String folder = ".cache/setkeeper/mongodb/8.0.4";
     MongodProgram mongod = mongodIn(folder);
     assertThatThrownBy(() -> require(mongod))
-        .hasMessageContaining("Delete the folder " + home.resolve(folder));
+        .hasMessageContaining("Delete the directory " + home.resolve(folder));
   }
 
   @Test

@@ -74,7 +74,7 @@ final class MadeUpPast {
   private static List<Mark> marks(String name) {
     List<Mark> marks = new ArrayList<>();
     for (int hours = 6; hours <= 150; hours += 24) {
-      marks.add(Mark.of(ago(hours), Mark.Kind.COPY, "", "Backup copied the data", ""));
+      marks.add(Mark.of(ago(hours), Mark.Kind.COPY, "", "Base backup completed", ""));
       marks.add(
           Mark.of(
               ago(hours - 1),

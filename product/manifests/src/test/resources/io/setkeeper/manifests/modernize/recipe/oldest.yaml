@@ -37,7 +37,7 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [list]
-# Keeps the set's durable record.
+# Maintains the state ConfigMap.
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [mongo-setkeeper]
