@@ -58,8 +58,7 @@ class LifecycleIT {
   private static final String UPGRADE = "operate/upgrade-mongodb";
 
   private final Target target = Target.fromProperties();
-  private final String lastImage =
-      target.releaseImages().isEmpty() ? "" : target.releaseImages().getLast();
+  
   private String formerImage;
   private Nodes nodes;
   private Bucket bucket;
@@ -266,6 +265,7 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("long")
   @Order(7)
   void theCaIsReplacedWithOneRestartOfTheApplication() throws Exception {
     step(
@@ -280,6 +280,7 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("long")
   @Order(8)
   void aForeignCaInTheSecretIsNamedAndThePrintedCommandsUndoIt() throws Exception {
     step(
@@ -322,7 +323,7 @@ class LifecycleIT {
         "upgrade",
         () -> {
           String former = formerImage.replaceFirst(".*:", "");
-          String next = lastImage.replaceFirst(".*:", "");
+          String next = target.releaseImages().getLast().replaceFirst(".*:", "");
           String said =
               interrupted(
                   documented(UPGRADE, "upgrade (?!.*--dry-run).*--to")
