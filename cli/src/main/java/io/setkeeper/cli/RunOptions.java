@@ -62,7 +62,8 @@ final class RunOptions {
       Wording wording, Operation operation, OperationRunner.Prelude prelude, ManifestSync manifests)
       throws InterruptedException {
     OperationRunner runner =
-        new OperationRunner(wording, Duration.ofSeconds(1), timeout, streams::println);
+        new OperationRunner(
+            wording.keeping(manifests), Duration.ofSeconds(1), timeout, streams::println);
     try (operation) {
       if (dryRun) {
         runner.printPlan(operation, prelude);

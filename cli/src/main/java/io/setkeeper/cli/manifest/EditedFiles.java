@@ -83,6 +83,11 @@ public final class EditedFiles implements ManifestSync {
   }
 
   @Override
+  public List<String> paths() {
+    return paths;
+  }
+
+  @Override
   public void changed() {
     try {
       var _ = update();

@@ -9,6 +9,11 @@ public interface ManifestSync {
   /** For an operation that changes nothing that manifests declare. */
   ManifestSync NONE = new ManifestSync() {};
 
+  /** The files and directories that it edits, as the user named them. */
+  default List<String> paths() {
+    return List.of();
+  }
+
   /** Called after each change, so that an interrupted command leaves the manifests up to date. */
   default void changed() {}
 

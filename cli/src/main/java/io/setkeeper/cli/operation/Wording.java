@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -28,21 +29,31 @@ import java.util.stream.Stream;
  * <p>A sentence names a fact as <code>{fact}</code>. It can also name those of {@link #CONTEXT}.
  *
  * @param cluster the sharded cluster, if the operation changes all its parts
+ * @param files the {@code -f} options that a suggested command repeats, with a space before each
  */
-public record Wording(Place place, MongoSet set, Optional<String> cluster) {
+public record Wording(Place place, MongoSet set, Optional<String> cluster, String files) {
   /** The facts that every sentence has. The options name the place in a command. */
   static final List<String> CONTEXT =
-      List.of("set", "ref", "statefulSet", "namespace", "options", "kubectlOptions");
+      List.of("set", "ref", "statefulSet", "namespace", "options", "kubectlOptions", "files");
 
   static final Pattern FACT = Pattern.compile("\\{([a-zA-Z]+)}");
 
   public Wording(Place place, MongoSet set) {
-    this(place, set, Optional.empty());
+    this(place, set, Optional.empty(), "");
   }
 
   /** The sentences about a whole sharded cluster. */
   public static Wording ofCluster(Place place, ShardedCluster cluster) {
-    return new Wording(place, cluster.parts().getFirst().set(), Optional.of(cluster.name()));
+    return new Wording(place, cluster.parts().getFirst().set(), Optional.of(cluster.name()), "");
+  }
+
+  /** The same sentences, whose commands keep these manifests up to date. */
+  public Wording keeping(ManifestSync manifests) {
+    String options =
+        manifests.paths().stream()
+            .map(path -> " -f " + ShellWord.of(path))
+            .collect(Collectors.joining());
+    return new Wording(place, set, cluster, options);
   }
 
   /** The sentence of a reason. */
@@ -91,6 +102,7 @@ public record Wording(Place place, MongoSet set, Optional<String> cluster) {
       case "statefulSet" -> text(reason.facts().getOrDefault(name, set.name()));
       case "namespace" -> set.namespace();
       case "options" -> place.options(set.namespace());
+      case "files" -> files;
       case "kubectlOptions" -> place.kubectlOptions();
       default -> text(Objects.requireNonNull(reason.facts().get(name), name));
     };

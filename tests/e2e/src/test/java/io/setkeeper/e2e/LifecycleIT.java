@@ -58,7 +58,7 @@ class LifecycleIT {
   private static final String UPGRADE = "operate/upgrade-mongodb";
 
   private final Target target = Target.fromProperties();
-  
+
   private String formerImage;
   private Nodes nodes;
   private Bucket bucket;
@@ -331,7 +331,10 @@ class LifecycleIT {
           UpgradeIT.runs(set, next, former);
           applyAgain();
 
-          assertThat(terminal.type(Printed.command(said, "setkeeper upgrade", "--finish")))
+          assertThat(
+                  terminal.type(
+                      Printed.command(
+                          said, "setkeeper upgrade", "--finish", "-f " + installation.files())))
               .contains("with all its features");
           UpgradeIT.runs(set, next, next);
           assertThat(terminal.run(documented(UPGRADE, "--back")).err()).contains("Can't roll back");

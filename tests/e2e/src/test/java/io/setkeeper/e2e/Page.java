@@ -1,6 +1,7 @@
 package io.setkeeper.e2e;
 
 import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Printed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,10 +34,7 @@ record Page(String path) {
 
   private Stream<String> blocks(String language) {
     try {
-      return Pattern.compile("(?s)```" + language + "\n(.*?) *```")
-          .matcher(Files.readString(Checkout.ROOT.resolve(path)))
-          .results()
-          .map(found -> found.group(1));
+      return Printed.blocks(Files.readString(Checkout.ROOT.resolve(path)), language);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -41,13 +41,16 @@ public final class Printed {
    * one.
    */
   public static String block(String page, String... parts) {
-    Stream<String> blocks =
-        BLOCK
-            .matcher(page)
-            .results()
-            .filter(block -> block.group(1).equals("sh"))
-            .map(block -> block.group(2).stripTrailing().stripIndent());
-    return first(blocks, parts, "sh block", page);
+    return first(blocks(page, "sh"), parts, "sh block", page);
+  }
+
+  /** Returns the code blocks of a Markdown page in one language. */
+  public static Stream<String> blocks(String page, String language) {
+    return BLOCK
+        .matcher(page)
+        .results()
+        .filter(block -> block.group(1).equals(language))
+        .map(block -> block.group(2).stripTrailing().stripIndent());
   }
 
   private static String first(Stream<String> found, String[] parts, String kind, String text) {
