@@ -129,7 +129,8 @@ final class AddShardVerb implements Callable<Integer> {
     if (all.isEmpty()) {
       throw new Refusal(
           "There is no sharded cluster in " + where,
-          "Name its namespace with -n, or its files with -f. To convert a replica set: setkeeper shard");
+          "Specify its namespace with -n, or its files with -f. To convert a replica set:"
+              + " setkeeper shard");
     }
     List<T> meant =
         all.stream()
@@ -148,7 +149,7 @@ final class AddShardVerb implements Callable<Integer> {
           meant.isEmpty()
               ? "There is no sharded cluster '%s' in %s".formatted(name.orElseThrow(), where)
               : "There are several sharded clusters in " + where,
-          "Name one of " + all.stream().map(cluster).toList());
+          "Specify one of " + all.stream().map(cluster).toList());
     }
     return meant.getFirst();
   }

@@ -119,7 +119,7 @@ final class BackupOption {
         if (Integer.parseInt(version.replaceFirst("\\..*", "")) < FIRST_MAJOR) {
           throw new Refusal(
               "--backup needs MongoDB 5.0 or later, and this mongod is " + version,
-              "Name another one: --mongod PATH");
+              "Specify another one: --mongod PATH");
         }
       }
     }

@@ -78,7 +78,7 @@ final class BackupsVerb implements Callable<Integer> {
                 () ->
                     new Refusal(
                         opened.cluster() + " has only routers",
-                        "Name its repository: --from REPOSITORY"));
+                        "Specify its repository: --from REPOSITORY"));
     return listOwn(opened.open(any), why -> printReports(opened, why));
   }
 
@@ -89,7 +89,7 @@ final class BackupsVerb implements Callable<Integer> {
     if (BackupContainer.in(statefulSet).isEmpty()) {
       throw new Refusal(
           "statefulset/%s has no backups".formatted(opened.set().name()),
-          "Enable backups (docs/backup/configure.md), or name a repository: --from REPOSITORY");
+          "Enable backups (docs/backup/configure.md), or specify a repository: --from REPOSITORY");
     }
     Optional<BackupFolder> folder =
         SetBackups.folder(statefulSet).filter(_ -> opened.place().isLocal());

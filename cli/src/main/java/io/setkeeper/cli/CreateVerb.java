@@ -168,7 +168,7 @@ final class CreateVerb implements Callable<Integer> {
     if (List.of("admin", "config", "local").contains(own.toLowerCase(Locale.ROOT))) {
       throw new Refusal(
           "The database %s is reserved by MongoDB".formatted(own),
-          "Name another one for the application: --database DATABASE");
+          "Specify another one for the application: --database DATABASE");
     }
     require("--roles", granted, ".*\\w.*", "at least one role, such as readWrite");
     return new NewSet.User(user.orElse(name + "-app"), own, granted);

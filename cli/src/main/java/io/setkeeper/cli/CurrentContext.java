@@ -45,7 +45,8 @@ final class CurrentContext {
   /** The refusal of a verb that changes something. */
   static Refusal refusal(StateFolder stopped, KubeContext context) {
     return new Refusal(
-        "No sandbox is running in %s, and this command changes a cluster only if you name it"
+        ("No sandbox is running in %s, and this command changes a Kubernetes cluster only if you"
+                + " select it explicitly")
             .formatted(stopped.path()),
         "For the current context, add%s; or start a sandbox: setkeeper up"
             .formatted(context.options()));

@@ -50,7 +50,7 @@ final class DownVerb implements Runnable {
           kept
               ? "Its data is still there. To delete it: setkeeper down --volumes"
                   + folder.option(Environment.ofProcess())
-              : "Name another sandbox: --state DIR");
+              : "Specify another sandbox: --state DIR");
     }
     if (volumes) {
       throw SandboxFolder.notOne(folder);

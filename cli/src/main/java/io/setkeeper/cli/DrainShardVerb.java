@@ -66,8 +66,8 @@ final class DrainShardVerb implements Callable<Integer> {
           "%s StatefulSet in namespace '%s' runs a shard '%s'"
               .formatted(meant.isEmpty() ? "No" : "More than one", at.namespace(), name),
           shards.isEmpty()
-              ? "Name the namespace of its cluster: -n NAMESPACE"
-              : "Name one of " + shards.stream().map(MongoSet::name).toList());
+              ? "Specify the namespace of its cluster: -n NAMESPACE"
+              : "Specify one of " + shards.stream().map(MongoSet::name).toList());
     }
     MongoSet set = meant.getFirst();
     ShardedCluster cluster = clusters.stream().filter(it -> it.has(set)).findFirst().orElseThrow();

@@ -36,7 +36,7 @@ final class ExternalOptions {
     if (pattern.isEmpty() && type.isPresent()) {
       throw new Refusal(
           "--external-service needs --external",
-          "Name the members' external addresses: --external PATTERN");
+          "Specify the members' external addresses: --external PATTERN");
     }
     try {
       return pattern.map(ExternalAccess::parse);

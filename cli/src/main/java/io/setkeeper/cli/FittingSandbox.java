@@ -141,7 +141,7 @@ record FittingSandbox(
     check(
         program,
         "The sandbox would run",
-        "Name another one: --mongod " + release.map(MongoVersion::toString).orElse("VERSION"));
+        "Specify another one: --mongod " + release.map(MongoVersion::toString).orElse("VERSION"));
     return program;
   }
 

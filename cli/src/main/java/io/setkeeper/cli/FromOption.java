@@ -141,7 +141,8 @@ final class FromOption {
             () ->
                 new Refusal(
                     "The backup image can't be derived from --sidecar-image " + sidecar,
-                    "Name the image that you pushed: --backup-image IMAGE (docs/deploy/images.md#push-the-images)"));
+                    "Specify the image that you pushed: --backup-image IMAGE"
+                        + " (docs/deploy/images.md#push-the-images)"));
   }
 
   private void checkPlace(PlaceOption place) {
@@ -157,7 +158,7 @@ final class FromOption {
     all.values().removeIf(isGiven -> !isGiven);
     for (String option : all.keySet()) {
       if (from.isEmpty()) {
-        throw new Refusal(option + " needs --from", "Name the repository: --from REPOSITORY");
+        throw new Refusal(option + " needs --from", "Specify the repository: --from REPOSITORY");
       }
       if (forCluster.containsKey(option) && !place.isCluster()) {
         throw new Refusal(
@@ -165,7 +166,8 @@ final class FromOption {
       }
     }
     if (mongod.isPresent() && place.isCluster()) {
-      throw new Refusal("--mongod is for a sandbox", "On a cluster, name an image: --image IMAGE");
+      throw new Refusal(
+          "--mongod is for a sandbox", "On a cluster, specify an image: --image IMAGE");
     }
   }
 
@@ -173,7 +175,8 @@ final class FromOption {
     if (inCluster.isEmpty() && !here.isReachedByResticAlone()) {
       throw new Refusal(
           "The pods of a cluster can't reach the repository " + here,
-          "Name its address for them: --repository-in-cluster ADDRESS; or restore into a sandbox");
+          "Specify its address for them: --repository-in-cluster ADDRESS; or restore into a"
+              + " sandbox");
     }
     return inCluster.map(RepositoryAddress::new).orElse(here);
   }

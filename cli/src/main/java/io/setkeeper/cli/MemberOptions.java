@@ -75,7 +75,7 @@ final class MemberOptions {
     String image =
         mongodb.matches("v?\\d[^:/]*|latest") ? "mongo:" + mongodb.replaceFirst("^v", "") : mongodb;
     RuleOptions.checkImage("--mongodb", image);
-    String remedy = "Name a version from 5.0 on, as in " + NewSet.DEFAULT_IMAGE;
+    String remedy = "Specify a version from 5.0 on, as in " + NewSet.DEFAULT_IMAGE;
     if (ImageVersion.floats(image)) {
       throw new Refusal(
           "--mongodb: %s follows each new MongoDB version, which may be unable to open the data"

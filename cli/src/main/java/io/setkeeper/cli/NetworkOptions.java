@@ -38,7 +38,7 @@ final class NetworkOptions {
       if (port < 1 || port > HIGHEST_PORT) {
         throw new Refusal(
             "--allow-port: %d is not a port".formatted(port),
-            "Name a number from 1 to " + HIGHEST_PORT);
+            "Specify a number from 1 to " + HIGHEST_PORT);
       }
     }
     return external.addTo(

@@ -72,7 +72,7 @@ final class ObjectArgument {
     return new Refusal(
         "There is no %s in namespace '%s'".formatted(ref, ref.namespace()),
         there.isEmpty()
-            ? "The namespace has none: name another namespace (-n), or create one"
-            : "There are: %s; or name another namespace: -n NAMESPACE".formatted(there));
+            ? "The namespace has none: specify another namespace (-n), or create one"
+            : "There are: %s; or specify another namespace: -n NAMESPACE".formatted(there));
   }
 }

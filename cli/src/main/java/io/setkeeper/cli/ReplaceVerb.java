@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
     },
     mixinStandardHelpOptions = true)
 final class ReplaceVerb implements Callable<Integer> {
-  private static final String OTHER_NAMESPACE = "Name its namespace: -n NAMESPACE";
+  private static final String OTHER_NAMESPACE = "Specify its namespace: -n NAMESPACE";
 
   @Mixin private PlaceOption place = new PlaceOption();
 
@@ -74,7 +74,7 @@ final class ReplaceVerb implements Callable<Integer> {
   private static Refusal noMember(String pod, String namespace, List<MongoSet> sets) {
     return new Refusal(
         "pod/%s is not a member of a replica set in namespace '%s'".formatted(pod, namespace),
-        "The members are: %s; or name another namespace: -n NAMESPACE"
+        "The members are: %s; or specify another namespace: -n NAMESPACE"
             .formatted(sets.stream().flatMap(set -> pods(set).stream()).toList()));
   }
 }

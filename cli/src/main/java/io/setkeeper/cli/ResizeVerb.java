@@ -61,7 +61,8 @@ final class ResizeVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (storage.isEmpty() && storageClass.isEmpty()) {
-      throw new Refusal("There is nothing to do", "Name the size of the volumes: --storage 200Gi");
+      throw new Refusal(
+          "There is nothing to do", "Specify the size of the volumes: --storage 200Gi");
     }
     ResizeRequest request =
         new ResizeRequest(storage.map(ResizeVerb::size), storageClass, claim, anew, suspended);

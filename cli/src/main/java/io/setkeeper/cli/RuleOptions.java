@@ -119,7 +119,7 @@ final class RuleOptions {
     if (backup.isEmpty() && (keep.value().isPresent() || backupCa.isPresent())) {
       throw new Refusal(
           "--backup-keep and --backup-ca need --backup",
-          "Name the repository: --backup REPOSITORY");
+          "Specify the repository: --backup REPOSITORY");
     }
     if (backupCa.filter(name -> !name.matches("[a-z0-9]([-.a-z0-9]*[a-z0-9])?")).isPresent()) {
       throw new Refusal(

@@ -68,7 +68,7 @@ record SetChoice(PlaceOption.Opened at, List<MongoSet> sets, List<ShardedCluster
     if (named.isEmpty() || owners.size() > 1) {
       throw new Refusal(
           "There are several replica sets in namespace '%s'".formatted(at.namespace()),
-          "Name one of " + names());
+          "Specify one of " + names());
     }
     if (owners.isEmpty()) {
       throw SavedStatefulSet.interrupted(at.kube(), at.namespace(), named)
@@ -84,7 +84,7 @@ record SetChoice(PlaceOption.Opened at, List<MongoSet> sets, List<ShardedCluster
       throw new Refusal(
           "statefulset/%s has the routers of %s, which form no replica set"
               .formatted(part.name(), owners.getFirst()),
-          "Name one of " + names());
+          "Specify one of " + names());
     }
     return part.set();
   }
@@ -96,7 +96,7 @@ record SetChoice(PlaceOption.Opened at, List<MongoSet> sets, List<ShardedCluster
             .formatted(cluster.name()),
         cluster.sets().isEmpty()
             ? "It has only routers: apply the manifests of its config servers and shards"
-            : "Name one of its sets: " + cluster.sets().stream().map(MongoSet::name).toList());
+            : "Specify one of its sets: " + cluster.sets().stream().map(MongoSet::name).toList());
   }
 
   /** A set that is being converted has the name of its cluster before it has the label. */
@@ -112,8 +112,8 @@ record SetChoice(PlaceOption.Opened at, List<MongoSet> sets, List<ShardedCluster
 
   private String remedy() {
     return at.place().isLocal()
-        ? "Create one: setkeeper up; or name its namespace: -n NAMESPACE"
-        : "Name its namespace: -n NAMESPACE; to list all replica sets: setkeeper status -A"
+        ? "Create one: setkeeper up; or specify its namespace: -n NAMESPACE"
+        : "Specify its namespace: -n NAMESPACE; to list all replica sets: setkeeper status -A"
             + at.place().kubectlOptions();
   }
 }

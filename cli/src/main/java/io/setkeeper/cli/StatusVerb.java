@@ -72,7 +72,7 @@ final class StatusVerb implements Callable<Integer> {
     if (set.named().isPresent()) {
       throw new Refusal(
           "-A lists all replica sets, so it can't be combined with the name " + set.named().get(),
-          "Omit the name; or name its namespace in place of -A: -n NAMESPACE");
+          "Omit the name; or specify its namespace in place of -A: -n NAMESPACE");
     }
     StatusOfAll list = new StatusOfAll(format, streams);
     return set.place().reading(ClusterRights.TO_READ_ALL, watch ? list::watch : list::show);

@@ -111,7 +111,7 @@ final class SuiteOptions {
       throw new Refusal(
           "%s needs a real mongod, and this sandbox has the stand-in"
               .formatted(auth ? "--auth" : mongod.name()),
-          "Name one for a new sandbox: --mongod 8.0, or --mongod PATH");
+          "Specify one for a new sandbox: --mongod 8.0, or --mongod PATH");
     }
     for (SetManifest set : SetManifest.in(manifests)) {
       if (auth

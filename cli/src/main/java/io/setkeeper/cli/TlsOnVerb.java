@@ -68,7 +68,7 @@ final class TlsOnVerb implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (secret.isEmpty() && (certificate.isPresent() || ca.isPresent())) {
       throw new Refusal(
-          "--certificate and --ca name keys of a Secret", "Name the Secret, too: --secret NAME");
+          "--certificate and --ca name keys of a Secret", "Specify the Secret, too: --secret NAME");
     }
     CertificateSource source = issuer.source();
     if (secret.isPresent() && !(source instanceof CertificateSource.OwnCa)) {

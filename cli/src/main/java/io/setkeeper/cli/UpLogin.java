@@ -68,7 +68,7 @@ final class UpLogin {
             start
                 + "needs the %s %s, which is missing"
                     .formatted(source.kind().kind(), source.name()),
-            "Name its file too: -f FILE");
+            "Specify its file too: -f FILE");
       }
       if (variable instanceof ContainerVariables.NoKey(var _, var source, String key)
           && !source.isOptional()) {

@@ -75,7 +75,7 @@ record UpServer(ServerProcess process, boolean ours) {
       wish.words()
           .printf(
               "Warning: other users may read the Secrets and the data in %s, whose mode can't be"
-                  + " changed. Name a directory of your own: --state DIR%n",
+                  + " changed. Specify a directory of your own: --state DIR%n",
               folder.path());
     }
     return server;

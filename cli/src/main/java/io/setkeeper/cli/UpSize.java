@@ -109,7 +109,7 @@ final class UpSize {
           "The sandbox has %s already, as a replica set"
               .formatted(derived.model().manifest().ref()),
           "Convert it with setkeeper shard, delete the data with setkeeper down --volumes, or"
-              + " name another directory: --state DIR");
+              + " specify another directory: --state DIR");
     }
     cluster
         .filter(it -> it.stayingShards().size() > shards.orElse(Integer.MAX_VALUE))
@@ -130,7 +130,7 @@ final class UpSize {
     if (routers.isPresent() && parts.stream().noneMatch(it -> it.is(ClusterRole.ROUTER))) {
       throw new Refusal(
           "--routers is for one sharded cluster",
-          "Add --shards N, or name the files of one cluster");
+          "Add --shards N, or specify the files of one cluster");
     }
     if (parts.isEmpty()) {
       replicas.ifPresent(number -> Replicas.set(manifests, number));

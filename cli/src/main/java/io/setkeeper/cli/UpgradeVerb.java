@@ -146,7 +146,7 @@ final class UpgradeVerb implements Callable<Integer> {
     if (other.isPresent()) {
       throw new Refusal(
           "The tag of %s names MongoDB %s, not %s".formatted(named, other.get(), release),
-          "Name an image of %s. If this one has it, name it by its digest, without the tag"
+          "Specify an image of %s. If this one has it, specify it by its digest, without the tag"
               .formatted(release));
     }
   }

@@ -158,6 +158,6 @@ public record Installation(Path prefix) {
 
   private Refusal unwritable(IOException e) {
     return new Refusal(
-        "Can't write to %s: %s".formatted(prefix, e), "Name another directory: --prefix DIR");
+        "Can't write to %s: %s".formatted(prefix, e), "Specify another directory: --prefix DIR");
   }
 }

@@ -70,7 +70,7 @@ public final class Kustomization {
     if (!Files.isDirectory(path) || file(path).isEmpty()) {
       throw new Refusal(
           "There is no kustomization.yaml in the directory " + folder,
-          "Name a directory with one, or files with -f");
+          "Specify a directory with one, or files with -f");
     }
     Path program = renderer(environment);
     String verb = program.endsWith("kubectl") ? "kustomize" : "build";

@@ -39,7 +39,7 @@ public final class ManifestFiles {
    */
   public static ManifestFiles read(List<String> paths, String namespace, boolean withSecrets) {
     if (paths.contains("-")) {
-      throw new Refusal("Standard input can't be edited", "Name a file or a directory");
+      throw new Refusal("Standard input can't be edited", "Specify a file or a directory");
     }
     List<SourceFile> read = new ArrayList<>(SourceReader.read(paths));
     if (withSecrets) {

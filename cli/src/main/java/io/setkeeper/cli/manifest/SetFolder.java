@@ -71,7 +71,7 @@ public record SetFolder(Path path) {
       made.stream().map(Path::toFile).forEach(File::delete);
       throw new Refusal(
           "Can't write into %s: %s".formatted(path, e),
-          "Make it writable for you, or name another directory: -o DIR");
+          "Make it writable for you, or specify another directory: -o DIR");
     }
   }
 
@@ -84,7 +84,7 @@ public record SetFolder(Path path) {
     Path file = path.resolve(manifest.name());
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new Refusal(
-          file + " already exists", "Apply or remove it, or name another directory: -o DIR");
+          file + " already exists", "Apply or remove it, or specify another directory: -o DIR");
     }
     Deque<Path> made = new ArrayDeque<>();
     try {
@@ -93,7 +93,8 @@ public record SetFolder(Path path) {
       return file;
     } catch (IOException e) {
       made.stream().map(Path::toFile).forEach(File::delete);
-      throw new Refusal("Can't write %s: %s".formatted(file, e), "Name another directory: -o DIR");
+      throw new Refusal(
+          "Can't write %s: %s".formatted(file, e), "Specify another directory: -o DIR");
     }
   }
 
@@ -162,7 +163,7 @@ public record SetFolder(Path path) {
 
   private void checkFree(SetFiles files) {
     if (Files.exists(path) && !Files.isDirectory(path)) {
-      throw new Refusal(path + " is a file", "Name a directory: -o DIR");
+      throw new Refusal(path + " is a file", "Specify a directory: -o DIR");
     }
     Stream.concat(
             Stream.of(secrets(), privateFolder()),

@@ -61,7 +61,7 @@ public final class SourceReader {
     byte[] bytes = bytes(path, name);
     Encoding encoding =
         Encoding.of(bytes)
-            .orElseThrow(() -> new Refusal(name + " is not text", "Name a YAML or JSON file"));
+            .orElseThrow(() -> new Refusal(name + " is not text", "Specify a YAML or JSON file"));
     files.add(
         new SourceFile(
             path,
@@ -129,6 +129,7 @@ public final class SourceReader {
   private static Refusal unreadable(String name, IOException e) {
     String why = e instanceof AccessDeniedException ? "no permission" : e.toString();
     return new Refusal(
-        "Can't read %s: %s".formatted(name, why), "Make it readable for you, or name another file");
+        "Can't read %s: %s".formatted(name, why),
+        "Make it readable for you, or specify another file");
   }
 }

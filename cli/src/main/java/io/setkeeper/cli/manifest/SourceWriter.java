@@ -35,7 +35,8 @@ public final class SourceWriter {
             "Modernize them one after the other, into two directories");
       }
       if (Files.exists(target)) {
-        throw new Refusal(target + " already exists", "Name another directory, or use --in-place");
+        throw new Refusal(
+            target + " already exists", "Specify another directory, or use --in-place");
       }
     }
     try {
@@ -130,6 +131,6 @@ public final class SourceWriter {
   private static Refusal unwritable(Path path, IOException e) {
     return new Refusal(
         "Can't write %s: %s".formatted(path, e),
-        "Make it writable for you, or name a directory: -o");
+        "Make it writable for you, or specify a directory: -o");
   }
 }

@@ -95,10 +95,11 @@ public record Order(
     Path folder = file.toAbsolutePath().getParent();
     if (Files.isDirectory(file) || folder == null || !Files.isDirectory(folder)) {
       throw new Refusal(
-          "--report %s can't be written".formatted(file), "Name a file in an existing directory");
+          "--report %s can't be written".formatted(file),
+          "Specify a file in an existing directory");
     }
     if (!Files.isWritable(Files.exists(file) ? file : folder)) {
-      throw new Refusal("No permission to write " + file, "Name a file elsewhere");
+      throw new Refusal("No permission to write " + file, "Specify a file elsewhere");
     }
   }
 }

@@ -55,7 +55,7 @@ record Seed(Result result, List<Trace.Event> events) {
     } catch (IOException e) {
       throw new Refusal(
           "--report %s can't be written: %s".formatted(file, e.getMessage()),
-          "Name a file elsewhere");
+          "Specify a file elsewhere");
     }
   }
 

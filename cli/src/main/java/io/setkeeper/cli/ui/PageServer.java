@@ -52,7 +52,7 @@ public final class PageServer implements AutoCloseable {
       throw new Refusal(
           "The web UI can't listen on %s:%d: %s"
               .formatted(LOOPBACK, port, Objects.requireNonNullElse(e.getCause(), e).getMessage()),
-          "Name another port, or omit --port for a free one");
+          "Specify another port, or omit --port for a free one");
     } catch (Exception e) {
       throw new IllegalStateException("the web server failed to start", e);
     }

@@ -136,7 +136,7 @@ public final class SetList implements AutoCloseable {
     } catch (ApiRefusal e) {
       throw new Refusal(
           at.place().refusal(e, at.rights()).what(),
-          "Name a namespace whose StatefulSets you may list: " + other);
+          "Specify a namespace whose StatefulSets you may list: " + other);
     }
   }
 

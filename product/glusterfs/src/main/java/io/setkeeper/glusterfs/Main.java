@@ -76,7 +76,7 @@ public final class Main {
             .filter(name -> !name.isEmpty())
             .collect(Collectors.toUnmodifiableSet());
     if (names.isEmpty()) {
-      refuse("SETKEEPER_PROVISIONERS is empty: name a provisioner, or remove the variable");
+      refuse("SETKEEPER_PROVISIONERS is empty: specify a provisioner, or remove the variable");
     }
     endAtSignal();
     try (KubernetesClient client = new KubernetesClientBuilder().build();

@@ -144,7 +144,7 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
         throw new Refusal(
             "The directory %s is not empty, and does not belong to a sandbox"
                 .formatted(state.path()),
-            "Name an empty or new one: --state DIR");
+            "Specify an empty or new one: --state DIR");
       }
       Files.deleteIfExists(state.ready());
       Files.writeString(state.serverLog(), "");
@@ -152,13 +152,13 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
       String why =
           switch (e) {
             case AccessDeniedException _ -> "no permission";
-            case FileAlreadyExistsException _ -> "there is a file of that name";
+            case FileAlreadyExistsException _ -> "a file with that name already exists";
             case FileSystemException other -> reason(other);
             default -> String.valueOf(e.getMessage());
           };
       throw new Refusal(
           "Can't write to the sandbox's directory %s: %s".formatted(state.path(), why),
-          "Free some space there, or name another directory: --state DIR");
+          "Free some space there, or specify another directory: --state DIR");
     }
   }
 

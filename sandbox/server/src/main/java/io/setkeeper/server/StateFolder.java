@@ -44,7 +44,7 @@ public record StateFolder(Path path) {
     } catch (IOException e) {
       throw new Refusal(
           "Can't create a directory for the sandbox in %s: %s".formatted(parent, e.getMessage()),
-          "Free some space there, or name another directory: --state DIR");
+          "Free some space there, or specify another directory: --state DIR");
     }
   }
 

@@ -81,7 +81,8 @@ public record Succession(EarlierSet earlier, EarlierSet newest, long began) {
    * @param isToRead whether the verb is {@code at}
    */
   public String choice(ReportText text, boolean isToRead) {
-    return "Name the end of the earlier one: %s; or of the new one: %s. To see all: setkeeper backups"
+    return ("Specify the end of the earlier one: %s; or of the new one: %s. To see all: setkeeper"
+            + " backups")
         .formatted(end(earlier, text, isToRead), end(newest, text, isToRead));
   }
 

@@ -95,7 +95,9 @@ final class ReconfigPreconditions {
       return "it continues when more voters are healthy";
     }
     return away.isEmpty()
-        ? "all data-bearing voters are healthy, but arbiters acknowledge no writes: first give the order to remove an arbiter, with %s=HOST:PORT (if it is a pod, its own annotation must no longer make it an arbiter)"
+        ? ("all data-bearing voters are healthy, but arbiters acknowledge no writes: first"
+                + " request the removal of an arbiter, with %s=HOST:PORT (if it is a pod, its own"
+                + " annotation must no longer make it an arbiter)")
             .formatted(Annotations.REMOVE_MEMBERS)
         : away.stream()
             .map(m -> MemberNames.of(view.snapshot(), m) + howToHaveItBack(view, m))

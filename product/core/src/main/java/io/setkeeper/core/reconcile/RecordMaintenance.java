@@ -53,7 +53,7 @@ final class RecordMaintenance {
                       ("the state ConfigMap names %s, but the primary's config %s; delete the"
                                   + " volume of the wrong set or,")
                               .formatted(record.replicaSetId(), id)
-                          + " if the record is wrong, the ConfigMap")));
+                          + " if the ConfigMap is wrong, delete it")));
       case SetRecord.Initiated record when record.highestId() < view.config().highestId() ->
           write(view, record, record, "a higher _id is in use");
       case SetRecord.Initiated record -> Optional.empty();

@@ -149,7 +149,7 @@ record RecoveryPreconditions(
         return Optional.of(
             "%s is given up but still runs, as far as Kubernetes knows, and may come back with"
                     .formatted(pod.get().name())
-                + " writes; wait for it, or stop it first (if its node is off for good: %s)"
+                + " writes; wait for it, or stop it first (if its node is permanently off: %s)"
                     .formatted(KubectlCommands.forget(wanted, pod.get().name())));
       }
     }

@@ -61,7 +61,7 @@ final class SecondaryReconciler {
     if (!running.isEmpty()) {
       return waits(
           "Waiting for a majority",
-          "%s reaches %d of %d voters, and it takes %d to elect a primary; Kubernetes reports %s as running, so the rest of the replica set may be working; check TLS, the key file, the network and the nodes"
+          "%s reaches %d of %d voters, and it takes %d to elect a primary; Kubernetes reports %s as running, so the rest of the replica set may be working; check TLS, the key file, the network and the nodes; if a node is dead, see docs/operate/troubleshooting.md#a-node-is-dead"
               .formatted(
                   snapshot.self(),
                   voters.size() - away.size(),

@@ -190,7 +190,7 @@ public record ShardDrain(
                     .window()
                     .map(it -> "the balancer's activeWindow is " + it)
                     .orElse(
-                        "a chunk that arrived recently can move back only after"
+                        "a recently migrated chunk can move back only after"
                             + " orphanCleanupDelaySecs")));
   }
 

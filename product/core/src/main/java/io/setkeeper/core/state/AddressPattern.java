@@ -48,7 +48,7 @@ public record AddressPattern(String text) {
           "mixes a list and a pattern; separate horizons with ';', as in a=PATTERN;b=PATTERN");
     }
     if (!text.contains(",") && !text.contains("{")) {
-      throw fault(text, "has no {ordinal}, and each member needs an address of its own; " + FORMS);
+      throw fault(text, "has no {ordinal}, and each member needs its own address; " + FORMS);
     }
     if (entries.stream().map(it -> HostPort.parse(filled(it, 0))).distinct().count()
         < entries.size()) {

@@ -62,7 +62,7 @@ public record ExternalAccess(List<Horizon> horizons) {
         && horizons.stream().flatMap(it -> it.name().stream()).distinct().count()
             < horizons.size()) {
       throw new IllegalArgumentException(
-          "each of several horizons needs a name of its own; write NAME=PATTERN;NAME=PATTERN");
+          "each of several horizons needs its own name; write NAME=PATTERN;NAME=PATTERN");
     }
     return new ExternalAccess(horizons);
   }

@@ -79,7 +79,7 @@ class ReconfigPreconditionsTest {
             .sees(2, MemberState.ARBITER, OpTime.NONE)
             .highestId(2)
             .writeConcernSet();
-    Expect.waits(scene.replicas(1), "first give the order to remove an arbiter");
+    Expect.waits(scene.replicas(1), "first request the removal of an arbiter");
   }
 
   @Test

@@ -211,6 +211,7 @@ class SecondaryReconcilerTest {
     Scene scene = Scene.wholeSetOf(3).self(2).down(0).down(1).silent(0).silent(1);
 
     Expect.waits(scene, "reports mongo-0, mongo-1 as running");
+    Expect.waits(scene, "troubleshooting.md#a-node-is-dead");
     Expect.waits(scene.stopped(0), "reports mongo-1 as running");
     Expect.waits(scene.stopped(1), "recover-from");
   }

@@ -51,8 +51,8 @@ class ExternalAccessTest {
           db-{ordinal}.example.org:70000     | no valid port
           a.org,a.org:27017                  | an address twice
           a-{ordinal}.org,b-{ordinal}.org    | mixes a list and a pattern
-          a-{ordinal}.org;b-{ordinal}.org    | a name of its own
-          a=a-{ordinal}.org;a=none           | a name of its own
+          a-{ordinal}.org;b-{ordinal}.org    | its own name
+          a=a-{ordinal}.org;a=none           | its own name
           __default=a-{ordinal}.org          | the name of a horizon
           """)
   void aMistakeIsNamed(String text, String message) {

@@ -74,8 +74,7 @@ public final class Provisioner implements AutoCloseable {
   public void run() throws InterruptedException {
     plugin = hasPlugin();
     if (plugin && names.contains(FormerPlugin.NAME)) {
-      LOG.info(
-          "This Kubernetes has a GlusterFS plugin of its own: leaving {} to it", FormerPlugin.NAME);
+      LOG.info("This Kubernetes has its own GlusterFS plugin: leaving {} to it", FormerPlugin.NAME);
     }
     List.of(claims, volumes, classes).forEach(SharedIndexInformer::start);
     while (true) {

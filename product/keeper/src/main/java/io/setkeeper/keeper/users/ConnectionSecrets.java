@@ -57,7 +57,7 @@ record ConnectionSecrets(
         Fields.optional(secret, "metadata", "labels", UserObjects.LABEL).orElse(statefulSet);
     if (!owner.equals(statefulSet)) {
       return new Binding.Unwritable(
-          "Secret %s belongs to StatefulSet %s, by its label %s. Give each set Secrets of its own"
+          "Secret %s belongs to StatefulSet %s, by its label %s. Give each set its own Secrets"
               .formatted(Json.name(secret), owner, UserObjects.LABEL));
     }
     SecretData data = new SecretData(secret);

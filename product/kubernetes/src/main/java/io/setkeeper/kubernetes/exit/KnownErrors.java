@@ -96,7 +96,7 @@ final class KnownErrors {
               "Another mongod instance is already running on the (\\S+) directory",
               Kind.DATA_FOLDER,
               "because another mongod uses its data directory %s",
-              "Give each pod a volume of its own, with volumeClaimTemplates"),
+              "Give each pod its own volume, with volumeClaimTemplates"),
           known(
               "Data directory (\\S+) not found",
               Kind.DATA_FOLDER,

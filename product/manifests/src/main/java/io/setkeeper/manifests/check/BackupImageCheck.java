@@ -31,7 +31,7 @@ final class BackupImageCheck implements Check {
         ("container %s has the image %s, and the sidecar has %s: a node that lacks the backup"
                 + " image pulls it from Docker Hub, where Setkeeper publishes nothing")
             .formatted(program.name(), program.image(), sidecar),
-        "Name the image in your registry: with modernize --backup-image, or the chart's"
+        "Specify the image in your registry: with modernize --backup-image, or the chart's"
             + " backup.image (docs/deploy/images.md#push-the-images)");
   }
 }

@@ -81,7 +81,8 @@ final class ClusterPartsCheck implements Check {
         NAME,
         set.item(),
         "its cluster %s has no %s in these files".formatted(cluster, what),
-        "Name the file with that StatefulSet, too. It needs the same namespace, and the label %s: %s"
+        ("Specify the file with that StatefulSet, too. It needs the same namespace, and the label"
+                + " %s: %s")
             .formatted(ClusterAnnotations.LABEL, cluster));
   }
 }

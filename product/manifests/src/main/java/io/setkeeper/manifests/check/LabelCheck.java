@@ -43,7 +43,7 @@ final class LabelCheck implements Check {
                     ("its labels %s also select the pods of StatefulSet %s: Services, budgets and"
                             + " policies of one set apply to the other, too")
                         .formatted(own, other.name()),
-                    "Give each set a label of its own, such as %s: %s: setkeeper modernize does"
+                    "Give each set its own label, such as %s: %s: setkeeper modernize does"
                             .formatted(SidecarContract.STATEFUL_SET, set.name())
                         + " that"));
   }

@@ -57,7 +57,7 @@ final class Notes {
         ? Optional.of(
             Note.of(
                 set.item(),
-                ("mongod has a preStop hook of its own, which is kept. Without the sidecar's hook"
+                ("mongod has its own preStop hook, which is kept. Without the sidecar's hook"
                         + " (httpGet prestop on port %d), a primary that stops causes a failover")
                     .formatted(set.keeperPort())))
         : Optional.empty();

@@ -46,12 +46,12 @@ final class OtherKinds {
       return new UnusableManifest(
           "%s in %s belongs to StatefulSet %s, which is not in these files"
               .formatted(item, item.file(), owner.get()),
-          "Name the file with it: kubectl get statefulset %s -o yaml prints it"
+          "Specify the file with it: kubectl get statefulset %s -o yaml prints it"
               .formatted(owner.get()));
     }
     return new UnusableManifest(
-        ("%s in %s runs %s, and has to become a StatefulSet: only that gives each member a stable"
-                + " name and a volume of its own")
+        ("%s in %s runs %s, and has to become a StatefulSet: only that gives each member a"
+                + " stable name and its own volume")
             .formatted(
                 item, item.file(), mongod.has("--replSet") ? "the replica set's mongod" : "mongod"),
         "Write a StatefulSet with this pod as its template, the name of a headless Service as"

@@ -110,7 +110,7 @@ public final class Requirements {
                       bundle.files().stream()
                           .map(ParsedFile::name)
                           .collect(Collectors.joining(", "))),
-          "Name the file with it, too. --replSet belongs on mongod's command line, or"
+          "Specify the file with it, too. --replSet belongs on mongod's command line, or"
               + " replication.replSetName into its config file");
     }
   }
@@ -133,8 +133,8 @@ public final class Requirements {
                               item.file(),
                               mongod.container().name(),
                               mongod.gaps().getFirst()),
-                      "Name the file with that ConfigMap, too, or write --replSet NAME into mongod's"
-                          + " command line");
+                      "Specify the file with that ConfigMap, too, or write --replSet NAME into"
+                          + " mongod's command line");
             });
   }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 final class UserNote {
   private static final String CONTEXT = "securityContext";
   private static final String KEY =
-      "It needs a copy of its own of a key file that comes from a Secret";
+      "It needs its own copy of a key file that is mounted from a Secret";
 
   private UserNote() {}
 

@@ -93,7 +93,8 @@ final class BackupProcess implements Rule.OfSet {
                     ("The sidecar of %s in %s has the image %s, and the backup image can't be"
                             + " derived from that name")
                         .formatted(set.item(), set.item().file(), sidecar),
-                    "Name the image that you pushed: --backup-image IMAGE (docs/deploy/images.md#push-the-images)"));
+                    "Specify the image that you pushed: --backup-image IMAGE"
+                        + " (docs/deploy/images.md#push-the-images)"));
   }
 
   /** Appends items to a list of the pod, which may not be there yet. */

@@ -119,7 +119,7 @@ public final class ExternalRoutes implements Rule.OfSet {
       if (access.pattern().get().address(ordinal).isEmpty()) {
         throw new UnusableManifest(
             "%s has the pod %s, which gets no address".formatted(place, of(set).pod(ordinal)),
-            "Name an address for each pod");
+            "Specify an address for each pod");
       }
       if (of(set).name(ordinal).length() > LONGEST_NAME) {
         throw new UnusableManifest(

@@ -61,8 +61,8 @@ public final class RemovedProvisioners implements Rule {
       throw new UnusableManifest(
           "%s in %s is provisioned by %s, which Kubernetes %s removed: no volume would be created"
               .formatted(item, item.file(), provisioner(item), gone),
-          "Name a class of the cluster: --storage-class NAME (kubectl get storageclass"
-              + " lists them)");
+          "Specify a class of the cluster: --storage-class NAME (kubectl get storageclass lists"
+              + " them)");
     }
     return Optional.empty();
   }

@@ -81,7 +81,8 @@ public record ClusterParts(
     Mongod mongod =
         new PodTemplate(pod, configMaps)
             .member()
-            .orElseThrow(() -> unusable("it runs no mongod with --replSet", "Name a replica set"));
+            .orElseThrow(
+                () -> unusable("it runs no mongod with --replSet", "Specify a replica set"));
     if (!mongod.gaps().isEmpty()) {
       throw hiddenOptions(mongod.gaps().getFirst());
     }

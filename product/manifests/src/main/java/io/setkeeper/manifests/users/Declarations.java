@@ -93,7 +93,7 @@ public final class Declarations {
     String database = name("database", DATABASE, "_ -");
     if (database.equals("local")) {
       throw data.fault(
-          "database", "is local, which has no users or roles", "Name another database");
+          "database", "is local, which has no users or roles", "Specify another database");
     }
     return database;
   }

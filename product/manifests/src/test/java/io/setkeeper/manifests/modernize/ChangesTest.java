@@ -330,7 +330,7 @@ class ChangesTest {
     assertThat(withoutParameters(result.files().getFirst().text()))
         .contains(own)
         .doesNotContain("prestop");
-    assertThat(Runs.notes(result)).contains("a preStop hook of its own");
+    assertThat(Runs.notes(result)).contains("its own preStop hook");
   }
 
   @Test

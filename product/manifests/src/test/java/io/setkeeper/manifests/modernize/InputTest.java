@@ -91,7 +91,7 @@ class InputTest {
         .isInstanceOf(UnusableManifest.class)
         .hasMessageContaining("There is no StatefulSet of a MongoDB replica set")
         .hasMessageContaining("--replSet, in a.yaml, b.yaml")
-        .hasMessageContaining("Name the file with it");
+        .hasMessageContaining("Specify the file with it");
   }
 
   @ParameterizedTest

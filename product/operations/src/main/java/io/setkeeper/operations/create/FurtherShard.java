@@ -72,7 +72,7 @@ public record FurtherShard(
             () ->
                 new Refusal(
                     "%s has no shard to use as a template for the new one".formatted(cluster),
-                    "Name the files with a shard that is not drained: -f DIR"));
+                    "Specify the files with a shard that is not drained: -f DIR"));
   }
 
   private static int number(GrowingCluster growing, Optional<Integer> wanted) {

@@ -67,7 +67,7 @@ public record ClusterFit(Kube kube) {
                 .formatted(lacking.get()),
             names.isEmpty()
                 ? "Create it"
-                : "Name one of %s: --storage-class CLASS".formatted(String.join(", ", names)));
+                : "Specify one of %s: --storage-class CLASS".formatted(String.join(", ", names)));
       }
     }
   }

@@ -80,7 +80,7 @@ public record LostSet(
             .formatted(
                 stored.name(),
                 hasNoFiles ? "" : ", and the files have no StatefulSet of that name"),
-        "Name the manifests that it was created from: -f FILE|DIR");
+        "Specify the manifests that it was created from: -f FILE|DIR");
   }
 
   /** The recipe's version of the kind needs no selector. */

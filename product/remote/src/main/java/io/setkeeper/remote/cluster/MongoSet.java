@@ -135,7 +135,7 @@ public record MongoSet(
     if (meant.size() > 1) {
       throw new Refusal(
           "There are several replica sets in namespace '%s'".formatted(namespace),
-          "Name one of " + names);
+          "Specify one of " + names);
     }
     if (meant.isEmpty()) {
       String missing =

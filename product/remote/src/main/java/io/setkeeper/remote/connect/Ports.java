@@ -66,7 +66,7 @@ public final class Ports {
   private static void isInUse(int port, String pod) {
     throw new Refusal(
         "127.0.0.1:%d, the port for %s, is in use".formatted(port, pod),
-        "Stop the process that uses it, or name another port: --port N");
+        "Stop the process that uses it, or specify another port: --port N");
   }
 
   private Optional<Integer> port(String pod) {

@@ -96,7 +96,7 @@ final class ClientConfig {
       throw new Refusal(
           "User '%s' in %s has as-groups, as-uid or as-user-extra, but no as"
               .formatted(context.userName(), context.user().file()),
-          "Name the user to impersonate: as");
+          "Specify the user to impersonate: as");
     }
     as.ifPresent(config::setImpersonateUsername);
     config.setImpersonateGroups(groups.toArray(String[]::new));

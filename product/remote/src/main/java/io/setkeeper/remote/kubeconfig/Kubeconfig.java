@@ -116,7 +116,7 @@ public final class Kubeconfig {
                         new Refusal(
                             "Context %s has no API server: there is no server for cluster '%s' in %s"
                                 .formatted(name, cluster, this),
-                            "Name another context: --context " + contexts())),
+                            "Specify another context: --context " + contexts())),
             user,
             find("user", user)
                 .orElseGet(() -> new Section(Json.object(), sources.getFirst().file()))));
@@ -142,7 +142,8 @@ public final class Kubeconfig {
 
   private Refusal noCurrent() {
     return contexts().isEmpty()
-        ? new Refusal("%s has no contexts".formatted(this), "Name another file: --kubeconfig FILE")
+        ? new Refusal(
+            "%s has no contexts".formatted(this), "Specify another file: --kubeconfig FILE")
         : new Refusal(
             "%s has no current context".formatted(this), "Name one: --context " + contexts());
   }

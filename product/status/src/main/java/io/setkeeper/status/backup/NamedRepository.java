@@ -209,7 +209,7 @@ public final class NamedRepository {
   private Refusal missing(String why) {
     return new Refusal(
         "There is no repository at " + address + why,
-        "Name the directory of --backup, or what RESTIC_REPOSITORY was, such as"
+        "Specify the directory of --backup, or what RESTIC_REPOSITORY was, such as"
             + " s3:https://s3.example.org/shop");
   }
 }

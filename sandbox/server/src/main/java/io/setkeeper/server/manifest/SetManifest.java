@@ -80,7 +80,7 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
     if (sets.size() != 1) {
       throw new Refusal(
           "%s is for one replica set, and the files have %d".formatted(option, sets.size()),
-          "Name the files of one set, or omit " + option);
+          "Specify the files of one set, or omit " + option);
     }
     return sets.getFirst();
   }
@@ -136,7 +136,7 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
   public Refusal existsWithout(String option) {
     return new Refusal(
         "The sandbox has %s already, without %s".formatted(manifest.ref(), option),
-        "Omit the option, delete the data with setkeeper down --volumes, or name another"
+        "Omit the option, delete the data with setkeeper down --volumes, or specify another"
             + " directory: --state DIR");
   }
 

@@ -42,7 +42,7 @@ final class MongodBinary {
       throw new Refusal(
           "%s --version does not report a mongod version: %s"
               .formatted(binary, output.lines().findFirst().orElse("no output")),
-          "Name the mongod binary of MongoDB 4.4 or later");
+          "Specify the mongod binary of MongoDB 4.4 or later");
     }
     int major = Integer.parseInt(version.group(1));
     int minor = Integer.parseInt(version.group(2));
@@ -50,7 +50,7 @@ final class MongodBinary {
     if (major < 4 || (major == 4 && minor < 4)) {
       throw new Refusal(
           "%s is MongoDB %s, but Setkeeper needs 4.4 or later".formatted(binary, number),
-          "Name a newer one, or use --mongod standin");
+          "Specify a newer one, or use --mongod standin");
     }
     return new MongodProgram.Native(binary, number);
   }

@@ -55,8 +55,8 @@ public final class MongodMemory {
       throw new Refusal(
           "The volumes in %s were written by %s, which %s can't read"
               .formatted(state.path(), named(before), standIn ? "the stand-in" : "a real mongod"),
-          ("Use --mongod %s, delete the data with setkeeper down --volumes, or name another"
-                  + " directory: --state DIR")
+          ("Use --mongod %s, delete the data with setkeeper down --volumes, or specify"
+                  + " another directory: --state DIR")
               .formatted(before));
     }
     checkRelease(state, program);

@@ -23,13 +23,13 @@ public final class Mongos {
     if (!(program instanceof MongodProgram.Native mongod)) {
       throw new Refusal(
           "A sharded cluster needs a real mongod: the stand-in has no mongos",
-          "Name one for a new sandbox: --mongod 8.0, or --mongod PATH");
+          "Specify one for a new sandbox: --mongod 8.0, or --mongod PATH");
     }
     MongoVersion release = MongoVersion.parse(mongod.version()).orElseThrow();
     if (!release.isSince(5, 0)) {
       throw new Refusal(
           "A sharded cluster needs MongoDB 5.0 or later, and this mongod is " + mongod.version(),
-          "Name another one: --mongod 8.0");
+          "Specify another one: --mongod 8.0");
     }
     Path mongos =
         MongodImage.mongosBeside(mongod.binary())

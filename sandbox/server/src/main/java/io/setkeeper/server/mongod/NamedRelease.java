@@ -35,7 +35,7 @@ record NamedRelease(MongodCache cache, PublishedReleases published, CondaForge c
     if (wanted.isTooOld()) {
       throw new Refusal(
           "Setkeeper needs MongoDB 4.4 or later, not " + wanted,
-          "Name a newer one, such as --mongod " + AutomaticMongod.CURRENT);
+          "Specify a newer one, such as --mongod " + AutomaticMongod.CURRENT);
     }
     return cache.find(wanted).orElseGet(() -> fetch(wanted));
   }

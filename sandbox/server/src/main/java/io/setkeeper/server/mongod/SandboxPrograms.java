@@ -48,7 +48,7 @@ public record SandboxPrograms(SandboxPlace sandbox, Optional<String> chosen, Con
     if (!MongoVersion.parse(program.version()).equals(Optional.of(release))) {
       throw new Refusal(
           "%s is MongoDB %s, not %s".formatted(program, program.version(), release),
-          "Name a mongod of this version: --mongod PATH");
+          "Specify a mongod of this version: --mongod PATH");
     }
     return program;
   }

@@ -40,7 +40,7 @@ record OperatorRemedies(SimulatedCluster cluster) {
    */
   private void deleteWrongRecord(Map<String, String> reasons) {
     boolean isSuspect =
-        reasons.values().stream().anyMatch(why -> why.contains("if the record is wrong"));
+        reasons.values().stream().anyMatch(why -> why.contains("if the ConfigMap is wrong"));
     boolean isLeft =
         cluster.nodes().volumes().stream()
             .flatMap(volume -> volume.config().stream())
@@ -86,7 +86,8 @@ record OperatorRemedies(SimulatedCluster cluster) {
 
   /** Removes the arbiters if there are so many that no config can be changed any more. */
   private void removeArbiters(Map<String, String> reasons) {
-    if (reasons.values().stream().noneMatch(why -> why.contains("order to remove an arbiter"))) {
+    if (reasons.values().stream()
+        .noneMatch(why -> why.contains("request the removal of an arbiter"))) {
       return;
     }
     annotateNoArbiter();
