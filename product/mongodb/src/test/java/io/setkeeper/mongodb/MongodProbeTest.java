@@ -133,7 +133,7 @@ class MongodProbeTest {
         .asInstanceOf(InstanceOfAssertFactories.type(Mongod.Unknown.class))
         .extracting(Mongod.Unknown::why)
         .asString()
-        .contains("login", "13", "MONGODB_USERNAME");
+        .contains("it requires authentication", "13", "MONGODB_USERNAME");
   }
 
   @Test
