@@ -339,7 +339,8 @@ class LifecycleIT {
           UpgradeIT.runs(set, next, next);
           assertThat(terminal.run(documented(UPGRADE, "--back")).err()).contains("Can't roll back");
           applyAgain();
-          terminal.type(documented("backup/configure", "setkeeper backup now"));
+          assertThat(terminal.type(documented("backup/configure", "setkeeper backup now")))
+              .contains("found identical data");
         });
   }
 
