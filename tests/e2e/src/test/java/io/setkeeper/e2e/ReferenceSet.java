@@ -171,8 +171,8 @@ record ReferenceSet(TestSet members) {
                                       window ->
                                           window.path("to").asLong() >= time.getEpochSecond()));
               assertThat(report.path("windows"))
-                  .as("an archive without a gap: %s", report)
-                  .hasSize(1);
+                  .as("one window for this set, and one for each lost set: %s", report)
+                  .hasSize(1 + report.path("earlier").size());
               assertThat(report.at("/proof/fault").asString("")).as("the restore test").isEmpty();
             });
   }
