@@ -211,6 +211,7 @@ class LifecycleIT {
   }
 
   private void rotateTheApplicationsPassword() {
+    String user = shop.secret("shop-app", "username");
     String password = shop.secret("shop-app", "password");
     Cli rotate = terminal.command(documented(ROTATION, "rotate password .*--user shop-app"));
     Cli finish =
@@ -221,18 +222,18 @@ class LifecycleIT {
 
     Run early = finish.run();
     assertThat(early.err())
-        .contains("shop-app@shop", "(%s)".formatted(application.oldest()))
+        .contains(user + "@shop", "(%s)".formatted(application.oldest()))
         .doesNotContain("(%s)".formatted(next));
     assertThat(early.exitCode()).isEqualTo(2);
 
     application.stop();
     finish.killAt("Asked the sidecar");
-    assertThat(finish.ok()).contains("shop-app-alt@shop is the only user");
+    assertThat(finish.ok()).contains(user + "-alt@shop is the only user");
     assertThat(shop.database("admin").getCollection("system.users").distinct("user", String.class))
-        .contains("shop-app-alt")
-        .doesNotContain("shop-app");
+        .contains(user + "-alt")
+        .doesNotContain(user);
     assertThat(Declared.published(set, shop.pods()))
-        .contains("Dropping user shop-app@shop")
+        .contains("Dropping user " + user + "@shop")
         .doesNotContain(password, shop.secret("shop-app", "password"));
   }
 
