@@ -287,6 +287,7 @@ class LifecycleIT {
     step(
         "foreign CA",
         () -> {
+          String secondary = set.name() + (set.primary().endsWith("-1") ? "-0" : "-1");
           Authority foreign = Authority.named("foreign");
           String certificate =
               foreign.memberPem("*.%s.%s.svc.cluster.local".formatted(set.name(), set.namespace()));
@@ -301,7 +302,6 @@ class LifecycleIT {
                               .withStringData(
                                   Map.of("ca.crt", foreign.pem(), "tls-combined.pem", certificate))
                               .build());
-          String secondary = set.name() + (set.primary().endsWith("-1") ? "-0" : "-1");
           set.delete(secondary);
 
           String said =
