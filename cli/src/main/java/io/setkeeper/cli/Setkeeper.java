@@ -12,8 +12,8 @@ import picocli.CommandLine.Command;
     description =
         "Creates and operates MongoDB replica sets and sharded clusters on Kubernetes, and runs"
             + " their manifests in a sandbox on this machine.",
-    synopsisSubcommandLabel = "VERB",
-    commandListHeading = "%nVerbs:%n",
+    synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "%nCommands:%n",
     mixinStandardHelpOptions = true,
     versionProvider = Setkeeper.Version.class)
 final class Setkeeper {

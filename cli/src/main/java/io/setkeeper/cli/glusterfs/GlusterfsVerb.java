@@ -10,8 +10,8 @@ import picocli.CommandLine.Command;
           + " heketi.",
       "Run it on one machine of the pool: setkeeper glusterfs serve --listen ADDRESS --bricks DIR"
     },
-    synopsisSubcommandLabel = "VERB",
-    commandListHeading = "%nVerbs:%n",
+    synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "%nCommands:%n",
     subcommands = {GlusterfsServe.class, GlusterfsVolumes.class, GlusterfsHook.class},
     mixinStandardHelpOptions = true)
 public final class GlusterfsVerb {}
