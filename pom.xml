@@ -32,6 +32,7 @@
     <module>product/remote</module>
     <module>product/status</module>
     <module>product/operations</module>
+    <module>product/maintenance</module>
     <module>product/web</module>
     <module>product/glusterfs</module>
     <module>sandbox/standin</module>
@@ -198,6 +199,11 @@
       <dependency>
         <groupId>io.setkeeper</groupId>
         <artifactId>setkeeper-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-maintenance</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-maintenance</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-web</artifactId>
     </dependency>
     <dependency>
@@ -75,6 +79,20 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The create command writes the chart's alerts and dashboard. -->
+      <resource>
+        <directory>${project.basedir}/../deploy/chart/monitoring</directory>
+        <targetPath>io/setkeeper/cli/create</targetPath>
+        <includes>
+          <include>rules.yaml</include>
+          <include>board.json</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <!-- target/dist has everything that the command needs: lib/ (every jar), jvm/ (flags), examples/, aot/ (caches). -->
       <plugin>

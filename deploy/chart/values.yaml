@@ -1,5 +1,6 @@
 # Each value is described here and validated by values.schema.json. The defaults render the same objects as
-# deploy/manifests, under the name of the release. values-production.yaml has the values for a new, secure set.
+# deploy/manifests, under the name of the release and with narrower API access.
+# values-production.yaml has the values for a new, secure set.
 
 # For a parent chart that names it as the `condition` of this dependency.
 enabled: true
@@ -53,13 +54,15 @@ sharding:
   converted: false
 
 mongod:
-  # MongoDB 5.0 or later; 4.4 for an existing set. Upgrade it in a separate step. Empty: mongo:8.0.23 for a new set, and a running
-  # set keeps its image. Argo CD needs a value, and `helm template` gives mongo. See docs/deploy/scheduling.md#linux-kernels.
+  # MongoDB 5.0 or later; 4.4 for an existing set. Upgrade it in a separate step. Empty: docker.io/library/mongo:8.0.32 for a
+  # new set, and a running set keeps its image. Argo CD needs a value, and `helm template` gives mongo.
   image: ""
   # Empty: Kubernetes chooses by the tag.
   pullPolicy: ""
   # Additional arguments for mongod, such as ["--wiredTigerCacheSizeGB", "2"].
   args: []
+  # Its environment variables. Backups and routers inherit GLIBC_TUNABLES (docs/deploy/scheduling.md#linux-kernels).
+  env: {}
   # Whether mongod gets two parameters that let a secondary detect sooner that the primary's node has failed
   # (docs/concepts/failover.md). A parameter of the same name in `args` wins.
   failoverParameters: true
@@ -125,7 +128,10 @@ tls:
   certManager: false
   issuer: ""
   clusterIssuer: ""
-  # Further DNS names in such a certificate. With `generate`, they apply only when the Secret is created.
+  # Whether the sidecars introduce a new CA in steps (docs/security/tls.md#when-the-issuers-ca-changes). A change restarts the pods.
+  # Empty: true with `issuer` or `clusterIssuer`, but a running set that Helm can see stays as it is.
+  activeSecret:
+  # Further DNS names in a generated or issued certificate. With `generate`, they apply only when the Secret is created.
   extraNames: []
   # Whether clients need no certificate of their own. Empty: false with `secret`, and true otherwise.
   clientsWithoutCertificates:
@@ -156,7 +162,7 @@ withoutCluster: refuse
 external:
   # The members' addresses for clients outside the cluster, such as mongo-{ordinal}.db.example.org:27017 or
   # db.example.org:{30000+ordinal}. Each pod gets a Service POD-external. Requires TLS and authentication.
-  # "none" disables external access.
+  # Of a sharded cluster, only the routers are exposed. "none" disables external access.
   pattern: ""
   # LoadBalancer, NodePort, or ClusterIP for a gateway that passes TLS through. Empty: the type that fits the pattern.
   serviceType: ""
@@ -193,6 +199,24 @@ backup:
     size: ""
     # Empty: the cluster's default class.
     className: ""
+
+# A CronJob that runs `setkeeper maintain` from the sidecar's image, with its own ServiceAccount.
+maintenance:
+  # Empty: true for a new set with TLS, for a set that has the CronJob already, and if one of the next five values is set.
+  enabled:
+  # Empty: "*/10 * * * *".
+  schedule: ""
+  # The size up to which each volume may grow, such as 500Gi. Empty: volumes don't grow.
+  maxStorage: ""
+  # The minimum time between two expansions of a volume. Empty: 6h.
+  expansionInterval: ""
+  # Whether a member that is too stale or damaged gets a new volume and an initial sync.
+  autoRebuild: false
+  # The lifetime of renewed certificates. Empty: 730d.
+  certificateLifetime: ""
+  resources:
+    requests: {cpu: 50m, memory: 192Mi}
+    limits: {memory: 384Mi}
 
 # The domain that the cluster appends to the names of Services.
 clusterDomain: cluster.local
@@ -268,6 +292,9 @@ service:
   annotations: {}
 
 serviceAccount:
+  # Whether only the sidecar gets the token, and not every container. A change restarts the pods. Empty: true for a new set, and a
+  # running set stays as it is.
+  sidecarOnlyToken:
   labels: {}
   # Annotations of the pods' ServiceAccount, such as the one that gives it a cloud identity for the backups.
   annotations: {}

@@ -21,6 +21,7 @@
     <image.revision />
     <image.aot>yes</image.aot>
     <image.restic>pinned</image.restic>
+    <image.complete>no</image.complete>
     <image.mongod />
     <image.releases />
     <image.platforms />
@@ -39,6 +40,11 @@
     <dependency>
       <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-keeper</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-maintenance</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -164,6 +170,7 @@
                     <argument>revision=${image.revision}</argument>
                     <argument>aot=${image.aot}</argument>
                     <argument>restic=${image.restic}</argument>
+                    <argument>complete=${image.complete}</argument>
                     <argument>mongod=${image.mongod}</argument>
                     <argument>releases=${image.releases}</argument>
                     <argument>platforms=${image.platforms}</argument>

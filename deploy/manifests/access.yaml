@@ -15,6 +15,7 @@ rules:
   resourceNames: [mongo]
   verbs: [get, list, watch]
 # Finds the pods. On its own pod, the sidecar writes the label with its member's role and the latest decision.
+# The rule names no pods, because Kustomize would not rename them with the StatefulSet.
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch, patch]

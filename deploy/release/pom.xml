@@ -14,9 +14,13 @@
   <description>Builds the archives and packages that install the setkeeper command.</description>
 
   <properties>
-    <!-- docs/start/install.md describes these options. -->
+    <!-- docs/contributing/releasing.md describes these options. -->
     <release.url>https://example.org/setkeeper</release.url>
     <release.archives>yes</release.archives>
+    <release.aot>yes</release.aot>
+    <release.registry />
+    <release.jdks />
+    <release.output>${project.build.directory}</release.output>
   </properties>
 
   <dependencies>
@@ -65,7 +69,7 @@
 
   <profiles>
     <profile>
-      <!-- Builds the archives and packages (docs/start/install.md). -->
+      <!-- Builds the archives and packages (docs/contributing/releasing.md). -->
       <id>release</id>
       <build>
         <plugins>
@@ -92,6 +96,10 @@
                     <argument>time=${project.build.outputTimestamp}</argument>
                     <argument>url=${release.url}</argument>
                     <argument>archives=${release.archives}</argument>
+                    <argument>aot=${release.aot}</argument>
+                    <argument>registry=${release.registry}</argument>
+                    <argument>jdks=${release.jdks}</argument>
+                    <argument>output=${release.output}</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -34,7 +34,8 @@ record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
         "--mongodb=" + mongodImage,
         "--cpu=50m",
         "--output=" + directory);
-    for (String file : List.of("private/secrets", "access", "network", "statefulset")) {
+    for (String file :
+        List.of("private/secrets", "access", "maintenance", "network", "statefulset")) {
       try (InputStream in = Files.newInputStream(directory.resolve(file + ".yaml"))) {
         List<HasMetadata> objects = cluster.kubernetes().load(in).items();
         for (HasMetadata object : objects) {

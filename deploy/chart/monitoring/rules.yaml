@@ -121,10 +121,14 @@ groups:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperMemberLags)
 
-  # An oplog that is not full yet is short, too. A full one loses its oldest entries continually; a new initial sync
-  # replaces them only once.
+  # An oplog that is not full yet is short, too. The part after `or` is for older sidecars, which lack these metrics,
+  # and uses mongodb_exporter if it is there.
   - alert: SetkeeperOplogShort
     expr: |-
+      min by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_oplog_window_seconds and setkeeper_oplog_full == 1, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) < 8 * 3600
+      or
       (
         mongodb_mongod_replset_oplog_head_timestamp - mongodb_mongod_replset_oplog_tail_timestamp < 8 * 3600
         and changes(mongodb_mongod_replset_oplog_tail_timestamp[3h]) > 1
@@ -136,13 +140,120 @@ groups:
       severity: warning
     annotations:
       summary: >-
-        The oplog of the replica set {{ $labels.namespace }}/{{ $labels.set }} covers only
+        The oplog of the replica set {{ $labels.namespace }}/{{ or $labels.statefulset $labels.set }} covers only
         {{ $value | humanizeDuration }}
       description: >-
-        A member that is unavailable for longer needs an initial sync. Give {{ $labels.instance }} and the other mongods a larger
-        oplog. This command shows the members, and their lag:
-        setkeeper status --context CONTEXT -n {{ $labels.namespace }}
+        A member that is unavailable for longer needs an initial sync. This command prints how to enlarge the oplog:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperOplogShort)
+
+  - alert: SetkeeperDiskSpaceLow
+    expr: |-
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_disk_used_bytes / setkeeper_disk_size_bytes, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) >= 0.85
+    for: 2m
+    labels:
+      severity: warning
+    annotations:
+      summary: A volume of {{ $labels.namespace }}/{{ $labels.statefulset }} is {{ $value | humanizePercentage }} full
+      description: >-
+        mongod crashes on a full volume, and the members fill up together. This command prints how to expand the volumes:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperDiskSpaceLow)
+
+  - alert: SetkeeperDiskAlmostFull
+    expr: |-
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_disk_used_bytes / setkeeper_disk_size_bytes, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) >= 0.95
+    for: 1m
+    labels:
+      severity: critical
+    annotations:
+      summary: A volume of {{ $labels.namespace }}/{{ $labels.statefulset }} is {{ $value | humanizePercentage }} full
+      description: >-
+        mongod crashes on a full volume, and the members fill up together. This command prints how to expand the volumes:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperDiskAlmostFull)
+
+  - alert: SetkeeperDiskFillingUp
+    expr: |-
+      min by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_disk_until_full_seconds, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) < 3 * 86400
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      summary: A volume of {{ $labels.namespace }}/{{ $labels.statefulset }} will be full in {{ $value | humanizeDuration }}
+      description: >-
+        mongod crashes on a full volume, and the members fill up together. This command prints how to expand the volumes:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperDiskFillingUp)
+
+  - alert: SetkeeperConnectionsHigh
+    expr: |-
+      label_replace(
+        setkeeper_connections / (setkeeper_connections + setkeeper_connections_available),
+        "statefulset", "$1", "pod", "(.+)-[0-9]+"
+      ) > 0.8
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: The mongod of {{ $labels.namespace }}/{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its connections
+      description: >-
+        At the limit, mongod refuses new connections. Lower the clients' maxPoolSize, or find the client that leaks connections.
+        (docs/operate/monitoring.md, SetkeeperConnectionsHigh)
+
+  # WiredTiger slows operations down at 95% used or 20% dirty, so a cache under pressure stays just below these limits.
+  - alert: SetkeeperCachePressure
+    expr: |-
+      label_replace(
+        avg_over_time(setkeeper_cache_used_bytes[10m]) / setkeeper_cache_size_bytes > 0.93
+        or avg_over_time(setkeeper_cache_dirty_bytes[10m]) / setkeeper_cache_size_bytes > 0.18,
+        "statefulset", "$1", "pod", "(.+)-[0-9]+"
+      )
+    for: 30m
+    labels:
+      severity: warning
+    annotations:
+      summary: The WiredTiger cache of {{ $labels.namespace }}/{{ $labels.pod }} is under pressure
+      description: >-
+        Operations wait for pages to be evicted. Give mongod more memory or a faster disk, or reduce the load.
+        (docs/operate/monitoring.md, SetkeeperCachePressure)
+
+  - alert: SetkeeperMaintenanceFailed
+    expr: |-
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_maintenance_failed, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+    for: 30m
+    labels:
+      severity: warning
+    annotations:
+      summary: The scheduled maintenance of {{ $labels.namespace }}/{{ $labels.statefulset }} has failed
+      description: >-
+        Its certificate may expire, or its volumes may fill up. This command says what failed:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperMaintenanceFailed)
+
+  # The sidecars derive the deadline from the schedule, also before the first run.
+  - alert: SetkeeperMaintenanceNotRunning
+    expr: |-
+      time() - min by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_maintenance_deadline_timestamp_seconds, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) > 0
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: The scheduled maintenance of {{ $labels.namespace }}/{{ $labels.statefulset }} is not running
+      description: >-
+        Its certificate may expire, or its volumes may fill up. Check that its CronJob exists, is not suspended, and can start pods:
+        kubectl get cronjobs,jobs,pods -n {{ $labels.namespace }}
+        (docs/operate/monitoring.md, SetkeeperMaintenanceNotRunning)
 
   - alert: SetkeeperOrderPending
     expr: |-
@@ -239,11 +350,19 @@ groups:
         kubectl describe pod -n {{ $labels.namespace }} {{ $labels.pod }}
         (docs/operate/monitoring.md, SetkeeperLoginRefused)
 
+  # Maintenance renews a short-lived certificate less than two weeks before it expires.
   - alert: SetkeeperCertificateExpires
     expr: |-
       min by (cluster, namespace, statefulset) (
         label_replace(setkeeper_certificate_expiry_timestamp_seconds, "statefulset", "$1", "pod", "(.+)-[0-9]+")
       ) - time() < 14 * 86400
+      unless
+      min by (cluster, namespace, statefulset) (
+        label_replace(
+          setkeeper_certificate_expiry_timestamp_seconds - setkeeper_maintenance_certificate_lifetime_seconds / 6,
+          "statefulset", "$1", "pod", "(.+)-[0-9]+"
+        )
+      ) > time()
     for: 2h
     labels:
       severity: warning
@@ -257,6 +376,25 @@ groups:
         already, the mongods have not read it, and the sidecars' logs say why. If the Secret is right, restart the pods:
         kubectl rollout restart -n {{ $labels.namespace }} statefulset/{{ $labels.statefulset }} --field-manager=flux-client-side-apply
         (docs/operate/monitoring.md, SetkeeperCertificateExpires)
+
+  # cert-manager renews a CA when a third of its life is left.
+  - alert: SetkeeperCaExpires
+    expr: |-
+      min by (cluster, namespace, statefulset) (
+        label_replace(
+          setkeeper_ca_expiry_timestamp_seconds - time() < clamp_max(setkeeper_ca_lifetime_seconds / 4, 365 * 86400),
+          "statefulset", "$1", "pod", "(.+)-[0-9]+"
+        )
+      )
+    for: 2h
+    labels:
+      severity: warning
+    annotations:
+      summary: The CA of {{ $labels.namespace }}/{{ $labels.statefulset }} expires in {{ $value | humanizeDuration }}
+      description: >-
+        All clients will need the new CA, so plan its replacement now. This command prints how to begin:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperCaExpires)
 
   # Only the process that makes the backups has these figures. It may move to another pod.
   - alert: SetkeeperBackupProofFailed

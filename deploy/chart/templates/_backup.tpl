@@ -26,6 +26,10 @@ read the data, and it connects to the mongods as the sidecar does.
   {{- with include "setkeeper.access" . | trim }}
   {{- . | nindent 2 }}
   {{- end }}
+  {{- with (.Values.mongod.env).GLIBC_TUNABLES }}
+  - name: GLIBC_TUNABLES
+    value: {{ . | quote }}
+  {{- end }}
   {{- if ne (.Values.backup.keep | default "14d") "14d" }}
   - name: SETKEEPER_BACKUP_KEEP
     value: {{ .Values.backup.keep | quote }}

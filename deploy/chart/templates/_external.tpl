@@ -7,7 +7,9 @@ The horizons of external.pattern, as JSON. It has the syntax of the annotation s
 */}}
 {{- define "setkeeper.horizons" -}}
 {{- $horizons := list -}}
-{{- $pods := include "setkeeper.replicas" . | int | max 1 | int -}}
+{{- /* Of a sharded cluster, only the routers are exposed. They are its last part. */ -}}
+{{- if not .Part }}{{ include "setkeeper.divide" . }}{{ end -}}
+{{- $pods := .Parts | default (list .) | last | include "setkeeper.replicas" | int | max 1 | int -}}
 {{- range (.Values.external).pattern | default "" | nospace | lower | splitList ";" | compact -}}
 {{- $pattern := splitList "=" . | last -}}
 {{- if ne $pattern "none" -}}

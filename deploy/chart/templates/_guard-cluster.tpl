@@ -9,9 +9,6 @@
 {{- if gt (len (include "setkeeper.name" .)) 42 -}}
 {{- fail (printf "the name %s is too long for the parts of a sharded cluster. Set fullnameOverride to one of at most 42 characters" (include "setkeeper.name" .)) -}}
 {{- end -}}
-{{- if (.Values.external).pattern -}}
-{{- fail "external.pattern gives a replica set horizons, which a sharded cluster does not use. Remove it, give each router a Service of your own, and add their names to tls.extraNames" -}}
-{{- end -}}
 {{- if ne .Values.replicaSet "rs0" -}}
 {{- fail "each replica set of a sharded cluster has the name of its StatefulSet. Remove the value replicaSet" -}}
 {{- end -}}

@@ -111,3 +111,10 @@ tolerations:
 {{- define "setkeeper.container" -}}
 {{ eq (include "setkeeper.role" .) "router" | ternary "mongos" "mongo" }}
 {{- end }}
+
+{{/* The names PREFIX-0 to PREFIX-49 as JSON, for a Role. RBAC has no wildcards, and a replica set has at most 50 members. */}}
+{{- define "setkeeper.ordinalNames" -}}
+{{- $names := list -}}
+{{- range until 50 }}{{ $names = append $names (print $ "-" .) }}{{ end -}}
+{{- toJson $names -}}
+{{- end }}

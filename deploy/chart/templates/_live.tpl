@@ -88,7 +88,7 @@ that has failed counts as a part of the next one. Takes the root and the new app
 {{- end }}
 
 {{/* The image of a new set. */}}
-{{- define "setkeeper.newImage" }}mongo:8.0.23{{ end }}
+{{- define "setkeeper.newImage" }}docker.io/library/mongo:8.0.32{{ end }}
 
 {{/*
 mongod's image. Only a set that is known to be new gets a pinned release. Without the cluster, the manifests may be for a set
@@ -119,7 +119,7 @@ that runs a later one, so they have the image of deploy/manifests.
 {{- if ne $tls.mode "disabled" -}}
 {{- $_ := set $tls "anyClient" (has "--tlsAllowConnectionsWithoutCertificates" $words) -}}
 {{- range .Live.set.spec.template.spec.volumes -}}
-{{- if and (eq .name "tls") .secret }}{{ $_ := set $tls "secret" .secret.secretName }}{{ end -}}
+{{- if eq .name "tls" }}{{ with include "setkeeper.secretOfVolume" . }}{{ $_ := set $tls "secret" . }}{{ end }}{{ end -}}
 {{- end -}}
 {{- end -}}
 {{ toJson $tls }}

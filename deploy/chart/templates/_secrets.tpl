@@ -33,7 +33,7 @@ data:
 {{/* "true" if the running set mounts a Secret. Takes the root and its name. */}}
 {{- define "setkeeper.isMounted" -}}
 {{- $names := list -}}
-{{- range dig "spec" "template" "spec" "volumes" list (first .).Live.set }}{{ $names = append $names (dig "secret" "secretName" "" .) }}{{ end -}}
+{{- range dig "spec" "template" "spec" "volumes" list (first .).Live.set }}{{ $names = append $names (include "setkeeper.secretOfVolume" .) }}{{ end -}}
 {{- if has (last .) $names }}true{{ end -}}
 {{- end }}
 

@@ -73,7 +73,7 @@ the part's own .Values and .Live, and in .Part:
 {{- $_ := set $values "primaryService" false -}}
 {{- with $values.labels }}{{ $_ := set . "statefulset" $name }}{{ end -}}
 {{- if eq $part.role "config" }}{{ include "setkeeper.configValues" $values }}{{ end -}}
-{{- if eq $part.role "router" }}{{ include "setkeeper.routerValues" $values }}{{ end -}}
+{{- if eq $part.role "router" }}{{ include "setkeeper.routerValues" $values }}{{ else }}{{ $_ := unset $values "external" }}{{ end -}}
 {{- include "setkeeper.observe" $context -}}
 {{- $_ := set $root "Parts" (append ($root.Parts | default list) $context) -}}
 {{- end }}
@@ -98,6 +98,9 @@ the part's own .Values and .Live, and in .Part:
 {{- $_ := set .storage "chown" false -}}
 {{- $_ := set .keeper "nativeSidecar" "never" -}}
 {{- $_ := set .mongod "failoverParameters" false -}}
+{{- $_ := set .mongod "env" (pick (.mongod.env | default dict) "GLIBC_TUNABLES") -}}
+{{- /* Setkeeper derives the routers' names from this variable. */ -}}
+{{- if ne .clusterDomain "cluster.local" }}{{ $_ := set .mongod.env "KUBERNETES_CLUSTER_DOMAIN" .clusterDomain }}{{ end -}}
 {{- include "setkeeper.inherit" (dict "mongod" .mongod "own" $own) -}}
 {{- end }}
 

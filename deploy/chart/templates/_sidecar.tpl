@@ -58,8 +58,15 @@ resources:
     initialDelaySeconds: 300
     periodSeconds: 10
     timeoutSeconds: 5
-  {{- if or (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) }}
+  {{- if or (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) (include "setkeeper.sidecarOnlyToken" .) }}
   volumeMounts:
-  {{- include "setkeeper.accessMounts" . | trim | nindent 2 }}
+  {{- if include "setkeeper.sidecarOnlyToken" . }}
+  - name: keeper-token
+    mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+    readOnly: true
+  {{- end }}
+  {{- with include "setkeeper.accessMounts" . | trim }}
+  {{- . | nindent 2 }}
+  {{- end }}
   {{- end }}
 {{- end }}

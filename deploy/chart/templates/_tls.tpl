@@ -29,6 +29,30 @@
 {{- end -}}
 {{- end }}
 
+{{/* The Secret into which the sidecars copy that one; empty if there is none. By default, running pods keep their volume. */}}
+{{- define "setkeeper.activeTlsSecret" -}}
+{{- include "setkeeper.observe" . -}}
+{{- $isWanted := or .Values.tls.issuer .Values.tls.clusterIssuer -}}
+{{- $owner := print (include "setkeeper.sharedName" .) (empty (include "setkeeper.isCluster" .) | ternary "" "-config") -}}
+{{- range .Live.sets -}}
+{{- if eq .metadata.name $owner -}}
+{{- range .spec.template.spec.volumes }}{{ if eq .name "tls" }}{{ $isWanted = hasKey . "projected" }}{{ end }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- if kindIs "bool" .Values.tls.activeSecret }}{{ $isWanted = .Values.tls.activeSecret }}{{ end -}}
+{{- if and $isWanted (include "setkeeper.tlsSecret" .) -}}
+{{- if or (ne .Values.tls.certificate "tls-combined.pem") (ne .Values.tls.ca "ca.crt") -}}
+{{- fail "tls.activeSecret needs the keys tls-combined.pem and ca.crt. Remove tls.certificate and tls.ca, or set tls.activeSecret=false" -}}
+{{- end -}}
+{{- include "setkeeper.tlsSecret" . }}-active
+{{- end -}}
+{{- end }}
+
+{{/* The Secret of a volume, or the first one of a projected volume. Takes the volume. */}}
+{{- define "setkeeper.secretOfVolume" -}}
+{{- dig "secret" "secretName" (dig "projected" "sources" list . | first | default dict | dig "secret" "name" "") . -}}
+{{- end }}
+
 {{/* "true" if clients need no certificate of their own. */}}
 {{- define "setkeeper.anyClient" -}}
 {{- $value := .Values.tls.clientsWithoutCertificates -}}

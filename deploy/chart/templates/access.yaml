@@ -20,7 +20,11 @@ rules:
   verbs: [get, list, watch]
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, watch, patch]
+  verbs: [get, list, watch]
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: {{ include "setkeeper.ordinalNames" (include "setkeeper.name" .) }}
+  verbs: [patch]
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [list]

@@ -1,3 +1,5 @@
+{{- include "setkeeper.forEach" (list . "setkeeper.externalAccess") }}
+{{- define "setkeeper.externalAccess" }}
 {{- /* The Services follow the first horizon. They are those of `setkeeper modernize --external`. */}}
 {{- with $horizon := include "setkeeper.horizons" . | fromJsonArray | first }}
 {{- if not (include "setkeeper.isSecured" $) }}
@@ -18,6 +20,8 @@
 {{- $annotations := dict }}
 {{- if and $isBalanced (not $horizon.sharesHost) }}{{ $_ := set $annotations "external-dns.alpha.kubernetes.io/hostname" .host }}{{ end }}
 {{- range $key, $text := $values.annotations }}{{ $_ := set $annotations $key (replace "{ordinal}" (toString $ordinal) $text) }}{{ end }}
+{{- /* ExternalDNS reads another prefix from 0.22 on. */}}
+{{- with get $annotations "external-dns.alpha.kubernetes.io/hostname" }}{{ $_ := merge $annotations (dict "external-dns.kubernetes.io/hostname" .) }}{{ end }}
 ---
 apiVersion: v1
 kind: Service
@@ -61,5 +65,6 @@ spec:
   ingress:
   - ports:
     - port: 27017
+{{- end }}
 {{- end }}
 {{- end }}

@@ -3,12 +3,13 @@
 {{- define "setkeeper.statefulSet" }}
 {{- $isMember := ne (include "setkeeper.role" .) "router" }}
 {{- $labels := include "setkeeper.labels" . }}
+{{- $hasTokenVolume := include "setkeeper.sidecarOnlyToken" . }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ include "setkeeper.name" . }}
-  {{- $annotations := merge (include "setkeeper.appliedValues" . | fromYaml) (include "setkeeper.declarations" . | fromJson) ((.Values.statefulSet).annotations | default dict) }}
+  {{- $annotations := merge (include "setkeeper.appliedValues" . | fromYaml) (include "setkeeper.declarations" . | fromJson) (include "setkeeper.maintenancePolicy" . | fromJson) ((.Values.statefulSet).annotations | default dict) }}
   {{- include "setkeeper.metadata" (dict "root" $ "isVital" true "labels" (include "setkeeper.clusterLabel" . | fromYaml) "annotations" $annotations) | nindent 2 }}
 spec:
   serviceName: {{ include "setkeeper.name" . }}
@@ -36,7 +37,8 @@ spec:
     spec:
       {{- if $isMember }}
       serviceAccountName: {{ include "setkeeper.account" . }}
-      {{- else }}
+      {{- end }}
+      {{- if or $hasTokenVolume (not $isMember) }}
       automountServiceAccountToken: false
       {{- end }}
       {{- with include "setkeeper.podSecurity" . }}
@@ -98,11 +100,12 @@ spec:
         {{- range .Values.mongod.args }}
         - {{ . | quote }}
         {{- end }}
-        {{- if and (not $isMember) (ne .Values.clusterDomain "cluster.local") }}
-        # Setkeeper derives the routers' names from this.
+        {{- with .Values.mongod.env }}
         env:
-        - name: KUBERNETES_CLUSTER_DOMAIN
-          value: {{ .Values.clusterDomain | quote }}
+        {{- range $name, $value := . }}
+        - name: {{ $name | quote }}
+          value: {{ $value | quote }}
+        {{- end }}
         {{- end }}
         ports:
         - name: mongodb
@@ -157,8 +160,11 @@ spec:
       {{- if (.Values.backup).secret }}
       {{- include "setkeeper.backup" . | nindent 6 }}
       {{- end }}
-      {{- if or (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) (.Values.backup).secret }}
+      {{- if or (include "setkeeper.authSecret" .) (include "setkeeper.tlsSecret" .) (.Values.backup).secret $hasTokenVolume }}
       volumes:
+      {{- if $hasTokenVolume }}
+      {{- include "setkeeper.tokenVolume" . | nindent 6 }}
+      {{- end }}
       {{- with include "setkeeper.authSecret" . }}
       # mongod refuses a key file that others can read, so the sidecar has its own. 256 is 0400, and 292 is 0444.
       - name: key
@@ -183,8 +189,19 @@ spec:
       {{- end }}
       {{- with include "setkeeper.tlsSecret" . }}
       - name: tls
+        {{- if include "setkeeper.activeTlsSecret" $ }}
+        # The files of the second Secret hide those of the first.
+        projected:
+          sources:
+          - secret:
+              name: {{ . | quote }}
+          - secret:
+              name: {{ include "setkeeper.activeTlsSecret" $ }}
+              optional: true
+        {{- else }}
         secret:
           secretName: {{ . | quote }}
+        {{- end }}
           defaultMode: 292
       {{- end }}
       {{- if (.Values.backup).secret }}

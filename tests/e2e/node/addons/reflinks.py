@@ -10,7 +10,7 @@ IMAGE, DISK, SIZE = "/var/lib/reflinks.img", "/var/lib/reflinks", 100 << 30
 VOLUMES, SNAPSHOTS = f"{DISK}/volumes", f"{DISK}/snapshots"
 
 
-def _run(*command):
+def run(*command):
     done = subprocess.run(command, capture_output=True, text=True)
     if done.returncode != 0:
         raise OSError(f"{command[0]}: {done.stderr.strip()}")
@@ -27,14 +27,14 @@ def mount():
     if not exists():
         with open(f"{IMAGE}.new", "wb") as image:
             image.truncate(SIZE)
-        _run("mkfs.xfs", "-q", "-f", "-m", "reflink=1", f"{IMAGE}.new")
+        run("mkfs.xfs", "-q", "-f", "-m", "reflink=1", f"{IMAGE}.new")
         os.rename(f"{IMAGE}.new", IMAGE)
     os.makedirs(DISK, exist_ok=True)
-    _run("mount", "-o", "loop,discard", IMAGE, DISK)  # discard: the file shrinks when volumes are deleted
+    run("mount", "-o", "loop,discard", IMAGE, DISK)  # discard: the file shrinks when volumes are deleted
     os.makedirs(VOLUMES, exist_ok=True)
     os.makedirs(SNAPSHOTS, exist_ok=True)
     # Otherwise the machine caches all data twice. Not every file system supports it.
-    subprocess.run(["losetup", "--direct-io=on", _run("findmnt", "-n", "-o", "SOURCE", DISK)], check=False)
+    subprocess.run(["losetup", "--direct-io=on", run("findmnt", "-n", "-o", "SOURCE", DISK)], check=False)
 
 
 def clone(folder, to):
@@ -44,7 +44,7 @@ def clone(folder, to):
             return
         shutil.rmtree(f"{to}.new", ignore_errors=True)
         try:
-            _run("cp", "--archive", "--reflink=always", folder, f"{to}.new")
+            run("cp", "--archive", "--reflink=always", folder, f"{to}.new")
             os.rename(f"{to}.new", to)
         except OSError:
             if attempts_left == 0:

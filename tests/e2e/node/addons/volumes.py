@@ -1,13 +1,15 @@
 """The volume provisioner e2e.setkeeper/folder. It creates a folder for each claim of its StorageClass, on the node that the
 scheduler chose. It deletes the folder when the claim is gone and the node is ready. A claim may ask for more later, if the class
 allows that. The volumes have the type `local`, so the pod's fsGroup owns the files, as on a real disk. The volumes
-of a class with the parameter `disk: reflinks` can have snapshots, and can be made from one."""
+of a class with the parameter `disk: reflinks` can have snapshots, and can be made from one. With `disk: sized`, their size is
+enforced."""
 
 import os
 import shutil
 import threading
 
 import reflinks
+import sized
 import snapshots
 from kube import Mirror, Refused, request
 
@@ -24,6 +26,14 @@ def on_disk_of(node, folder):
 
 def node_of(volume):
     return volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0]["values"][0]
+
+
+def path_of(volume):
+    return on_disk_of(node_of(volume), volume["spec"]["local"]["path"])
+
+
+def is_ours(volume):
+    return volume["metadata"].get("annotations", {}).get(BY) == PROVISIONER
 
 
 def is_away(name):
@@ -51,7 +61,8 @@ def wants_volume(claim, storage_class):
 
 def provide(claim, storage_class):
     metadata, spec = claim["metadata"], claim["spec"]
-    has_snapshots = storage_class.get("parameters", {}).get("disk") == "reflinks"
+    disk = storage_class.get("parameters", {}).get("disk")
+    has_snapshots = disk == "reflinks"
     folder = f"{reflinks.VOLUMES if has_snapshots else FOLDERS}/{metadata['namespace']}_{metadata['name']}_{metadata['uid']}"
     if has_snapshots:
         reflinks.mount()
@@ -61,8 +72,13 @@ def provide(claim, storage_class):
             return  # the claim stays pending
         reflinks.clone(snapshots.folder_of(source), folder)
     node = metadata.get("annotations", {}).get(SELECTED, NODE)
-    os.makedirs(on_disk_of(node, folder), exist_ok=True)
-    os.chmod(on_disk_of(node, folder), 0o777)
+    local = {"path": folder}
+    if disk == "sized":
+        sized.create(on_disk_of(node, folder), spec["resources"]["requests"]["storage"])
+        local["fsType"] = "xfs"
+    else:
+        os.makedirs(on_disk_of(node, folder), exist_ok=True)
+        os.chmod(on_disk_of(node, folder), 0o777)
     here = {"key": "kubernetes.io/hostname", "operator": "In", "values": [node]}
     reference = {"kind": "PersistentVolumeClaim", **{k: metadata[k] for k in ("namespace", "name", "uid")}}
     request("POST", VOLUMES, {
@@ -72,7 +88,7 @@ def provide(claim, storage_class):
             "accessModes": spec["accessModes"],
             "storageClassName": storage_class["metadata"]["name"],
             "persistentVolumeReclaimPolicy": storage_class.get("reclaimPolicy", "Delete"),
-            "local": {"path": folder},
+            "local": local,
             "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [here]}]}},
             "claimRef": reference,
         },
@@ -94,6 +110,8 @@ def grow(claim):
     """Writes the new size, as an external resizer does: first on the volume, then on the claim."""
     size = claim["spec"]["resources"]["requests"]["storage"]
     volume = request("GET", f"{VOLUMES}/{claim['spec']['volumeName']}")
+    if sized.exists(path_of(volume)):
+        sized.grow(path_of(volume), size)
     volume["spec"]["capacity"]["storage"] = size
     request("PUT", f"{VOLUMES}/{volume['metadata']['name']}", volume)
     status = {**claim["status"], "capacity": {"storage": size}, "conditions": []}
@@ -105,7 +123,7 @@ def grow(claim):
 
 def is_over(volume):
     return (
-        volume["metadata"].get("annotations", {}).get(BY) == PROVISIONER
+        is_ours(volume)
         and volume.get("status", {}).get("phase") == "Released"
         and volume["spec"]["persistentVolumeReclaimPolicy"] == "Delete"
         and not is_away(node_of(volume))
@@ -113,7 +131,9 @@ def is_over(volume):
 
 
 def remove(volume):
-    shutil.rmtree(on_disk_of(node_of(volume), volume["spec"]["local"]["path"]), ignore_errors=True)
+    if sized.exists(path_of(volume)):
+        sized.remove(path_of(volume))
+    shutil.rmtree(path_of(volume), ignore_errors=True)
     request("DELETE", f"{VOLUMES}/{volume['metadata']['name']}")
     print("removed", volume["spec"]["local"]["path"], flush=True)
 
@@ -153,3 +173,5 @@ while True:
     for volume in volumes.all():
         if is_over(volume):
             attempt(remove, volume)
+        elif is_ours(volume) and sized.exists(path_of(volume)):
+            attempt(sized.attach, path_of(volume))  # after a restart of the cluster

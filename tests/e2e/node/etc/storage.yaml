@@ -8,6 +8,16 @@ provisioner: e2e.setkeeper/folder
 volumeBindingMode: WaitForFirstConsumer
 allowVolumeExpansion: true
 ---
+# Its volumes hold no more than their size, which is at least 300Mi.
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: sized
+provisioner: e2e.setkeeper/folder
+parameters: {disk: sized}
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true
+---
 # Its volumes can have snapshots. They are all on one disk of the first node.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

@@ -354,3 +354,100 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperShardNotAdded", alertstate="firing", severity="warning", namespace="shop", sharded_cluster="a", shard="waits"}', value: 1}
     - {labels: 'ALERTS{alertname="SetkeeperClusterNeedsHelp", alertstate="firing", severity="warning", namespace="shop", sharded_cluster="a", shard="refused", rule="direct-clients"}', value: 1}
+
+- name: a disk is reported when it is nearly full or fills quickly
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_disk_used_bytes{namespace="shop", pod="calm-0"}', values: '80x70'}
+  - {series: 'setkeeper_disk_size_bytes{namespace="shop", pod="calm-0"}', values: '100x70'}
+  - {series: 'setkeeper_disk_until_full_seconds{namespace="shop", pod="calm-0"}', values: '900000x70'}
+  - {series: 'setkeeper_disk_used_bytes{namespace="shop", pod="low-0"}', values: '86x70'}
+  - {series: 'setkeeper_disk_size_bytes{namespace="shop", pod="low-0"}', values: '100x70'}
+  - {series: 'setkeeper_disk_used_bytes{namespace="shop", pod="full-0"}', values: '99x70'}
+  - {series: 'setkeeper_disk_size_bytes{namespace="shop", pod="full-0"}', values: '100x70'}
+  - {series: 'setkeeper_disk_used_bytes{namespace="shop", pod="fast-0"}', values: '40x70'}
+  - {series: 'setkeeper_disk_size_bytes{namespace="shop", pod="fast-0"}', values: '100x70'}
+  - {series: 'setkeeper_disk_until_full_seconds{namespace="shop", pod="fast-0"}', values: '90000x70'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 70m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperDiskSpaceLow", alertstate="firing", severity="warning", namespace="shop", statefulset="low"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperDiskSpaceLow", alertstate="firing", severity="warning", namespace="shop", statefulset="full"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperDiskAlmostFull", alertstate="firing", severity="critical", namespace="shop", statefulset="full"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperDiskFillingUp", alertstate="firing", severity="warning", namespace="shop", statefulset="fast"}', value: 1}
+
+- name: the sidecar's metrics show a short oplog, and a young one is not short
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_oplog_window_seconds{namespace="shop", pod="busy-0"}', values: '7200x20'}
+  - {series: 'setkeeper_oplog_full{namespace="shop", pod="busy-0"}', values: '1x20'}
+  - {series: 'setkeeper_oplog_window_seconds{namespace="shop", pod="young-0"}', values: '600x20'}
+  - {series: 'setkeeper_oplog_full{namespace="shop", pod="young-0"}', values: '0x20'}
+  - {series: 'setkeeper_oplog_window_seconds{namespace="shop", pod="calm-0"}', values: '90000x20'}
+  - {series: 'setkeeper_oplog_full{namespace="shop", pod="calm-0"}', values: '1x20'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperOplogShort", alertstate="firing", severity="warning", namespace="shop", statefulset="busy"}', value: 1}
+
+- name: connections and caches near their limits are reported, and a normally filled cache is not
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_cache_size_bytes{namespace="shop", pod="calm-0"}', values: '100x40'}
+  - {series: 'setkeeper_cache_used_bytes{namespace="shop", pod="calm-0"}', values: '80x40'}
+  - {series: 'setkeeper_cache_dirty_bytes{namespace="shop", pod="calm-0"}', values: '5x40'}
+  - {series: 'setkeeper_connections{namespace="shop", pod="calm-0"}', values: '500x40'}
+  - {series: 'setkeeper_connections_available{namespace="shop", pod="calm-0"}', values: '500x40'}
+  - {series: 'setkeeper_cache_size_bytes{namespace="shop", pod="reads-0"}', values: '100x40'}
+  - {series: 'setkeeper_cache_used_bytes{namespace="shop", pod="reads-0"}', values: '95x40'}
+  - {series: 'setkeeper_cache_dirty_bytes{namespace="shop", pod="reads-0"}', values: '1x40'}
+  - {series: 'setkeeper_connections{namespace="shop", pod="reads-0"}', values: '900x40'}
+  - {series: 'setkeeper_connections_available{namespace="shop", pod="reads-0"}', values: '100x40'}
+  - {series: 'setkeeper_cache_size_bytes{namespace="shop", pod="writes-0"}', values: '100x40'}
+  - {series: 'setkeeper_cache_used_bytes{namespace="shop", pod="writes-0"}', values: '80x40'}
+  - {series: 'setkeeper_cache_dirty_bytes{namespace="shop", pod="writes-0"}', values: '20x40'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 40m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperConnectionsHigh", alertstate="firing", severity="warning", namespace="shop", pod="reads-0", statefulset="reads"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperCachePressure", alertstate="firing", severity="warning", namespace="shop", pod="reads-0", statefulset="reads"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperCachePressure", alertstate="firing", severity="warning", namespace="shop", pod="writes-0", statefulset="writes"}', value: 1}
+
+- name: maintenance that keeps failing or is overdue is reported, and one failed run is not
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_maintenance_failed{namespace="shop", pod="once-0"}', values: '0x45 1x15'}
+  - {series: 'setkeeper_maintenance_deadline_timestamp_seconds{namespace="shop", pod="once-0"}', values: '9000x60'}
+  - {series: 'setkeeper_maintenance_failed{namespace="shop", pod="failing-0"}', values: '1x60'}
+  - {series: 'setkeeper_maintenance_deadline_timestamp_seconds{namespace="shop", pod="failing-0"}', values: '9000x60'}
+  - {series: 'setkeeper_maintenance_failed{namespace="shop", pod="stopped-0"}', values: '0x60'}
+  - {series: 'setkeeper_maintenance_deadline_timestamp_seconds{namespace="shop", pod="stopped-0"}', values: '600x60'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 60m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperMaintenanceFailed", alertstate="firing", severity="warning", namespace="shop", statefulset="failing"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperMaintenanceNotRunning", alertstate="firing", severity="warning", namespace="shop", statefulset="stopped"}', value: 1}
+
+- name: a CA is reported a year ahead, and short-lived certificates only when their renewal is late
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_ca_expiry_timestamp_seconds{namespace="shop", pod="old-0"}', values: '30000000x130'}
+  - {series: 'setkeeper_ca_lifetime_seconds{namespace="shop", pod="old-0"}', values: '315360000x130'}
+  - {series: 'setkeeper_ca_expiry_timestamp_seconds{namespace="shop", pod="short-0"}', values: '3000000x130'}
+  - {series: 'setkeeper_ca_lifetime_seconds{namespace="shop", pod="short-0"}', values: '7776000x130'}
+  - {series: 'setkeeper_certificate_expiry_timestamp_seconds{namespace="shop", pod="short-0"}', values: '900000x130'}
+  - {series: 'setkeeper_maintenance_certificate_lifetime_seconds{namespace="shop", pod="short-0"}', values: '2592000x130'}
+  - {series: 'setkeeper_ca_expiry_timestamp_seconds{namespace="shop", pod="late-0"}', values: '60000000x130'}
+  - {series: 'setkeeper_ca_lifetime_seconds{namespace="shop", pod="late-0"}', values: '315360000x130'}
+  - {series: 'setkeeper_certificate_expiry_timestamp_seconds{namespace="shop", pod="late-0"}', values: '400000x130'}
+  - {series: 'setkeeper_maintenance_certificate_lifetime_seconds{namespace="shop", pod="late-0"}', values: '2592000x130'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 130m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperCaExpires", alertstate="firing", severity="warning", namespace="shop", statefulset="old"}', value: 1}
+    - {labels: 'ALERTS{alertname="SetkeeperCertificateExpires", alertstate="firing", severity="warning", namespace="shop", statefulset="late"}', value: 1}

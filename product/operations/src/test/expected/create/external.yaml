@@ -18,10 +18,18 @@ rules:
   resources: [statefulsets]
   resourceNames: [db]
   verbs: [get, list, watch]
-# Reads the pods. Writes the role label and the newest decision on its own pod.
+# Reads the pods.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, watch, patch]
+  verbs: [get, list, watch]
+# Writes the role label and the newest decision on its own pod. The names cover every size of the set.
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: [
+    db-0, db-1, db-2, db-3, db-4, db-5, db-6, db-7, db-8, db-9, db-10, db-11, db-12, db-13, db-14, db-15, db-16,
+    db-17, db-18, db-19, db-20, db-21, db-22, db-23, db-24, db-25, db-26, db-27, db-28, db-29, db-30, db-31, db-32, db-33,
+    db-34, db-35, db-36, db-37, db-38, db-39, db-40, db-41, db-42, db-43, db-44, db-45, db-46, db-47, db-48, db-49]
+  verbs: [patch]
 # Finds volumes that may hold a config. Until that is known, no set is initiated.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
@@ -228,6 +236,165 @@ spec:
     rotationPolicy: Always
   additionalOutputFormats:
   - type: CombinedPEM
+--- # maintenance.yaml
+# What the maintenance CronJob may do with this set.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: db-maintain
+  namespace: shop
+  labels:
+    setkeeper.io/maintenance-of: db
+rules:
+# Kubernetes can't restrict `list` and `create` to a set.
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [get, list]
+- apiGroups: [""]
+  resources: [pods, persistentvolumeclaims, services]
+  verbs: [get, list]
+- apiGroups: [""]
+  resources: [events]
+  verbs: [get, list, create, patch]
+# Records each run, and the progress of its operations.
+- apiGroups: [apps]
+  resources: [statefulsets]
+  resourceNames: [db]
+  verbs: [patch]
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [db-setkeeper]
+  verbs: [get, update]
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [db-setkeeper]
+  verbs: [get]
+# Authenticates to the members, and renews their certificate.
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: [db-auth, db-ca, db-tls]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: [db-tls]
+  verbs: [patch]
+# Diagnoses and restarts the pods. The names cover every size of the set.
+- apiGroups: [""]
+  resources: [pods/portforward]
+  resourceNames: [
+    db-0, db-1, db-2, db-3, db-4, db-5, db-6, db-7, db-8, db-9, db-10, db-11, db-12, db-13, db-14, db-15, db-16,
+    db-17, db-18, db-19, db-20, db-21, db-22, db-23, db-24, db-25, db-26, db-27, db-28, db-29, db-30, db-31, db-32, db-33,
+    db-34, db-35, db-36, db-37, db-38, db-39, db-40, db-41, db-42, db-43, db-44, db-45, db-46, db-47, db-48, db-49]
+  verbs: [get, create]
+- apiGroups: [""]
+  resources: [pods/log]
+  resourceNames: [
+    db-0, db-1, db-2, db-3, db-4, db-5, db-6, db-7, db-8, db-9, db-10, db-11, db-12, db-13, db-14, db-15, db-16,
+    db-17, db-18, db-19, db-20, db-21, db-22, db-23, db-24, db-25, db-26, db-27, db-28, db-29, db-30, db-31, db-32, db-33,
+    db-34, db-35, db-36, db-37, db-38, db-39, db-40, db-41, db-42, db-43, db-44, db-45, db-46, db-47, db-48, db-49]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: [
+    db-0, db-1, db-2, db-3, db-4, db-5, db-6, db-7, db-8, db-9, db-10, db-11, db-12, db-13, db-14, db-15, db-16,
+    db-17, db-18, db-19, db-20, db-21, db-22, db-23, db-24, db-25, db-26, db-27, db-28, db-29, db-30, db-31, db-32, db-33,
+    db-34, db-35, db-36, db-37, db-38, db-39, db-40, db-41, db-42, db-43, db-44, db-45, db-46, db-47, db-48, db-49]
+  verbs: [delete]
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  resourceNames: [
+    data-db-0, data-db-1, data-db-2, data-db-3, data-db-4, data-db-5, data-db-6, data-db-7, data-db-8, data-db-9,
+    data-db-10, data-db-11, data-db-12, data-db-13, data-db-14, data-db-15, data-db-16, data-db-17, data-db-18, data-db-19,
+    data-db-20, data-db-21, data-db-22, data-db-23, data-db-24, data-db-25, data-db-26, data-db-27, data-db-28, data-db-29,
+    data-db-30, data-db-31, data-db-32, data-db-33, data-db-34, data-db-35, data-db-36, data-db-37, data-db-38, data-db-39,
+    data-db-40, data-db-41, data-db-42, data-db-43, data-db-44, data-db-45, data-db-46, data-db-47, data-db-48, data-db-49]
+  verbs: [patch]
+---
+# It grants the Role to the CronJob's ServiceAccount.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: db-maintain
+  namespace: shop
+  labels:
+    setkeeper.io/maintenance-of: db
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: db-maintain
+subjects:
+- kind: ServiceAccount
+  name: db-maintain
+  namespace: shop
+---
+# The CronJob's own identity, so that the database pods gain no permissions.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: db-maintain
+  namespace: shop
+  labels:
+    setkeeper.io/maintenance-of: db
+---
+# Renews certificates, grows volumes and rebuilds members, as far as the StatefulSet's annotations allow.
+# To change the policy or the schedule, run setkeeper modernize --in-place.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: db-maintain
+  namespace: shop
+  labels:
+    setkeeper.io/maintenance-of: db
+spec:
+  schedule: "*/10 * * * *"
+  concurrencyPolicy: Forbid
+  startingDeadlineSeconds: 3600
+  successfulJobsHistoryLimit: 1
+  failedJobsHistoryLimit: 1
+  jobTemplate:
+    spec:
+      # The next run resumes whatever this one leaves unfinished.
+      backoffLimit: 0
+      activeDeadlineSeconds: 1800
+      template:
+        # The proxy of a service mesh would keep the pod from finishing.
+        metadata:
+          labels:
+            setkeeper.io/maintenance-of: db
+            sidecar.istio.io/inject: "false"
+          annotations:
+            linkerd.io/inject: disabled
+        spec:
+          serviceAccountName: db-maintain
+          restartPolicy: Never
+          imagePullSecrets:
+          - name: extra
+          containers:
+          - name: maintain
+            image: registry.example/sidecar:1
+            command: [/opt/setkeeper/java/bin/java, "@/opt/setkeeper/maintain"]
+            args: [db]
+            terminationMessagePolicy: FallbackToLogsOnError
+            resources:
+              requests:
+                cpu: 50m
+                memory: 192Mi
+              limits:
+                memory: 384Mi
+            securityContext:
+              runAsNonRoot: true
+              readOnlyRootFilesystem: true
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop: [ALL]
+              seccompProfile:
+                type: RuntimeDefault
+            volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          volumes:
+          - name: tmp
+            emptyDir: {}
 --- # network.yaml
 # Gives each member its stable DNS name.
 apiVersion: v1
@@ -301,6 +468,7 @@ metadata:
   namespace: shop
   annotations:
     external-dns.alpha.kubernetes.io/hostname: db-0.example.org
+    external-dns.kubernetes.io/hostname: db-0.example.org
 spec:
   type: LoadBalancer
   # A member must be reachable before its pod is ready.
@@ -321,6 +489,7 @@ metadata:
   namespace: shop
   annotations:
     external-dns.alpha.kubernetes.io/hostname: db-1.example.org
+    external-dns.kubernetes.io/hostname: db-1.example.org
 spec:
   type: LoadBalancer
   # A member must be reachable before its pod is ready.
@@ -341,6 +510,7 @@ metadata:
   namespace: shop
   annotations:
     external-dns.alpha.kubernetes.io/hostname: db-2.example.org
+    external-dns.kubernetes.io/hostname: db-2.example.org
 spec:
   type: LoadBalancer
   # A member must be reachable before its pod is ready.
@@ -397,6 +567,7 @@ metadata:
     # setkeeper up disables backups, so that a local sandbox never writes to their repository.
     sandbox.setkeeper.io/backups: "false"
     setkeeper.io/external: "db-{ordinal}.example.org:443"
+    maintain.setkeeper.io/schedule: "*/10 * * * *"
 spec:
   serviceName: db
   # The replica set follows this number. Four members survive the loss of only one, like three.
@@ -503,6 +674,9 @@ spec:
           limits:
             memory: 256Mi
         volumeMounts:
+        - name: keeper-token
+          mountPath: "/var/run/secrets/kubernetes.io/serviceaccount"
+          readOnly: true
         - name: keeper-key
           mountPath: /etc/setkeeper/key
           readOnly: true
@@ -704,6 +878,22 @@ spec:
           mountPath: "/etc/setkeeper/backup-ca"
           readOnly: true
       volumes:
+      - name: keeper-token
+        projected:
+          sources:
+          - serviceAccountToken:
+              path: token
+              expirationSeconds: 3607
+          - configMap:
+              name: kube-root-ca.crt
+              items:
+              - key: ca.crt
+                path: ca.crt
+          - downwardAPI:
+              items:
+              - path: namespace
+                fieldRef:
+                  fieldPath: metadata.namespace
       - name: key
         emptyDir:
           medium: Memory
@@ -729,6 +919,8 @@ spec:
           items:
           - key: ca.crt
             path: ca.crt
+      # Only the sidecar mounts the ServiceAccount's token.
+      automountServiceAccountToken: false
   # The volumes outlive the StatefulSet. To change their size or class, run setkeeper resize first.
   volumeClaimTemplates:
   - metadata:

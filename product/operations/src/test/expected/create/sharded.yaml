@@ -51,6 +51,73 @@ spec:
     rotationPolicy: Always
   additionalOutputFormats:
   - type: CombinedPEM
+--- # maintenance.yaml
+# The CronJob's own identity, so that the database pods gain no permissions.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: db-maintain
+  namespace: shop
+  labels:
+    setkeeper.io/maintenance-of: db
+---
+# Renews certificates, grows volumes and rebuilds members, as far as the StatefulSet's annotations allow.
+# To change the policy or the schedule, run setkeeper modernize --in-place.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: db-maintain
+  namespace: shop
+  labels:
+    setkeeper.io/maintenance-of: db
+spec:
+  schedule: "*/10 * * * *"
+  concurrencyPolicy: Forbid
+  startingDeadlineSeconds: 3600
+  successfulJobsHistoryLimit: 1
+  failedJobsHistoryLimit: 1
+  jobTemplate:
+    spec:
+      # The next run resumes whatever this one leaves unfinished.
+      backoffLimit: 0
+      activeDeadlineSeconds: 1800
+      template:
+        # The proxy of a service mesh would keep the pod from finishing.
+        metadata:
+          labels:
+            setkeeper.io/maintenance-of: db
+            sidecar.istio.io/inject: "false"
+          annotations:
+            linkerd.io/inject: disabled
+        spec:
+          serviceAccountName: db-maintain
+          restartPolicy: Never
+          containers:
+          - name: maintain
+            image: setkeeper/keeper:1
+            command: [/opt/setkeeper/java/bin/java, "@/opt/setkeeper/maintain"]
+            args: [db]
+            terminationMessagePolicy: FallbackToLogsOnError
+            resources:
+              requests:
+                cpu: 50m
+                memory: 192Mi
+              limits:
+                memory: 384Mi
+            securityContext:
+              runAsNonRoot: true
+              readOnlyRootFilesystem: true
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop: [ALL]
+              seccompProfile:
+                type: RuntimeDefault
+            volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          volumes:
+          - name: tmp
+            emptyDir: {}
 --- # db-config.yaml
 # Gives each pod its stable name.
 apiVersion: v1
@@ -88,10 +155,22 @@ rules:
   resources: [statefulsets]
   resourceNames: [db-config]
   verbs: [get, list, watch]
-# Reads the pods. Writes the role label and the newest decision on its own pod.
+# Reads the pods.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, watch, patch]
+  verbs: [get, list, watch]
+# Writes the role label and the newest decision on its own pod. The names cover every size of the set.
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: [
+    db-config-0, db-config-1, db-config-2, db-config-3, db-config-4, db-config-5, db-config-6, db-config-7,
+    db-config-8, db-config-9, db-config-10, db-config-11, db-config-12, db-config-13, db-config-14, db-config-15,
+    db-config-16, db-config-17, db-config-18, db-config-19, db-config-20, db-config-21, db-config-22, db-config-23,
+    db-config-24, db-config-25, db-config-26, db-config-27, db-config-28, db-config-29, db-config-30, db-config-31,
+    db-config-32, db-config-33, db-config-34, db-config-35, db-config-36, db-config-37, db-config-38, db-config-39,
+    db-config-40, db-config-41, db-config-42, db-config-43, db-config-44, db-config-45, db-config-46, db-config-47,
+    db-config-48, db-config-49]
+  verbs: [patch]
 # Finds volumes that may hold a config. Until that is known, no set is initiated.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
@@ -234,6 +313,182 @@ metadata:
 # The sidecar writes the data when the user exists.
 type: servicebinding.io/mongodb
 ---
+# The sidecars copy the issued certificate to the active TLS Secret.
+# A new CA is trusted before it is used.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: db-config-tls-active
+  namespace: shop
+  labels:
+    tls.setkeeper.io/active-for: db-config
+rules:
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: [db-tls]
+  verbs: [get, list, watch]
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: [db-tls-active]
+  verbs: [get, list, watch, patch]
+---
+# The sidecars copy the issued certificate to the active TLS Secret.
+# A new CA is trusted before it is used.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: db-config-tls-active
+  namespace: shop
+  labels:
+    tls.setkeeper.io/active-for: db-config
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: db-config-tls-active
+subjects:
+- kind: ServiceAccount
+  name: db-config-setkeeper
+  namespace: shop
+---
+# The sidecars copy the issued certificate to the active TLS Secret.
+# A new CA is trusted before it is used.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: db-tls-active
+  namespace: shop
+  labels:
+    tls.setkeeper.io/active-for: db-config
+type: Opaque
+---
+# What the maintenance CronJob may do with this set.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: db-config-maintain
+  namespace: shop
+  labels:
+    setkeeper.io/maintenance-of: db
+rules:
+# Kubernetes can't restrict `list` and `create` to a set.
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [get, list]
+- apiGroups: [""]
+  resources: [pods, persistentvolumeclaims, services]
+  verbs: [get, list]
+- apiGroups: [""]
+  resources: [events]
+  verbs: [get, list, create, patch]
+# Records each run, and the progress of its operations.
+- apiGroups: [apps]
+  resources: [statefulsets]
+  resourceNames: [db-config, db-router]
+  verbs: [patch]
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [db-config-setkeeper]
+  verbs: [get, update]
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [db-config-setkeeper]
+  verbs: [get]
+# Authenticates to the members, and renews their certificate.
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: [db-auth, db-ca, db-tls, db-tls-active]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: [db-tls]
+  verbs: [patch]
+# Diagnoses and restarts the pods. The names cover every size of the set.
+- apiGroups: [""]
+  resources: [pods/portforward]
+  resourceNames: [
+    db-config-0, db-config-1, db-config-2, db-config-3, db-config-4, db-config-5, db-config-6, db-config-7,
+    db-config-8, db-config-9, db-config-10, db-config-11, db-config-12, db-config-13, db-config-14, db-config-15,
+    db-config-16, db-config-17, db-config-18, db-config-19, db-config-20, db-config-21, db-config-22, db-config-23,
+    db-config-24, db-config-25, db-config-26, db-config-27, db-config-28, db-config-29, db-config-30, db-config-31,
+    db-config-32, db-config-33, db-config-34, db-config-35, db-config-36, db-config-37, db-config-38, db-config-39,
+    db-config-40, db-config-41, db-config-42, db-config-43, db-config-44, db-config-45, db-config-46, db-config-47,
+    db-config-48, db-config-49, db-router-0, db-router-1, db-router-2, db-router-3, db-router-4, db-router-5,
+    db-router-6, db-router-7, db-router-8, db-router-9, db-router-10, db-router-11, db-router-12, db-router-13,
+    db-router-14, db-router-15, db-router-16, db-router-17, db-router-18, db-router-19, db-router-20, db-router-21,
+    db-router-22, db-router-23, db-router-24, db-router-25, db-router-26, db-router-27, db-router-28, db-router-29,
+    db-router-30, db-router-31, db-router-32, db-router-33, db-router-34, db-router-35, db-router-36, db-router-37,
+    db-router-38, db-router-39, db-router-40, db-router-41, db-router-42, db-router-43, db-router-44, db-router-45,
+    db-router-46, db-router-47, db-router-48, db-router-49]
+  verbs: [get, create]
+- apiGroups: [""]
+  resources: [pods/log]
+  resourceNames: [
+    db-config-0, db-config-1, db-config-2, db-config-3, db-config-4, db-config-5, db-config-6, db-config-7,
+    db-config-8, db-config-9, db-config-10, db-config-11, db-config-12, db-config-13, db-config-14, db-config-15,
+    db-config-16, db-config-17, db-config-18, db-config-19, db-config-20, db-config-21, db-config-22, db-config-23,
+    db-config-24, db-config-25, db-config-26, db-config-27, db-config-28, db-config-29, db-config-30, db-config-31,
+    db-config-32, db-config-33, db-config-34, db-config-35, db-config-36, db-config-37, db-config-38, db-config-39,
+    db-config-40, db-config-41, db-config-42, db-config-43, db-config-44, db-config-45, db-config-46, db-config-47,
+    db-config-48, db-config-49, db-router-0, db-router-1, db-router-2, db-router-3, db-router-4, db-router-5,
+    db-router-6, db-router-7, db-router-8, db-router-9, db-router-10, db-router-11, db-router-12, db-router-13,
+    db-router-14, db-router-15, db-router-16, db-router-17, db-router-18, db-router-19, db-router-20, db-router-21,
+    db-router-22, db-router-23, db-router-24, db-router-25, db-router-26, db-router-27, db-router-28, db-router-29,
+    db-router-30, db-router-31, db-router-32, db-router-33, db-router-34, db-router-35, db-router-36, db-router-37,
+    db-router-38, db-router-39, db-router-40, db-router-41, db-router-42, db-router-43, db-router-44, db-router-45,
+    db-router-46, db-router-47, db-router-48, db-router-49]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: [
+    db-config-0, db-config-1, db-config-2, db-config-3, db-config-4, db-config-5, db-config-6, db-config-7,
+    db-config-8, db-config-9, db-config-10, db-config-11, db-config-12, db-config-13, db-config-14, db-config-15,
+    db-config-16, db-config-17, db-config-18, db-config-19, db-config-20, db-config-21, db-config-22, db-config-23,
+    db-config-24, db-config-25, db-config-26, db-config-27, db-config-28, db-config-29, db-config-30, db-config-31,
+    db-config-32, db-config-33, db-config-34, db-config-35, db-config-36, db-config-37, db-config-38, db-config-39,
+    db-config-40, db-config-41, db-config-42, db-config-43, db-config-44, db-config-45, db-config-46, db-config-47,
+    db-config-48, db-config-49, db-router-0, db-router-1, db-router-2, db-router-3, db-router-4, db-router-5,
+    db-router-6, db-router-7, db-router-8, db-router-9, db-router-10, db-router-11, db-router-12, db-router-13,
+    db-router-14, db-router-15, db-router-16, db-router-17, db-router-18, db-router-19, db-router-20, db-router-21,
+    db-router-22, db-router-23, db-router-24, db-router-25, db-router-26, db-router-27, db-router-28, db-router-29,
+    db-router-30, db-router-31, db-router-32, db-router-33, db-router-34, db-router-35, db-router-36, db-router-37,
+    db-router-38, db-router-39, db-router-40, db-router-41, db-router-42, db-router-43, db-router-44, db-router-45,
+    db-router-46, db-router-47, db-router-48, db-router-49]
+  verbs: [delete]
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  resourceNames: [
+    data-db-config-0, data-db-config-1, data-db-config-2, data-db-config-3, data-db-config-4, data-db-config-5,
+    data-db-config-6, data-db-config-7, data-db-config-8, data-db-config-9, data-db-config-10, data-db-config-11,
+    data-db-config-12, data-db-config-13, data-db-config-14, data-db-config-15, data-db-config-16, data-db-config-17,
+    data-db-config-18, data-db-config-19, data-db-config-20, data-db-config-21, data-db-config-22, data-db-config-23,
+    data-db-config-24, data-db-config-25, data-db-config-26, data-db-config-27, data-db-config-28, data-db-config-29,
+    data-db-config-30, data-db-config-31, data-db-config-32, data-db-config-33, data-db-config-34, data-db-config-35,
+    data-db-config-36, data-db-config-37, data-db-config-38, data-db-config-39, data-db-config-40, data-db-config-41,
+    data-db-config-42, data-db-config-43, data-db-config-44, data-db-config-45, data-db-config-46, data-db-config-47,
+    data-db-config-48, data-db-config-49]
+  verbs: [patch, delete]
+# Before a rebuild, a dry run checks that a new PVC would be accepted.
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  verbs: [create]
+---
+# It grants the Role to the CronJob's ServiceAccount.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: db-config-maintain
+  namespace: shop
+  labels:
+    setkeeper.io/maintenance-of: db
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: db-config-maintain
+subjects:
+- kind: ServiceAccount
+  name: db-maintain
+  namespace: shop
+---
 # The config servers. The sidecar of their primary also adds and removes the shards.
 apiVersion: apps/v1
 kind: StatefulSet
@@ -245,6 +500,9 @@ metadata:
   annotations:
     # setkeeper up disables backups, so that a sandbox never writes to their repository.
     sandbox.setkeeper.io/backups: "false"
+    maintain.setkeeper.io/schedule: "*/10 * * * *"
+    maintain.setkeeper.io/max-storage: "1Ti"
+    maintain.setkeeper.io/rebuild: "true"
     # The Secrets that declare the cluster's users. After you add one, run setkeeper modernize --in-place.
     setkeeper.io/users: db-app
 spec:
@@ -264,7 +522,6 @@ spec:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "backup-program,backup-work"
     spec:
       securityContext:
-        fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
       initContainers:
       - name: key
@@ -276,7 +533,6 @@ spec:
         - "/etc/secret/key"
         - "/etc/mongod/key/key"
         securityContext:
-          runAsUser: 999
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           capabilities:
@@ -371,7 +627,6 @@ spec:
         - name: mongodb
           containerPort: 27017
         securityContext:
-          runAsUser: 999
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           capabilities:
@@ -379,6 +634,11 @@ spec:
             - ALL
           seccompProfile:
             type: RuntimeDefault
+        env:
+        - name: GLIBC_TUNABLES
+          value: a
+        - name: TZ
+          value: UTC
         readinessProbe:
           tcpSocket:
             port: 27017
@@ -443,6 +703,9 @@ spec:
           limits:
             memory: "256Mi"
         volumeMounts:
+        - name: keeper-token
+          mountPath: "/var/run/secrets/kubernetes.io/serviceaccount"
+          readOnly: true
         - name: keeper-key
           mountPath: "/etc/setkeeper/key"
           readOnly: true
@@ -506,6 +769,8 @@ spec:
           value: "/etc/setkeeper/tls/ca.crt"
         - name: MONGO_TLS_CERT
           value: "/etc/setkeeper/tls/tls-combined.pem"
+        - name: GLIBC_TUNABLES
+          value: a
         - name: SETKEEPER_BACKUP_DISK_LIMIT
           valueFrom:
             resourceFieldRef:
@@ -516,7 +781,6 @@ spec:
         - secretRef:
             name: db-backup-password
         securityContext:
-          runAsUser: 999
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           capabilities:
@@ -547,6 +811,22 @@ spec:
         - name: backup-work
           mountPath: "/work"
       volumes:
+      - name: keeper-token
+        projected:
+          sources:
+          - serviceAccountToken:
+              path: token
+              expirationSeconds: 3607
+          - configMap:
+              name: kube-root-ca.crt
+              items:
+              - key: ca.crt
+                path: ca.crt
+          - downwardAPI:
+              items:
+              - path: namespace
+                fieldRef:
+                  fieldPath: metadata.namespace
       - name: key
         emptyDir:
           medium: Memory
@@ -558,13 +838,20 @@ spec:
           - key: key
             path: key
       - name: tls
-        secret:
-          secretName: db-tls
+        projected:
+          sources:
+          - secret:
+              name: db-tls
+          - secret:
+              name: db-tls-active
+              optional: true
           defaultMode: 292
       - name: backup-program
         emptyDir: {}
       - name: backup-work
         emptyDir: {}
+      # Only the sidecar mounts the ServiceAccount's token.
+      automountServiceAccountToken: false
   # The volumes outlive the StatefulSet. To change their size or class, run setkeeper resize first.
   volumeClaimTemplates:
   - metadata:
@@ -657,7 +944,6 @@ spec:
         setkeeper.io/cluster: db
     spec:
       securityContext:
-        fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
       initContainers:
       - name: key
@@ -669,7 +955,6 @@ spec:
         - "/etc/secret/key"
         - "/etc/mongod/key/key"
         securityContext:
-          runAsUser: 999
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           capabilities:
@@ -739,7 +1024,6 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         securityContext:
-          runAsUser: 999
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           capabilities:
@@ -755,6 +1039,8 @@ spec:
           limits:
             memory: "4Gi"
         env:
+        - name: GLIBC_TUNABLES
+          value: a
         - name: KUBERNETES_CLUSTER_DOMAIN
           value: cluster.local
         volumeMounts:
@@ -769,8 +1055,13 @@ spec:
         emptyDir:
           medium: Memory
       - name: tls
-        secret:
-          secretName: db-tls
+        projected:
+          sources:
+          - secret:
+              name: db-tls
+          - secret:
+              name: db-tls-active
+              optional: true
           defaultMode: 292
       - name: keeper-key
         secret:
@@ -818,10 +1109,22 @@ rules:
   resources: [statefulsets]
   resourceNames: [db-shard-0]
   verbs: [get, list, watch]
-# Reads the pods. Writes the role label and the newest decision on its own pod.
+# Reads the pods.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, watch, patch]
+  verbs: [get, list, watch]
+# Writes the role label and the newest decision on its own pod. The names cover every size of the set.
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: [
+    db-shard-0-0, db-shard-0-1, db-shard-0-2, db-shard-0-3, db-shard-0-4, db-shard-0-5, db-shard-0-6, db-shard-0-7,
+    db-shard-0-8, db-shard-0-9, db-shard-0-10, db-shard-0-11, db-shard-0-12, db-shard-0-13, db-shard-0-14, db-shard-0-15,
+    db-shard-0-16, db-shard-0-17, db-shard-0-18, db-shard-0-19, db-shard-0-20, db-shard-0-21, db-shard-0-22, db-shard-0-23,
+    db-shard-0-24, db-shard-0-25, db-shard-0-26, db-shard-0-27, db-shard-0-28, db-shard-0-29, db-shard-0-30, db-shard-0-31,
+    db-shard-0-32, db-shard-0-33, db-shard-0-34, db-shard-0-35, db-shard-0-36, db-shard-0-37, db-shard-0-38, db-shard-0-39,
+    db-shard-0-40, db-shard-0-41, db-shard-0-42, db-shard-0-43, db-shard-0-44, db-shard-0-45, db-shard-0-46, db-shard-0-47,
+    db-shard-0-48, db-shard-0-49]
+  verbs: [patch]
 # Finds volumes that may hold a config. Until that is known, no set is initiated.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
@@ -912,6 +1215,116 @@ spec:
     - ipBlock:
         cidr: 169.254.7.127/32
 ---
+# What the maintenance CronJob may do with this set.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: db-shard-0-maintain
+  namespace: shop
+  labels:
+    setkeeper.io/maintenance-of: db
+rules:
+# Kubernetes can't restrict `list` and `create` to a set.
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [get, list]
+- apiGroups: [""]
+  resources: [pods, persistentvolumeclaims, services]
+  verbs: [get, list]
+- apiGroups: [""]
+  resources: [events]
+  verbs: [get, list, create, patch]
+# Records each run, and the progress of its operations.
+- apiGroups: [apps]
+  resources: [statefulsets]
+  resourceNames: [db-shard-0]
+  verbs: [patch]
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [db-shard-0-setkeeper]
+  verbs: [get, update]
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [db-shard-0-setkeeper]
+  verbs: [get]
+# Authenticates to the members, and renews their certificate.
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: [db-auth, db-ca, db-tls, db-tls-active]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: [db-tls]
+  verbs: [patch]
+# Diagnoses and restarts the pods. The names cover every size of the set.
+- apiGroups: [""]
+  resources: [pods/portforward]
+  resourceNames: [
+    db-shard-0-0, db-shard-0-1, db-shard-0-2, db-shard-0-3, db-shard-0-4, db-shard-0-5, db-shard-0-6, db-shard-0-7,
+    db-shard-0-8, db-shard-0-9, db-shard-0-10, db-shard-0-11, db-shard-0-12, db-shard-0-13, db-shard-0-14, db-shard-0-15,
+    db-shard-0-16, db-shard-0-17, db-shard-0-18, db-shard-0-19, db-shard-0-20, db-shard-0-21, db-shard-0-22, db-shard-0-23,
+    db-shard-0-24, db-shard-0-25, db-shard-0-26, db-shard-0-27, db-shard-0-28, db-shard-0-29, db-shard-0-30, db-shard-0-31,
+    db-shard-0-32, db-shard-0-33, db-shard-0-34, db-shard-0-35, db-shard-0-36, db-shard-0-37, db-shard-0-38, db-shard-0-39,
+    db-shard-0-40, db-shard-0-41, db-shard-0-42, db-shard-0-43, db-shard-0-44, db-shard-0-45, db-shard-0-46, db-shard-0-47,
+    db-shard-0-48, db-shard-0-49]
+  verbs: [get, create]
+- apiGroups: [""]
+  resources: [pods/log]
+  resourceNames: [
+    db-shard-0-0, db-shard-0-1, db-shard-0-2, db-shard-0-3, db-shard-0-4, db-shard-0-5, db-shard-0-6, db-shard-0-7,
+    db-shard-0-8, db-shard-0-9, db-shard-0-10, db-shard-0-11, db-shard-0-12, db-shard-0-13, db-shard-0-14, db-shard-0-15,
+    db-shard-0-16, db-shard-0-17, db-shard-0-18, db-shard-0-19, db-shard-0-20, db-shard-0-21, db-shard-0-22, db-shard-0-23,
+    db-shard-0-24, db-shard-0-25, db-shard-0-26, db-shard-0-27, db-shard-0-28, db-shard-0-29, db-shard-0-30, db-shard-0-31,
+    db-shard-0-32, db-shard-0-33, db-shard-0-34, db-shard-0-35, db-shard-0-36, db-shard-0-37, db-shard-0-38, db-shard-0-39,
+    db-shard-0-40, db-shard-0-41, db-shard-0-42, db-shard-0-43, db-shard-0-44, db-shard-0-45, db-shard-0-46, db-shard-0-47,
+    db-shard-0-48, db-shard-0-49]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: [
+    db-shard-0-0, db-shard-0-1, db-shard-0-2, db-shard-0-3, db-shard-0-4, db-shard-0-5, db-shard-0-6, db-shard-0-7,
+    db-shard-0-8, db-shard-0-9, db-shard-0-10, db-shard-0-11, db-shard-0-12, db-shard-0-13, db-shard-0-14, db-shard-0-15,
+    db-shard-0-16, db-shard-0-17, db-shard-0-18, db-shard-0-19, db-shard-0-20, db-shard-0-21, db-shard-0-22, db-shard-0-23,
+    db-shard-0-24, db-shard-0-25, db-shard-0-26, db-shard-0-27, db-shard-0-28, db-shard-0-29, db-shard-0-30, db-shard-0-31,
+    db-shard-0-32, db-shard-0-33, db-shard-0-34, db-shard-0-35, db-shard-0-36, db-shard-0-37, db-shard-0-38, db-shard-0-39,
+    db-shard-0-40, db-shard-0-41, db-shard-0-42, db-shard-0-43, db-shard-0-44, db-shard-0-45, db-shard-0-46, db-shard-0-47,
+    db-shard-0-48, db-shard-0-49]
+  verbs: [delete]
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  resourceNames: [
+    data-db-shard-0-0, data-db-shard-0-1, data-db-shard-0-2, data-db-shard-0-3, data-db-shard-0-4, data-db-shard-0-5,
+    data-db-shard-0-6, data-db-shard-0-7, data-db-shard-0-8, data-db-shard-0-9, data-db-shard-0-10, data-db-shard-0-11,
+    data-db-shard-0-12, data-db-shard-0-13, data-db-shard-0-14, data-db-shard-0-15, data-db-shard-0-16, data-db-shard-0-17,
+    data-db-shard-0-18, data-db-shard-0-19, data-db-shard-0-20, data-db-shard-0-21, data-db-shard-0-22, data-db-shard-0-23,
+    data-db-shard-0-24, data-db-shard-0-25, data-db-shard-0-26, data-db-shard-0-27, data-db-shard-0-28, data-db-shard-0-29,
+    data-db-shard-0-30, data-db-shard-0-31, data-db-shard-0-32, data-db-shard-0-33, data-db-shard-0-34, data-db-shard-0-35,
+    data-db-shard-0-36, data-db-shard-0-37, data-db-shard-0-38, data-db-shard-0-39, data-db-shard-0-40, data-db-shard-0-41,
+    data-db-shard-0-42, data-db-shard-0-43, data-db-shard-0-44, data-db-shard-0-45, data-db-shard-0-46, data-db-shard-0-47,
+    data-db-shard-0-48, data-db-shard-0-49]
+  verbs: [patch, delete]
+# Before a rebuild, a dry run checks that a new PVC would be accepted.
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  verbs: [create]
+---
+# It grants the Role to the CronJob's ServiceAccount.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: db-shard-0-maintain
+  namespace: shop
+  labels:
+    setkeeper.io/maintenance-of: db
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: db-shard-0-maintain
+subjects:
+- kind: ServiceAccount
+  name: db-maintain
+  namespace: shop
+---
 # A shard. Before you delete it, move its data away: setkeeper drain shard.
 apiVersion: apps/v1
 kind: StatefulSet
@@ -923,6 +1336,9 @@ metadata:
   annotations:
     # setkeeper up disables backups, so that a sandbox never writes to their repository.
     sandbox.setkeeper.io/backups: "false"
+    maintain.setkeeper.io/schedule: "*/10 * * * *"
+    maintain.setkeeper.io/max-storage: "1Ti"
+    maintain.setkeeper.io/rebuild: "true"
 spec:
   serviceName: db-shard-0
   replicas: 3
@@ -940,7 +1356,6 @@ spec:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "backup-program,backup-work"
     spec:
       securityContext:
-        fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
       initContainers:
       - name: key
@@ -952,7 +1367,6 @@ spec:
         - "/etc/secret/key"
         - "/etc/mongod/key/key"
         securityContext:
-          runAsUser: 999
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           capabilities:
@@ -1047,7 +1461,6 @@ spec:
         - name: mongodb
           containerPort: 27017
         securityContext:
-          runAsUser: 999
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           capabilities:
@@ -1055,6 +1468,11 @@ spec:
             - ALL
           seccompProfile:
             type: RuntimeDefault
+        env:
+        - name: GLIBC_TUNABLES
+          value: a
+        - name: TZ
+          value: UTC
         readinessProbe:
           tcpSocket:
             port: 27017
@@ -1117,6 +1535,9 @@ spec:
           limits:
             memory: "256Mi"
         volumeMounts:
+        - name: keeper-token
+          mountPath: "/var/run/secrets/kubernetes.io/serviceaccount"
+          readOnly: true
         - name: keeper-key
           mountPath: "/etc/setkeeper/key"
           readOnly: true
@@ -1180,6 +1601,8 @@ spec:
           value: "/etc/setkeeper/tls/ca.crt"
         - name: MONGO_TLS_CERT
           value: "/etc/setkeeper/tls/tls-combined.pem"
+        - name: GLIBC_TUNABLES
+          value: a
         - name: SETKEEPER_BACKUP_DISK_LIMIT
           valueFrom:
             resourceFieldRef:
@@ -1190,7 +1613,6 @@ spec:
         - secretRef:
             name: db-backup-password
         securityContext:
-          runAsUser: 999
           runAsNonRoot: true
           allowPrivilegeEscalation: false
           capabilities:
@@ -1221,6 +1643,22 @@ spec:
         - name: backup-work
           mountPath: "/work"
       volumes:
+      - name: keeper-token
+        projected:
+          sources:
+          - serviceAccountToken:
+              path: token
+              expirationSeconds: 3607
+          - configMap:
+              name: kube-root-ca.crt
+              items:
+              - key: ca.crt
+                path: ca.crt
+          - downwardAPI:
+              items:
+              - path: namespace
+                fieldRef:
+                  fieldPath: metadata.namespace
       - name: key
         emptyDir:
           medium: Memory
@@ -1232,13 +1670,20 @@ spec:
           - key: key
             path: key
       - name: tls
-        secret:
-          secretName: db-tls
+        projected:
+          sources:
+          - secret:
+              name: db-tls
+          - secret:
+              name: db-tls-active
+              optional: true
           defaultMode: 292
       - name: backup-program
         emptyDir: {}
       - name: backup-work
         emptyDir: {}
+      # Only the sidecar mounts the ServiceAccount's token.
+      automountServiceAccountToken: false
   # The volumes outlive the StatefulSet. To change their size or class, run setkeeper resize first.
   volumeClaimTemplates:
   - metadata:

@@ -1,7 +1,7 @@
 """An application that knows only its connection Secret.
 
-shop.py             tries what it may and may not do, and prints how each attempt ends
-shop.py write NAME  inserts documents until it is stopped, and prints the result of each write
+shop.py                   tries what it may and may not do, and prints how each attempt ends
+shop.py write NAME BYTES  inserts documents of that size until it is stopped, and prints the result of each write
 """
 
 import itertools
@@ -41,12 +41,12 @@ def order(client):
     return "committed in " + shop.name
 
 
-def write(uri, name):
+def write(uri, name, size):
     visits = MongoClient(uri, appname=name).get_default_database().visits
     for number in itertools.count():
         begun = time.monotonic()
         try:
-            visits.insert_one({"_id": f"{name}/{number}"})
+            visits.insert_one({"_id": f"{name}/{number}", "data": os.urandom(size)})
             print(f"acknowledged {name}/{number} {(time.monotonic() - begun) * 1000:.0f}", flush=True)
         except PyMongoError as error:
             print(f"failed {name}/{number} at {time.strftime('%T')}: {error!r}", flush=True)
@@ -63,6 +63,6 @@ def explore(uri):
 
 if __name__ == "__main__":
     if sys.argv[1:2] == ["write"]:
-        write(os.environ["MONGODB_URI"], sys.argv[2])
+        write(os.environ["MONGODB_URI"], sys.argv[2], int(sys.argv[3]))
     else:
         explore(os.environ["MONGODB_URI"])

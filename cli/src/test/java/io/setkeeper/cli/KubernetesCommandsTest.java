@@ -122,9 +122,10 @@ class KubernetesCommandsTest {
     assertThat(out.toString()).contains("//app:its@", "/test?replicaSet=rs0&tls=true&");
   }
 
-  @Test
-  void aDatabaseInWhichTheDeclaredUserHasNoRoleIsRefused() throws IOException {
-    aSecuredSetWhoseUserHas("readWrite");
+  @ParameterizedTest
+  @ValueSource(strings = {"readWrite", "readWrite,enableSharding", "clerk,clusterMonitor@admin"})
+  void aDatabaseInWhichTheDeclaredUserHasNoRoleIsRefused(String roles) throws IOException {
+    aSecuredSetWhoseUserHas(roles);
 
     isRefused(
         atCluster("uri", "--login", "--database=test"), "app has no role in the database test");

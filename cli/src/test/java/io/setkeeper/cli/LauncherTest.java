@@ -48,6 +48,7 @@ class LauncherTest {
     bin = Files.createDirectories(folder.resolve("bin"));
     Files.createDirectories(checkout.resolve("cli/src/main"));
     Files.createDirectories(checkout.resolve("examples/mongo"));
+    Files.createDirectories(checkout.resolve("deploy/chart/monitoring"));
     Files.writeString(checkout.resolve("pom.xml"), "<project/>");
     Files.copy(LAUNCHER, checkout.resolve("setkeeper"), StandardCopyOption.COPY_ATTRIBUTES);
     Files.createDirectories(checkout.resolve(".build"));

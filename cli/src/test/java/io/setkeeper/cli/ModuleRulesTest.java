@@ -210,6 +210,10 @@ class ModuleRulesTest {
                       "tools.jackson.",
                       "org.slf4j.")),
               Map.entry(
+                  "maintenance",
+                  List.of(
+                      "io.setkeeper.mongodb.", "io.setkeeper.remote.", "io.setkeeper.operations.")),
+              Map.entry(
                   "web",
                   List.of(
                       "io.setkeeper.core.",

@@ -6,6 +6,7 @@ import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.Run;
@@ -87,7 +88,8 @@ class ShardedFilesTest {
   @ValueSource(
       strings = {
         "--replicas=1 --routers=1 --ipv6 --allow-port=9216 --storage-class=ssd --cluster-domain=k8s.test",
-        "--kubernetes=1.34 --backup-snapshots=csi --backup-ca=s3 --cert-manager " + BACKUP
+        "--kubernetes=1.34 --backup-snapshots=csi --backup-ca=s3 --cert-manager --external=r{ordinal}.example.org "
+            + BACKUP
       })
   void aGrownClusterInARestrictedNamespaceHasNoFaultAndNothingToModernize(String options)
       throws IOException {
@@ -164,7 +166,6 @@ class ShardedFilesTest {
   router  | requireTLS                | disabled                   | cluster-tls
   shard-0 | .*--port.*\\n.*            | ''                         | cluster-port
   config  | .*--dbpath.*\\n.*          | ''                         | no-volume
-  shard-0 | sandbox.setkeeper.io/.*   | setkeeper.io/users: report | cluster-users
   """)
   void checkFindsAMistakeInAPart(String part, String pattern, String by, String check)
       throws IOException {
@@ -218,8 +219,6 @@ class ShardedFilesTest {
   @CsvSource({
     "create a --shards=0 -o, --shards can't be 0",
     "create a --routers=2 -o, needs --shards",
-    "create a --shards=1 --external=a-{ordinal}.example.org:27017 -o, a is a sharded cluster",
-    "modernize --in-place --external=a-{ordinal}.example.org:27017, shop is a sharded cluster",
     "add shard --number=1 -f, Use --number 2",
     "add shard other -f, cluster/shop",
     "add shard --replicas=0 -f, 0 members"
@@ -252,5 +251,66 @@ class ShardedFilesTest {
                   .out())
           .contains("The NetworkPolicy shop-shard-1 is missing, or you may not get it");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"clusterMonitor read@local, false", "clusterMonitor readWrite@shop, true"})
+  void aShardMayDeclareAUserForMonitoringButNotForAnApplication(String roles, boolean isMisplaced)
+      throws IOException {
+    Files.writeString(
+        folder.resolve("metrics.yaml"),
+        UserObjects.userSecret("default", "metrics", "metrics", "sesame", "admin", roles));
+    edit("shard-0", "sandbox.setkeeper.io/.*", "setkeeper.io/users: metrics");
+    run("modernize --in-place", folder).succeeded();
+
+    assertThat(findings(folder)).isEqualTo(isMisplaced ? List.of("cluster-users") : List.of());
+  }
+
+  @Test
+  void aNewClusterNeedsExternalAddressesOnlyForItsRouters() {
+    Path own = folder.resolve("own");
+    run("create shop --shards=1 --cert-manager --external=a.example.org,b.example.org -o", own)
+        .succeeded();
+
+    assertThat(external(own))
+        .containsExactlyInAnyOrder(
+            "shop-router-0-external", "shop-router-1-external", "shop-router-external");
+    assertThat(own.resolve("certificates.yaml"))
+        .content()
+        .contains("a.example.org", "b.example.org");
+    assertThat(own.resolve("shop-shard-0.yaml")).content().doesNotContain("external");
+  }
+
+  @Test
+  void externalAccessIsEnabledFollowsTheNumberOfRoutersAndIsDisabled() throws IOException {
+    String enable = "modernize --in-place --external=r{ordinal}.example.org";
+    assertThat(run(enable, folder.resolve("shop-shard-0.yaml")).err())
+        .contains("the files have none");
+    run(enable, folder).succeeded();
+    edit("router", "replicas: 2", "replicas: 3");
+    assertThat(findings(folder)).containsExactly("external-service");
+
+    run("modernize --in-place", folder).succeeded();
+    assertThat(external(folder)).hasSize(4).contains("shop-router-2-external");
+
+    run("modernize --in-place --external=none", folder).succeeded();
+    assertThat(external(folder)).isEmpty();
+  }
+
+  @Test
+  void routersWithoutTlsAreNotExposed() throws IOException {
+    edit("router", "requireTLS", "disabled");
+
+    assertThat(run("modernize --in-place --external=r{ordinal}.example.org", folder).err())
+        .contains("must not be reachable from outside");
+    assertThat(external(folder)).isEmpty();
+  }
+
+  private static List<String> external(Path path) {
+    return texts(path).stream()
+        .flatMap(it -> ParsedFile.of("", it).trees().stream())
+        .map(Json::name)
+        .filter(it -> it.endsWith("-external"))
+        .toList();
   }
 }

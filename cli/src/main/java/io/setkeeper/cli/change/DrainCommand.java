@@ -14,6 +14,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ObjectArgument;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,8 +52,15 @@ public final class DrainCommand {
     @Option(
         names = "--allow-blocked-writes",
         description =
-            "Before MongoDB 8.0: accepts that writes to unsharded collections fail while their database moves.")
+            "Accepts that writes fail while a database moves: to its encrypted collections, before MongoDB 8.0.10 to its time series, and before 8.0 to all its unsharded collections.")
     private boolean allowsBlockedWrites;
+
+    @Option(
+        names = "--remove",
+        negatable = true,
+        description =
+            "--no-remove moves the data, but keeps the empty shard. --remove removes it, even if change streams are open. They can't resume from before the removal.")
+    private Optional<Boolean> removes = Optional.empty();
 
     @Mixin private RunOptions steps = new RunOptions();
     @Mixin private ManifestOption manifests = new ManifestOption();
@@ -84,7 +92,7 @@ public final class DrainCommand {
       MongoSet set = meant.getFirst();
       ShardedCluster cluster =
           clusters.stream().filter(it -> it.has(set)).findFirst().orElseThrow();
-      DrainRequest request = new DrainRequest(ignoresRoom, allowsBlockedWrites);
+      DrainRequest request = new DrainRequest(ignoresRoom, allowsBlockedWrites, removes);
       MongoDeployment.ReplicaSet opened =
           new MongoDeployment.ReplicaSet(at.kube(), at.place(), set);
       return steps.run(

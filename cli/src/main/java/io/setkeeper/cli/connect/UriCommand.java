@@ -40,8 +40,8 @@ public final class UriCommand implements Callable<Integer> {
   @Option(
       names = "--external",
       description =
-          "Uses the members' addresses for clients outside the cluster, and checks from this"
-              + " machine that each reaches its member. The exit code is 1 if one does not.")
+          "Uses the addresses for clients outside the cluster, and checks from this"
+              + " machine that each reaches its member, or a router. The exit code is 1 if one does not.")
   private boolean external;
 
   @Option(
@@ -85,15 +85,9 @@ public final class UriCommand implements Callable<Integer> {
   }
 
   private int printExternal(MongoDeployment deployment) {
-    if (!(deployment instanceof MongoDeployment.ReplicaSet opened)) {
-      throw new Refusal(
-          "--external and --horizon are for replica sets, and %s is a sharded cluster"
-              .formatted(deployment.name()),
-          "Routers need no horizons: give each its own Service, and list those addresses. For this machine: setkeeper connect");
-    }
-    ClientUri.bypassWarning(opened, "uri").ifPresent(streams.err()::println);
-    ExternalUri outside = ExternalUri.read(opened, horizon);
-    streams.println(uri(opened, outside.text()));
+    ClientUri.bypassWarning(deployment, "uri").ifPresent(streams.err()::println);
+    ExternalUri outside = ExternalUri.read(deployment, horizon);
+    streams.println(uri(deployment.open(deployment.users()), outside.text()));
     return outside.check(streams.err()) ? ExitCode.OK : ExitCode.NOT_HEALTHY;
   }
 

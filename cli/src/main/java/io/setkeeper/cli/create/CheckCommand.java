@@ -8,6 +8,7 @@ import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.FindingText;
 import io.setkeeper.manifests.check.Scope;
+import io.setkeeper.manifests.check.rbac.PrivilegeCheck;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.modernize.Requirements;
@@ -98,10 +99,10 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private int report(Bundle objects, List<Finding> ofApply) {
-    List<Finding> ofFiles =
-        Checks.run(Scope.ofFiles(objects, kubernetes.map(KubernetesVersion::parse)));
+    Scope files = Scope.ofFiles(objects, kubernetes.map(KubernetesVersion::parse));
     List<Finding> findings =
-        Stream.concat(ofApply.stream(), ofFiles.stream())
+        Stream.of(ofApply, Checks.run(files), PrivilegeCheck.findings(objects))
+            .flatMap(List::stream)
             .sorted(Comparator.comparing(Finding::severity))
             .toList();
     if (format.isJson()) {

@@ -5,9 +5,9 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.modernize.Source;
-import io.setkeeper.manifests.rule.ExternalRoutes;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.operations.create.ManifestDirectory;
+import io.setkeeper.operations.create.Monitoring;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.NextSteps;
 import io.setkeeper.operations.create.SetFiles;
@@ -38,8 +38,8 @@ public final class CreateCommand implements Callable<Integer> {
   /** A label of each pod has the name and 11 more characters, and may have 63. */
   private static final String NAME = "[a-z]([-a-z0-9]{0,50}[a-z0-9])?";
 
-  private static final String LABEL = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?";
-  private static final String SUBDOMAIN = LABEL + "(\\." + LABEL + ")*";
+  static final String LABEL = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?";
+  static final String SUBDOMAIN = LABEL + "(\\." + LABEL + ")*";
 
   @Mixin private Streams streams = new Streams();
 
@@ -89,6 +89,7 @@ public final class CreateCommand implements Callable<Integer> {
 
   @Mixin private MemberOptions members = new MemberOptions();
   @Mixin private CertificateOptions certificates = new CertificateOptions();
+  @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
   @Mixin private RuleOptions rules = new RuleOptions();
 
   @Override
@@ -100,7 +101,9 @@ public final class CreateCommand implements Callable<Integer> {
           "Name one, such as ./" + name);
     }
     ManifestDirectory folder = new ManifestDirectory(output.orElseGet(() -> Path.of(name)));
-    SetFiles files = SetFiles.of(set, Instant.now());
+    Optional<Monitoring> monitored = monitoring.request();
+    SetFiles own = SetFiles.of(set, Instant.now());
+    SetFiles files = monitored.map(it -> it.addTo(own, set)).orElse(own);
     if (!files.findings().isEmpty()) {
       Finding first = files.findings().getFirst();
       throw new Refusal(
@@ -110,6 +113,7 @@ public final class CreateCommand implements Callable<Integer> {
     requireFreeNames(set, files);
     folder.write(files);
     streams.print(new NextSteps(set, folder, rules.cluster()).text(files));
+    monitored.map(Monitoring::notes).ifPresent(streams::print);
     return ExitCode.OK;
   }
 
@@ -124,15 +128,12 @@ public final class CreateCommand implements Callable<Integer> {
         new NewSet(
             name,
             domain,
-            members.members(),
+            members.members(rules.kubeContext()),
             user(roles.orElse(sharding.isPresent() ? "readWrite,enableSharding" : "readWrite")),
             certificates.source(),
             pullSecrets,
-            rules.options(),
+            rules.options(true),
             sharding);
-    if (sharding.isPresent() && set.options().network().external().isPresent()) {
-      throw ExternalRoutes.refusalFor(name);
-    }
     require("--namespace", set.namespace(), LABEL, "up to 63 lower-case letters, digits and '-'");
     if (KnownImages.isMongod(set.options().image())) {
       throw new Refusal(
@@ -176,7 +177,7 @@ public final class CreateCommand implements Callable<Integer> {
     return new NewSet.User(user.orElse(name + "-app"), own, granted);
   }
 
-  private static void require(String option, String value, String pattern, String allowed) {
+  static void require(String option, String value, String pattern, String allowed) {
     if (!value.matches(pattern)) {
       throw new Refusal("%s can't be '%s'".formatted(option, value), "Use " + allowed);
     }

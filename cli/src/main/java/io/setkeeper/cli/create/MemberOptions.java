@@ -4,8 +4,12 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.manifests.template.ImageVersion;
+import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.operations.create.NewSet;
+import io.setkeeper.operations.create.Platform;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.KubeContext;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -25,9 +29,9 @@ final class MemberOptions {
       paramLabel = "VERSION|IMAGE",
       description =
           "A version of the image mongo, or another image. The default is "
-              + NewSet.DEFAULT_IMAGE
+              + KnownImages.DEFAULT_MONGOD
               + ".")
-  private String mongodb = NewSet.DEFAULT_IMAGE;
+  private String mongodb = KnownImages.DEFAULT_MONGOD;
 
   @Option(
       names = "--storage",
@@ -48,6 +52,17 @@ final class MemberOptions {
   private String memory = "2Gi";
 
   @Option(
+      names = "--mongod-env",
+      paramLabel = "NAME=VALUE",
+      description = "An environment variable of each mongod. It can be repeated.")
+  private Map<String, String> env = Map.of();
+
+  @Option(
+      names = "--openshift",
+      description = "Omits user and group IDs, which OpenShift assigns. --context detects this.")
+  private boolean openShift;
+
+  @Option(
       names = "--shards",
       paramLabel = "N",
       description =
@@ -66,18 +81,27 @@ final class MemberOptions {
    *
    * @throws Refusal if no replica set would run with that
    */
-  NewSet.Members members() {
+  NewSet.Members members(Optional<KubeContext> cluster) {
     checkReplicas(replicas);
     if (!cpu.matches("(?=.*[1-9])(\\d{1,6}m|\\d{1,3}|\\d{0,3}\\.\\d{1,3})")) {
       throw new Refusal(
           "--cpu: '%s' is not a number of cores".formatted(cpu), "Write it as 2, 0.5 or 500m");
     }
+    for (String name : env.keySet()) {
+      if (!name.matches("[A-Za-z_][\\w.-]*")) {
+        throw new Refusal(
+            "--mongod-env: '%s' is not a variable name".formatted(name),
+            "Use letters, digits and '_', as in TZ=UTC");
+      }
+    }
+    Platform platform = new Platform(env, openShift);
     return new NewSet.Members(
         replicas,
         image(),
         size("--storage", storage, "1Gi"),
         cpu,
-        size("--memory", memory, "512Mi"));
+        size("--memory", memory, "512Mi"),
+        cluster.map(it -> platform.adaptTo(it, image())).orElse(platform));
   }
 
   /** Refuses a number of members that no replica set can have. */
@@ -91,9 +115,11 @@ final class MemberOptions {
 
   private String image() {
     String image =
-        mongodb.matches("v?\\d[^:/]*|latest") ? "mongo:" + mongodb.replaceFirst("^v", "") : mongodb;
+        mongodb.matches("v?\\d[^:/]*|latest")
+            ? KnownImages.OFFICIAL + ":" + mongodb.replaceFirst("^v", "")
+            : mongodb;
     RuleOptions.checkImage("--mongodb-image", image);
-    String remedy = "Specify a version from 5.0 on, as in " + NewSet.DEFAULT_IMAGE;
+    String remedy = "Specify a version from 5.0 on, as in " + KnownImages.DEFAULT_MONGOD;
     if (ImageVersion.floats(image)) {
       throw new Refusal(
           "--mongodb-image: %s follows each new MongoDB version, which may be unable to open the data"

@@ -81,7 +81,7 @@ public final class ModernizeCommand implements Callable<Integer> {
         SourceReader.read(paths).stream()
             .collect(Collectors.partitioningBy(file -> Kustomization.is(file.path())));
     List<SourceFile> manifests = read.getOrDefault(false, List.of());
-    ModernizeOptions options = rules.options();
+    ModernizeOptions options = rules.options(false);
     Result result =
         Modernizer.modernize(manifests.stream().map(SourceFile::source).toList(), options);
     if (options.network().external().flatMap(ExternalAccess::pattern).isPresent()) {

@@ -32,7 +32,7 @@ final class NetworkOptions {
       names = "--external",
       paramLabel = "PATTERN",
       description =
-          "Lets clients outside the cluster connect, with a Service for each pod. The members'"
+          "Lets clients outside the cluster connect, with a Service for each member or router. Their"
               + " external addresses are, for example, 'mongo-{ordinal}.db.example.org:27017' or"
               + " 'db.example.org:{30000+ordinal}'. Needs TLS and authentication. 'none' disables"
               + " external access.")

@@ -29,8 +29,8 @@ final class RuleOptions {
       names = {"--sidecar-image", "--image"},
       paramLabel = "IMAGE",
       description =
-          "The sidecar's image. By default, a new sidecar gets setkeeper/keeper with this"
-              + " version, and an existing one of Setkeeper keeps its image.")
+          "The sidecar's image. By default, a new sidecar gets the image of this"
+              + " release, and an existing one of Setkeeper keeps its image.")
   private Optional<String> image = Optional.empty();
 
   @Option(
@@ -100,6 +100,7 @@ final class RuleOptions {
   private Optional<String> workVolume = Optional.empty();
 
   @Mixin private NetworkOptions network = new NetworkOptions();
+  @Mixin private MaintenancePolicyOptions maintenance = new MaintenancePolicyOptions();
 
   /** The options that name the cluster in a command, with a space before each. */
   String cluster() {
@@ -161,19 +162,23 @@ final class RuleOptions {
 
   /** The checks of files against the cluster. Empty if the options name none. */
   Optional<LiveChecks> liveChecks(List<Source> files, String defaultNamespace) {
+    return kubeContext().map(it -> LiveChecks.of(it, files, defaultNamespace));
+  }
+
+  /** The cluster that the options name, if any. */
+  Optional<KubeContext> kubeContext() {
     return namesCluster()
-        ? Optional.of(
-            LiveChecks.of(KubeContext.read(kubeconfig.file(), context), files, defaultNamespace))
+        ? Optional.of(KubeContext.read(kubeconfig.file(), context))
         : Optional.empty();
   }
 
   /** What the options ask for. If they name a cluster, it is read. */
-  ModernizeOptions options() {
+  ModernizeOptions options(boolean isNewSet) {
     Optional<KubernetesFacts> cluster =
         namesCluster()
             ? Optional.of(KubernetesFacts.ask(kubeconfig.file(), context, storageClass))
             : Optional.empty();
-    String sidecar = image.orElseGet(() -> "setkeeper/keeper:" + Dist.ofProcess().version());
+    String sidecar = image.orElseGet(() -> Dist.ofProcess().sidecarImage());
     return new ModernizeOptions(
         sidecar,
         image.isPresent(),
@@ -193,6 +198,7 @@ final class RuleOptions {
         snapshotClass,
         backupImage,
         network.wish(cluster),
-        workVolume.flatMap(Quantity::parse));
+        workVolume.flatMap(Quantity::parse),
+        maintenance.options(isNewSet));
   }
 }

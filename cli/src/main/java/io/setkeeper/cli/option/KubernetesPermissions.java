@@ -34,7 +34,8 @@ public final class KubernetesPermissions {
       "list on statefulsets.apps, persistentvolumeclaims and configmaps";
 
   public static final String TO_SCALE =
-      "get on statefulsets.apps, get and update on statefulsets.apps/scale";
+      "get on statefulsets.apps, get and update on statefulsets.apps/scale; after maintain has"
+          + " expanded the volumes, also get and create on persistentvolumeclaims";
   public static final String TO_UPGRADE =
       "patch on statefulsets.apps, get, list and delete on pods, list on persistentvolumeclaims,"
           + " get on configmaps and leases.coordination.k8s.io, and get and create on"
@@ -61,7 +62,7 @@ public final class KubernetesPermissions {
           + " leases.coordination.k8s.io, and get and create on pods/portforward";
 
   public static final String TO_REPLACE =
-      "get, list and patch on statefulsets.apps, get, list, create and delete on"
+      "get, list and patch on statefulsets.apps, get, list, create, patch and delete on"
           + " persistentvolumeclaims, get, list and delete on pods, get on configmaps and"
           + " leases.coordination.k8s.io, and get and create on pods/portforward";
 

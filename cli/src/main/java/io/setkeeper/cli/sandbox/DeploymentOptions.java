@@ -71,8 +71,8 @@ final class DeploymentOptions {
       names = "--seed",
       paramLabel = "FILE|DIR",
       description =
-          "Loads seed data into an empty replica set from mongodump output and from scripts:"
-              + " *.js for mongosh, and *.sh. It can be repeated.")
+          "Loads seed data into an empty replica set from mongodump output, from JSON, CSV and TSV"
+              + " exports, and from scripts: *.js for mongosh, and *.sh. It can be repeated.")
   private List<Path> seeds = List.of();
 
   @Option(

@@ -61,7 +61,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
       paramLabel = "FILE|DIR|-",
       description =
           "The manifests: files, directories of YAML and JSON files, or - for standard input."
-              + " The default is examples/mongo.")
+              + " The default is what the sandbox has, or else examples/mongo.")
   private List<String> files = List.of();
 
   @Option(

@@ -20,6 +20,7 @@ import io.setkeeper.status.overview.OverviewJson;
 import io.setkeeper.status.view.Colours;
 import io.setkeeper.status.view.OverviewTable;
 import io.setkeeper.status.view.WatchDisplay;
+import io.setkeeper.status.vitals.SetVitals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,6 +60,9 @@ public final class StatusCommand implements Callable<Integer> {
           "Lists the replica sets and sharded clusters of all namespaces, one per line, with"
               + " health, version and last restore test. Exits with 0 if all of them are healthy.")
   private boolean all;
+
+  @Option(names = "--strict", description = "Also exits with 1 if there is a warning.")
+  private boolean strict;
 
   private Optional<ObjectNode> printed = Optional.empty();
 
@@ -105,7 +109,7 @@ public final class StatusCommand implements Callable<Integer> {
           restoring.forEach(streams::println);
         }
       } while (repeatsAfter(pause));
-      return status.healthy() ? ExitCode.OK : ExitCode.NOT_HEALTHY;
+      return exitCode(status.healthy(), status.warnings());
     }
   }
 
@@ -132,7 +136,13 @@ public final class StatusCommand implements Callable<Integer> {
         printTable(at, listing);
       }
     } while (repeatsAfter(Duration.ofSeconds(5)));
-    return listing.healthy() ? ExitCode.OK : ExitCode.NOT_HEALTHY;
+    List<String> warnings = strict ? listing.warnings(Instant.now()) : List.of();
+    warnings.forEach(streams.err()::println);
+    return exitCode(listing.healthy(), warnings);
+  }
+
+  private int exitCode(boolean healthy, List<String> warnings) {
+    return healthy && (!strict || warnings.isEmpty()) ? ExitCode.OK : ExitCode.NOT_HEALTHY;
   }
 
   private void printTable(KubeSession at, Overview.Listing listing) {
@@ -154,7 +164,7 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private void print(ObjectNode json) {
-    if (isNew(json)) {
+    if (isNew(SetVitals.withoutMeasurements(json))) {
       streams.println(watch ? json : json.toPrettyString());
     }
   }

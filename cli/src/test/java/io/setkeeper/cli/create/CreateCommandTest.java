@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.cli.Main;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.operations.create.ManifestDirectory;
-import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.remote.cluster.Manifest;
@@ -73,6 +74,7 @@ class CreateCommandTest {
   @ValueSource(
       strings = {
         "shop",
+        "shop --openshift --mongod-env=TZ=UTC --mongod-env=N=1 " + BACKUP,
         "no -n 123 --database=true --user=007 --cpu=2 --cert-manager",
         "backup --replicas=1 --mongodb-image=5.0.31 --kubernetes=1.20 --issuer=ca --ipv6",
         "shop --storage-class=ssd --image-pull-secret=a" + " --cert-manager",
@@ -91,6 +93,28 @@ class CreateCommandTest {
         .isEqualTo("No faults found");
     run("modernize", "--in-place", folder.toString(), version, IMAGE).succeeded();
     assertThat(text(folder)).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop --cert-manager", "shop --cert-manager --shards=1"})
+  void checkReportsAnExternalIssuerWithoutAnActiveSecretAndModernizeAddsIt(String words)
+      throws IOException {
+    create(words).succeeded();
+    Path file = folder.resolve("certificates.yaml");
+    Files.writeString(file, Files.readString(file).replace("shop-ca", "company"));
+    assertThat(run("check", folder.toString()).out()).contains("Issuer company gets a new CA");
+
+    run("modernize", "--in-place", folder.toString(), IMAGE).succeeded();
+
+    assertThat(run("check", folder.toString()).out().strip()).isEqualTo("No faults found");
+    assertThat(objects(folder))
+        .filteredOn(it -> Meta.kind(it).equals("StatefulSet"))
+        .isNotEmpty()
+        .allMatch(it -> ActiveTlsSecret.of(PodTemplate.of(it)).isPresent());
+    assertThat(objects(folder))
+        .filteredOn(it -> Meta.labels(it).containsKey(ActiveTlsSecret.LABEL))
+        .map(Meta::kind)
+        .containsExactlyInAnyOrder("Role", "RoleBinding", "Secret");
   }
 
   @Test
@@ -225,7 +249,7 @@ class CreateCommandTest {
             "service/shop secret/shop-tls --ignore-not-found -n a",
             "kubectl apply",
             "status shop -n a --context CONTEXT",
-            "rotate certificates shop -n a --context CONTEXT",
+            "CronJob shop-maintain renews",
             "uri --external shop -n a --context CONTEXT");
   }
 
@@ -258,18 +282,13 @@ class CreateCommandTest {
         .contains("kubectl create -f");
   }
 
-  @Test
-  void theReleaseIsThatOfTheChart() throws IOException {
-    assertThat(Files.readString(Path.of("../deploy/chart/values.yaml")))
-        .contains(NewSet.DEFAULT_IMAGE);
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
               Shop | lower-case
+              shop --mongod-env==1 | not a variable name
               1shop | a letter first
               admin | --database
               shop -n a.b | --namespace

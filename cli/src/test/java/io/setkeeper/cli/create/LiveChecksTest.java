@@ -70,6 +70,23 @@ class LiveChecksTest {
     assertThat(openWhileAPodHas("--auth").out()).contains("shop-0-external");
   }
 
+  @Test
+  void createAdaptsThePodsToOpenShiftAndToANewKernel() throws IOException {
+    api.with("GET /apis/security.openshift.io/v1", "{}")
+        .with(
+            "GET /api/v1/nodes",
+            """
+            {"items": [{"status": {"nodeInfo": {"kernelVersion": "7.0.0-30-generic"}}}]}
+            """);
+
+    run("create", "shop", "-o", files()).succeeded();
+
+    assertThat(Path.of(files(), "statefulset.yaml"))
+        .content()
+        .contains("GLIBC_TUNABLES", "glibc.pthread.rseq=1", "image: docker.io/library/mongo:")
+        .doesNotContain("runAsUser", "fsGroup:");
+  }
+
   private Run openWhileAPodHas(String flag) throws IOException {
     api.with(CORE + "pods", "{\"items\": [%s]}".formatted(POD.replace("FLAG", flag)));
     return run("modernize", "--external=shop-{ordinal}.example.org:27017", files());

@@ -47,7 +47,7 @@ class WordingTest {
   static Stream<Class<?>> enumsOfCodes() {
     return new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.setkeeper.core.plan", "io.setkeeper.operations")
+            .importPackages("io.setkeeper.core", "io.setkeeper.operations")
             .stream()
             .filter(type -> type.isEnum() && type.isAssignableTo(StepReason.Code.class))
             .map(JavaClass::reflect);

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.cli.Main;
 import io.setkeeper.cli.option.ExitCode;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.testkit.ExpectedFile;
 import io.setkeeper.testkit.FakeApi;
@@ -135,6 +137,29 @@ class ReadCommandsTest {
                 "uri --external")
             .map(command -> transcript(command + " " + name))
             .collect(Collectors.joining("\n")));
+  }
+
+  @Test
+  void aStoppedDeploymentHasOnlyTheCommandsThatStartIt() {
+    String applied =
+        "\"annotations\": {\"%s\": \"{\\\"spec\\\":{\\\"replicas\\\":1}}\"}, \"uid\""
+            .formatted(ServerFields.LAST_APPLIED);
+    sets.replaceAll(
+        it -> it.replace("\"replicas\": 1", "\"replicas\": 0").replace("\"uid\"", applied));
+    sets.forEach(it -> api.with(SETS + "/" + Json.name(Json.parse(it)), it));
+    api.with(SETS, list(sets)).with(CORE + "pods", list(List.of()));
+
+    check("stopped.txt", transcript("status db") + transcript("status orders"));
+    assertThat(transcript("status orders -o json") + transcript("explain db"))
+        .contains("the set is stopped")
+        .doesNotContain("not asked yet");
+  }
+
+  @Test
+  void aStrictOverviewNamesTheWarningsOfSetsAndOfClusters() {
+    assertThat(transcript("status -A --strict"))
+        .contains("Warning: shop/db: TLS is disabled")
+        .containsOnlyOnce("Warning: shop/orders: TLS is disabled");
   }
 
   @Test

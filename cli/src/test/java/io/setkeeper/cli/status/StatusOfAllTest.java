@@ -109,7 +109,7 @@ class StatusOfAllTest {
         .containsExactly(
             "NAMESPACE|NAME|READY|HEALTH|VERSION|LAST PROOF|REASON",
             "bank|db|3/3|unknown|-|no backups|Not allowed: User ann cannot list pods",
-            "idle|db|0/0|unhealthy|-|no backups|statefulset/db: it has 0 replicas, so no member runs",
+            "idle|db|0/0|unhealthy|-|no backups|statefulset/db: it is stopped: it has 0 replicas, so no member runs",
             "shop|db|3/3|unknown|-|passed 3h ago|its mongods require TLS",
             "till|db|3/3|unknown|-|FAILED 3h ago|its mongods require TLS");
     assertThat(err.toString())

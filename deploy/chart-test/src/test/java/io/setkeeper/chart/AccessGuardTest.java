@@ -47,6 +47,21 @@ class AccessGuardTest {
   }
 
   @Test
+  void aRunningSetGetsTheActiveTlsSecretOnRequestAndKeepsIt() {
+    Release before =
+        Release.installed("tls.issuer=a", "tls.activeSecret=false", "confirm=mongo/1")
+            .upgrade("tls.issuer=a");
+    assertThat(before.statefulSet().toString()).doesNotContain("-tls-active");
+
+    Release after =
+        before
+            .with("Secret", "other", "{}")
+            .upgrade("tls.issuer=a", "tls.activeSecret=true")
+            .upgrade("tls.issuer=a");
+    assertThat(after.statefulSet().toString()).contains("-tls-active");
+  }
+
+  @Test
   void theLoginChangesOneStepAtATime() {
     Release open = Release.installed();
 

@@ -173,9 +173,16 @@ class ChartTest {
   void everyFileThatIsNamedIsMounted() {
     ObjectNode pod = Documents.pod(Chart.render("mongo", "1.34.0", EVERYTHING));
     assertThat(pod.path("volumes").findValuesAsString("name"))
-        .containsExactly("key", "keeper-key", "tls", "backup-program", "backup-work");
+        .containsExactly(
+            "keeper-token",
+            "kube-root-ca.crt",
+            "key",
+            "keeper-key",
+            "tls",
+            "backup-program",
+            "backup-work");
     assertMounted(pod.at("/initContainers/0"), "keeper-key", "key");
-    assertMounted(pod.at("/initContainers/2"), "keeper-key", "tls");
+    assertMounted(pod.at("/initContainers/2"), "keeper-token", "keeper-key", "tls");
     assertMounted(pod.at("/containers/0"), "mongo-persistent-storage", "key", "tls");
     assertMounted(
         pod.at("/containers/1"),

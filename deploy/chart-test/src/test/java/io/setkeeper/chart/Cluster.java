@@ -37,6 +37,9 @@ final class Cluster implements AutoCloseable {
     answer("/api", "APIVersions").putArray("versions").add("v1");
     answer("/apis", "APIGroupList").putArray("groups");
     objects.values().forEach(this::add);
+    if (!answers.containsKey("/apis/batch/v1")) {
+      var _ = discover("batch/v1", "CronJob"); // an upgrade may add the first one
+    }
     answer("/api/v1/namespaces/shop/secrets", "SecretList").putArray("items").add(record());
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::respond);
@@ -56,6 +59,14 @@ final class Cluster implements AutoCloseable {
         .put("meta.helm.sh/release-name", "mongo")
         .put("meta.helm.sh/release-namespace", "shop");
     String version = object.path("apiVersion").asString();
+    String kind = object.path("kind").asString();
+    String path = discover(version, kind);
+    answer(path, kind + "List").put("apiVersion", version).withArray("items").add(object);
+    answers.put(path + "/" + object.at("/metadata/name").asString(), object);
+  }
+
+  /** Adds a kind to the discovery, and returns the path of its objects. */
+  private String discover(String version, String kind) {
     String root = version.equals("v1") ? "/api/v1" : "/apis/" + version;
     if (!version.equals("v1") && !answers.containsKey(root)) {
       ObjectNode group = answer("/apis", "").withArray("groups").addObject();
@@ -66,7 +77,6 @@ final class Cluster implements AutoCloseable {
           .put("groupVersion", version)
           .put("version", version.substring(version.indexOf('/') + 1));
     }
-    String kind = object.path("kind").asString();
     String plural = kind.toLowerCase(Locale.ROOT).replaceFirst("y$", "ie") + "s";
     ObjectNode resource =
         answer(root, "APIResourceList")
@@ -77,9 +87,7 @@ final class Cluster implements AutoCloseable {
             .put("kind", kind)
             .put("namespaced", true);
     resource.putArray("verbs").add("get");
-    String path = root + "/namespaces/shop/" + plural;
-    answer(path, kind + "List").put("apiVersion", version).withArray("items").add(object);
-    answers.put(path + "/" + object.at("/metadata/name").asString(), object);
+    return root + "/namespaces/shop/" + plural;
   }
 
   /** Returns the Secret in which Helm keeps the release. */

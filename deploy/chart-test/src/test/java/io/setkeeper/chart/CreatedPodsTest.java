@@ -52,7 +52,9 @@ class CreatedPodsTest {
     compare(
         "sharded",
         "1.28.0",
-        "sharding.shards=1 keeper.image=setkeeper/keeper:1"
+        "maintenance.autoRebuild=true sharding.shards=1 keeper.image=setkeeper/keeper:1"
+            + " mongod.env.GLIBC_TUNABLES=a mongod.env.TZ=UTC tls.secret= tls.clusterIssuer=vault"
+            + " podSecurityContext.fsGroup= mongod.securityContext.runAsUser="
             + resources("sharding.configServers", "1", "4Gi", "4Gi")
             + resources("sharding.routers", "1", "4Gi", "4Gi"));
   }
@@ -64,10 +66,28 @@ class CreatedPodsTest {
 
   private static void compare(String file, String kubernetes, String values) throws IOException {
     String created = Files.readString(CREATED.resolve(file + ".yaml"));
-    Map<String, JsonNode> chart =
-        templates(Chart.render("db", kubernetes, (COMMON + values).strip().split("\\s+", -1)));
+    Map<String, ObjectNode> chart =
+        Chart.render("db", kubernetes, (COMMON + values).strip().split("\\s+", -1));
 
-    assertThat(chart).isNotEmpty().containsExactlyEntriesOf(templates(Documents.objects(created)));
+    assertThat(templates(chart))
+        .isNotEmpty()
+        .containsExactlyEntriesOf(templates(Documents.objects(created)));
+    assertThat(maintenance(chart))
+        .isNotEmpty()
+        .containsExactlyEntriesOf(maintenance(Documents.objects(created)));
+  }
+
+  /** The CronJob and its permissions. */
+  private static Map<String, JsonNode> maintenance(Map<String, ObjectNode> objects) {
+    Map<String, JsonNode> found = new TreeMap<>(objects);
+    found.keySet().removeIf(name -> !name.endsWith("-maintain"));
+    found.replaceAll(
+        (_, it) ->
+            Documents.parse(
+                it.toString()
+                    .replace("mongo-persistent-storage", "data")
+                    .replace("\"default\"", "\"shop\"")));
+    return found;
   }
 
   private static Map<String, JsonNode> templates(Map<String, ObjectNode> objects) {

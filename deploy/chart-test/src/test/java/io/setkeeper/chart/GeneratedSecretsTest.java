@@ -161,4 +161,11 @@ class GeneratedSecretsTest {
     assertThat(Chart.render("mongo", "1.31.0", omit))
         .isEqualTo(Chart.render("mongo", "1.31.0", omit));
   }
+
+  @Test
+  void theNotesNameValuesThatAnExistingSecretOverrides() {
+    assertThat(Chart.notes("users.a.secret=own", "users.a.database=shop", "users.b.secret=other"))
+        .containsOnlyOnce("have no effect")
+        .contains("users.a names the Secret own, so these values have no effect: database.");
+  }
 }

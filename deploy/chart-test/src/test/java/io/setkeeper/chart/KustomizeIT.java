@@ -2,11 +2,19 @@ package io.setkeeper.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Kustomize;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,11 +24,52 @@ import tools.jackson.databind.node.ObjectNode;
 /** The test that the chart renders the same objects as deploy/manifests and its overlays. */
 @Needs(Need.KUBECTL)
 class KustomizeIT {
-  /** Returns the objects of a folder with the pinned release of MongoDB, in a namespace. */
-  private static Map<String, ObjectNode> kustomized(String folder) {
-    Map<String, ObjectNode> objects = Documents.objects(Kustomize.render(folder));
+  private static final Path DEPLOY = Checkout.ROOT.resolve("deploy");
+
+  @TempDir private Path own = Path.of("");
+
+  /**
+   * Renders a folder with the patches of the token's component, because kubectl 1.20 has no
+   * components.
+   */
+  private String withSidecarToken(String folder) {
+    String mount = folder.endsWith("native-sidecar") ? "native-sidecar-token" : "sidecar-token";
+    try {
+      for (String name : List.of("token-volume", mount)) {
+        Files.writeString(
+            own.resolve(name + ".yaml"),
+            Files.readString(DEPLOY.resolve("components/" + name + "/statefulset.yaml")));
+      }
+      Files.writeString(
+          own.resolve("kustomization.yaml"),
+          "bases: [%s]\npatchesStrategicMerge: [token-volume.yaml, %s.yaml]\n"
+              .formatted(own.toRealPath().relativize(DEPLOY.resolve(folder).toRealPath()), mount));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Kustomize.render(own.toString());
+  }
+
+  /** Returns those objects in a namespace, and with the chart's rule that names the pods. */
+  private Map<String, ObjectNode> kustomized(String folder) {
+    Map<String, ObjectNode> objects = Documents.objects(withSidecarToken(folder));
     objects.values().forEach(object -> object.withObject("metadata").put("namespace", "default"));
+    ObjectNode role = objects.getOrDefault("Role mongo-setkeeper", Documents.empty());
+    role.withArray("/rules/1/verbs").removeIf(verb -> verb.asString().equals("patch"));
+    role.withArray("/rules")
+        .insert(
+            2,
+            Documents.parse(
+                "{apiGroups: [''], resources: [pods], resourceNames: %s, verbs: [patch]}"
+                    .formatted(IntStream.range(0, 50).mapToObj(i -> "mongo-" + i).toList())));
     return objects;
+  }
+
+  /** A user's overlay may replace the volumes, or rename the StatefulSet. */
+  @Test
+  void theBaseDependsNeitherOnATokenVolumeNorOnPodNames() {
+    assertThat(Kustomize.render("manifests"))
+        .doesNotContain("automountServiceAccountToken", "keeper-token", "mongo-0");
   }
 
   @Test

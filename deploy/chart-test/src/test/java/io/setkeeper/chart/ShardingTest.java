@@ -3,6 +3,7 @@ package io.setkeeper.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,7 +76,7 @@ class ShardingTest {
   @CsvSource({
     "sharding.drain[0]=2, the shards are 0 to 1",
     "sharding.drain[0]=0 sharding.omit[0]=1, leave no shard",
-    "external.pattern=m-{ordinal}.a.org, does not use",
+    "external.pattern=m-{ordinal}.a.org, needs TLS",
     "replicaSet=shop, Remove the value replicaSet"
   })
   void valuesThatCantWorkAreRefused(String values, String message) {
@@ -181,5 +182,29 @@ class ShardingTest {
         ONE + "tls.secret=a",
         "\nThe TLS mode is disabled",
         "mongo-router: The last rollout has not finished");
+  }
+
+  @Test
+  void externalAccessExposesOnlyTheRoutersAndIsNotForgottenInAnUpgrade() {
+    String pattern = "external.pattern=r{ordinal}.org";
+    String secured = ONE + "auth.secret=key tls.secret=tls ";
+    Release release = Release.installed(split(secured + pattern));
+
+    assertThat(release.objects().keySet())
+        .filteredOn(it -> it.endsWith("-external"))
+        .containsExactlyInAnyOrder(
+            "Service mongo-router-0-external",
+            "Service mongo-router-1-external",
+            "NetworkPolicy mongo-router-external");
+    assertThat(List.of("config", "shard-0", "router"))
+        .filteredOn(it -> part(release, it).toString().contains("setkeeper.io/external"))
+        .containsExactly("router");
+    assertThat(
+            rendered(ONE + "auth.secret=key tls.issuer=ca " + pattern)
+                .object("Certificate mongo-tls")
+                .toString())
+        .contains("r0.org", "r1.org")
+        .doesNotContain("r2.org");
+    assertStops(release, secured, "mongo-router: External access is enabled");
   }
 }

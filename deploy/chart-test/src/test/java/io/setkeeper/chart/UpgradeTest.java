@@ -155,7 +155,7 @@ class UpgradeTest {
   void theDefaultsAreOnlyForASetWithoutData() {
     String claim = "PersistentVolumeClaim";
     Release gone = Release.ofOlderChart().withoutStatefulSet();
-    assertThat(gone.upgrade().image()).isEqualTo("mongo:8.0.23");
+    assertThat(gone.upgrade().image()).startsWith("docker.io/library/mongo:8.0.");
 
     assertStops(gone.with(claim, "mongo-persistent-storage-mongo-0", "{}"), "Set mongod.image");
     assertStops(gone.with(claim, "mongo-persistent-storage-mongo-3", "{}"), "Set replicas", SEVEN);

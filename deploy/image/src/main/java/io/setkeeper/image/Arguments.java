@@ -1,8 +1,10 @@
 package io.setkeeper.image;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -36,6 +38,27 @@ public record Arguments(String family, Map<String, String> values) {
   /** The value for a key; empty if it is missing or has only spaces. */
   public Optional<String> optional(String key) {
     return Optional.ofNullable(values.get(key)).map(String::strip).filter(s -> !s.isEmpty());
+  }
+
+  /**
+   * The paths for a key, which are separated by colons.
+   *
+   * @throws Unbuildable one is not absolute
+   */
+  public List<Path> paths(String key) {
+    return optional(key).stream()
+        .flatMap(text -> Arrays.stream(text.split(":", -1)))
+        .map(text -> absolute(key, text))
+        .toList();
+  }
+
+  /** Reads a path. It must be absolute, because Maven runs the program in another directory. */
+  Path absolute(String key, String text) {
+    Path path = Path.of(text);
+    if (!path.isAbsolute()) {
+      throw new Unbuildable("-D%s.%s is not an absolute path: %s".formatted(family, key, text));
+    }
+    return path;
   }
 
   /**

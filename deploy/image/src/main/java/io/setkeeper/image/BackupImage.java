@@ -57,13 +57,10 @@ final class BackupImage {
     JavaRuntime.linkFor(
         order.machine(), jars.stream().map(from::resolve).toList(), Layout.in(root, Layout.JAVA));
     Folders.write(Layout.in(root, ARGUMENTS), arguments(order));
-    Set<String> libraries = new TreeSet<>();
     Set<String> ofJava = MachineBase.libraries(order.machine(), root);
+    Set<String> libraries = new TreeSet<>(BundledLibraries.add(order.machine(), ofJava, root));
     if (order.base().isEmpty()) {
-      libraries.addAll(MachineBase.layOut(order.machine(), root));
-    }
-    if (order.machine() instanceof ForeignMachine) {
-      libraries.addAll(BundledLibraries.add(order.machine(), ofJava, root));
+      MachineBase.addSystemFiles(order.machine(), root);
     }
     libraries.addAll(add(order.machine(), restic, root));
     Folders.setAge(root, order.time());
@@ -78,8 +75,7 @@ final class BackupImage {
         """
         .formatted(
             Files.readString(order.flags().resolve(Program.BACKUP.label())),
-            String.join("\n", Flags.IN_A_CONTAINER)
-                + (order.machine() instanceof ForeignMachine ? "\n" + BundledLibraries.FLAG : ""),
+            String.join("\n", Flags.IN_A_CONTAINER) + "\n" + BundledLibraries.FLAG,
             Layout.LIB,
             MAIN);
   }

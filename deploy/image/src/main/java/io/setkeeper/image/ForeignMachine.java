@@ -1,7 +1,6 @@
 package io.setkeeper.image;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -10,14 +9,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files of a Linux for another architecture, in a folder. The build runs none of them: jlink
+ * The files of a Linux other than this machine, in a folder. The build runs none of them: jlink
  * links the runtime from the JDK's jmods, and the headers of programs name their libraries.
  */
 record ForeignMachine(Path folder, String architecture, String javaVendor, String javaVersion)
@@ -30,26 +28,8 @@ record ForeignMachine(Path folder, String architecture, String javaVendor, Strin
    * @throws Unbuildable it has no JDK with jmods
    */
   static ForeignMachine in(Path folder) throws IOException {
-    for (String file : List.of("release", "jmods/java.base.jmod")) {
-      if (!Files.exists(folder.resolve(JDK).resolve(file))) {
-        throw new Unbuildable(
-            "%s has no %s/%s: put a JDK 25 with its jmods there (docs/deploy/images.md#multi-architecture-images)"
-                .formatted(folder, JDK, file));
-      }
-    }
-    Properties release = new Properties();
-    try (Reader text = Files.newBufferedReader(folder.resolve(JDK).resolve("release"))) {
-      release.load(text);
-    }
-    return new ForeignMachine(
-        folder,
-        Machine.architectureOf(value(release, "OS_ARCH")),
-        value(release, "IMPLEMENTOR"),
-        value(release, "JAVA_VERSION"));
-  }
-
-  private static String value(Properties release, String key) {
-    return release.getProperty(key, "unknown").replace("\"", "");
+    ForeignJdk jdk = ForeignJdk.in(folder.resolve(JDK));
+    return new ForeignMachine(folder, jdk.architecture(), jdk.vendor(), jdk.version());
   }
 
   /** Packages may have {@code /lib} only as {@code /usr/lib}. An absolute link stays inside. */
@@ -116,7 +96,7 @@ record ForeignMachine(Path folder, String architecture, String javaVendor, Strin
 
   @Override
   public List<String> linkOptions() {
-    return List.of("--module-path", folder.resolve(JDK).resolve("jmods").toString());
+    return ForeignJdk.linkOptions(folder.resolve(JDK));
   }
 
   @Override

@@ -25,8 +25,13 @@ public final class JavaRuntime {
 
   /** Links the runtime of a machine into a new folder. */
   static void link(Machine machine, List<String> modules, Path folder) throws IOException {
+    link(machine.linkOptions(), modules, folder);
+  }
+
+  private static void link(List<String> options, List<String> modules, Path folder)
+      throws IOException {
     Files.createDirectories(folder.resolveSibling("."));
-    List<String> arguments = new ArrayList<>(machine.linkOptions());
+    List<String> arguments = new ArrayList<>(options);
     arguments.addAll(
         List.of(
             "--add-modules",
@@ -66,9 +71,16 @@ public final class JavaRuntime {
     return said.toString();
   }
 
-  /** Creates a runtime with the modules that these jars need. */
-  public static void linkFor(List<Path> jars, Path folder) throws IOException {
-    linkFor(new OwnMachine(), jars, folder);
+  /** Creates a runtime for the CLI from the JDK that runs the build. */
+  public static void linkOwn(Set<String> modules, Path folder) throws IOException {
+    link(new OwnMachine(), List.copyOf(modules), folder);
+    SecurityProviders.dropMissing(folder);
+  }
+
+  /** Creates a runtime for the CLI on another platform. */
+  public static void linkForeign(ForeignJdk jdk, Set<String> modules, Path folder)
+      throws IOException {
+    link(ForeignJdk.linkOptions(jdk.home()), List.copyOf(modules), folder);
     SecurityProviders.dropMissing(folder);
   }
 
@@ -138,7 +150,7 @@ public final class JavaRuntime {
 
     private static final Pattern ENTRY = Pattern.compile("security\\.provider\\.[0-9]+=(.*)");
 
-    /** Removes the missing providers from a runtime that was linked from this JDK. */
+    /** Removes the missing providers from a runtime, as far as this JDK knows them. */
     static void dropMissing(Path runtime) throws IOException {
       List<String> modules =
           Files.readAllLines(runtime.resolve("release")).stream()

@@ -19,10 +19,11 @@ final class MachineBase {
   private static final Pattern PATH = Pattern.compile("(?:^|=>|\\s)\\s*(/\\S+) \\(0x");
 
   /**
-   * The library that the C library loads by name when a thread is cancelled. No program lists it as
-   * a dependency.
+   * The libraries that the C library loads by name: to cancel a thread and, before glibc 2.34, to
+   * resolve names. No program lists them as dependencies.
    */
-  private static final String UNWINDER = "libgcc_s.so.1";
+  private static final List<String> LOADED_BY_NAME =
+      List.of("libgcc_s.so.1", "libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2");
 
   private static final String COPYRIGHT = "/usr/share/doc/libc6/copyright";
 
@@ -34,23 +35,19 @@ final class MachineBase {
    * @return the paths of the libraries
    */
   static Set<String> layOut(Machine machine, Path root) throws IOException {
-    if (!System.getProperty("os.name").equals("Linux")) {
-      throw new Unbuildable(
-          "A container image needs a runtime for Linux, and this machine runs %s. Build it on Linux"
-              .formatted(System.getProperty("os.name")));
-    }
     Set<String> libraries = libraries(machine, root);
     for (String library : libraries) {
       Folders.copy(machine.file(library), Layout.in(root, library));
     }
-    if (Files.exists(machine.file(COPYRIGHT))) {
-      Folders.copy(machine.file(COPYRIGHT), Layout.in(root, COPYRIGHT));
-    }
-    etc(root);
+    addSystemFiles(machine, root);
     return libraries;
   }
 
-  private static void etc(Path root) throws IOException {
+  /** Adds everything but the libraries: their licence, the files in /etc, and the mount points. */
+  static void addSystemFiles(Machine machine, Path root) throws IOException {
+    if (Files.exists(machine.file(COPYRIGHT))) {
+      Folders.copy(machine.file(COPYRIGHT), Layout.in(root, COPYRIGHT));
+    }
     Path etc = root.resolve("etc");
     Folders.write(
         etc.resolve("passwd"),
@@ -75,7 +72,7 @@ final class MachineBase {
     }
     libraries.stream()
         .filter(path -> path.endsWith("/libc.so.6"))
-        .map(path -> Path.of(path).resolveSibling(UNWINDER))
+        .flatMap(path -> LOADED_BY_NAME.stream().map(Path.of(path)::resolveSibling))
         .map(Path::toString)
         .filter(path -> Files.exists(machine.file(path)))
         .toList()

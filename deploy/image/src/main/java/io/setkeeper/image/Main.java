@@ -30,13 +30,19 @@ public final class Main {
   private static void run(String... arguments) throws IOException {
     Arguments given = Arguments.of("image", arguments);
     Order common = Order.of(arguments);
-    List<Order> orders = Machines.of(given).stream().map(common::on).toList();
+    List<Order> orders =
+        Machines.of(given, System.getProperty("os.name")).stream().map(common::on).toList();
     Optional<Push> push = given.yes("push") ? Optional.of(push(given, orders)) : Optional.empty();
     if (push.isPresent()) {
       push.get().check();
     }
     for (Order order : orders) {
       Optional<Path> restic = restic(given, order);
+      if (restic.isEmpty() && given.yes("complete")) {
+        throw new Unbuildable(
+            "The backup image needs restic for %s: install it, or let the build download it (docs/deploy/images.md#restic)"
+                .formatted(Machines.platform(order.machine())));
+      }
       switch (order.machine()) {
         case OwnMachine _ -> build(order, restic);
         case ForeignMachine _ -> buildForeign(order, restic);
@@ -162,18 +168,23 @@ public final class Main {
   static final class Machines {
 
     /**
-     * Reads the arguments {@code platforms} and {@code foreign}. The default is this machine.
+     * Reads the arguments {@code platforms} and {@code foreign}. The default is this machine's
+     * architecture.
      *
+     * @param os this machine's operating system; only a Linux can supply its own files
      * @throws Unbuildable a platform is unknown, or there are no files for it
      */
-    static List<Machine> of(Arguments given) throws IOException {
+    static List<Machine> of(Arguments given, String os) throws IOException {
       Optional<String> platforms = given.optional("platforms");
-      List<Machine> known = new ArrayList<>(List.of(new OwnMachine()));
-      Optional<String> foreign = given.optional("foreign");
-      if (foreign.isPresent()) {
-        known.add(ForeignMachine.in(Order.absolute("foreign", foreign.get())));
+      List<Machine> known = new ArrayList<>();
+      for (Path directory : given.paths("foreign")) {
+        known.add(ForeignMachine.in(directory));
       }
-      return Arrays.stream(platforms.orElse(platform(known.getFirst())).split(",", -1))
+      Machine own = new OwnMachine();
+      if (os.equals("Linux")) {
+        known.add(own);
+      }
+      return Arrays.stream(platforms.orElse(platform(own)).split(",", -1))
           .distinct()
           .map(platform -> choose(platform, known))
           .toList();
@@ -192,7 +203,8 @@ public final class Main {
               () ->
                   new Unbuildable(
                       platform.matches("linux/(amd64|arm64)")
-                          ? ("There is no JDK or C library for %s: name a directory that has them"
+                          ? ("There is no JDK or C library for %s: download them with deploy/image/foreign,"
+                                  + " and name the directory in --foreign or -Dimage.foreign"
                                   + " (docs/deploy/images.md#multi-architecture-images)")
                               .formatted(platform)
                           : ("'%s' is not a supported platform: use linux/amd64, linux/arm64 or"

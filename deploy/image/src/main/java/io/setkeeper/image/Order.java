@@ -60,24 +60,12 @@ record Order(
         given.optional("base"),
         given.optional("revision"),
         given.yes("aot"),
-        given.optional("mongod").map(text -> absolute("mongod", text)),
+        given.optional("mongod").map(text -> given.absolute("mongod", text)),
         given.optional("releases").stream()
             .flatMap(text -> Arrays.stream(text.split(",", -1)))
-            .map(text -> absolute("releases", text))
+            .map(text -> given.absolute("releases", text))
             .toList(),
         new OwnMachine());
-  }
-
-  /**
-   * Reads a path. It must be absolute, because Maven runs this program in another folder than the
-   * user's.
-   */
-  static Path absolute(String key, String text) {
-    Path path = Path.of(text);
-    if (!path.isAbsolute()) {
-      throw new Unbuildable("-Dimage.%s is not an absolute path: %s".formatted(key, text));
-    }
-    return path;
   }
 
   /** Returns the order for the image of one release of MongoDB. It has a folder of its own. */
@@ -95,7 +83,7 @@ record Order(
         other);
   }
 
-  /** The images for another architecture have a folder of their own. */
+  /** Cross-built images have a folder of their own. */
   private Path output() {
     return machine instanceof OwnMachine ? work : work.resolve(machine.architecture());
   }

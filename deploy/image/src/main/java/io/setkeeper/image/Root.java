@@ -22,6 +22,12 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
     Path root = order.root(program);
     FileTree.delete(root);
     List<String> jars = Jars.of(order.work().resolve("jars"), program.jar(order.version()));
+    if (program == Program.KEEPER) {
+      jars =
+          Stream.concat(jars.stream(), MaintenanceProgram.layOut(order, root).stream())
+              .distinct()
+              .toList();
+    }
     JavaRuntime.link(order.machine(), program.modules(), Layout.in(root, Layout.JAVA));
     List<String> flags = Flags.of(order, program);
     Folders.write(Layout.in(root, Layout.FLAGS), String.join("\n", flags) + "\n");

@@ -84,6 +84,27 @@ class ForeignMachineTest {
   }
 
   @Test
+  void aMacTakesTheFilesForBothArchitecturesFromDirectories() throws IOException {
+    for (String architecture : List.of("x86_64", "aarch64")) {
+      Path jdk = folder.resolve(architecture).resolve("opt/jdk");
+      Folders.write(jdk.resolve("release"), "OS_ARCH=" + architecture);
+      Folders.write(jdk.resolve("jmods/java.base.jmod"), "");
+    }
+    Arguments given =
+        Arguments.of(
+            "image",
+            "platforms=linux/amd64,linux/arm64",
+            "foreign=%1$s/aarch64:%1$s/x86_64".formatted(folder));
+
+    assertThat(Machines.of(given, "Mac OS X"))
+        .hasOnlyElementsOfType(ForeignMachine.class)
+        .extracting(Machine::architecture)
+        .containsExactly("amd64", "arm64");
+    assertThatThrownBy(() -> Machines.of(Arguments.of("image"), "Mac OS X"))
+        .hasMessageContaining("download them with deploy/image/foreign");
+  }
+
+  @Test
   void anotherPlatformNeedsAJdkWithItsJmods() throws IOException {
     String both = "platforms=linux/%s,linux/%s".formatted(OWN.architecture(), OTHER);
     Arguments given = Arguments.of("image", both, "foreign=" + folder);
@@ -91,11 +112,12 @@ class ForeignMachineTest {
         folder.resolve("opt/jdk/release"),
         "OS_ARCH=\"%s\"\n".formatted(OTHER.equals("arm64") ? "aarch64" : "x86_64"));
 
-    assertThatThrownBy(() -> Machines.of(Arguments.of("image", both)))
+    assertThatThrownBy(() -> Machines.of(Arguments.of("image", both), "Linux"))
         .hasMessageContaining("no JDK or C library for linux/" + OTHER);
-    assertThatThrownBy(() -> Machines.of(given)).hasMessageContaining("has no opt/jdk/jmods");
+    assertThatThrownBy(() -> Machines.of(given, "Linux"))
+        .hasMessageContaining("opt/jdk has no jmods");
     Folders.write(folder.resolve("opt/jdk/jmods/java.base.jmod"), "");
-    assertThat(Machines.of(given))
+    assertThat(Machines.of(given, "Linux"))
         .extracting(Machine::architecture)
         .containsExactly(OWN.architecture(), OTHER);
   }

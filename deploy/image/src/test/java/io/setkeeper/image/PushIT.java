@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.testkit.ClosedPort;
+import io.setkeeper.testkit.LocalRegistry;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;

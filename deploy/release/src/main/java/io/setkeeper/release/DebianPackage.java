@@ -21,11 +21,13 @@ final class DebianPackage {
 
   private DebianPackage() {}
 
-  /** Returns the package's file name. Debian sorts a version with a tilde before the release. */
+  /** Returns the package's file name. A published one has no tilde, which GitHub would replace. */
   static String name(Order order, Platform platform) {
-    return "setkeeper_%s_%s.deb".formatted(version(order), platform.arch());
+    String version = order.registry().isPresent() ? order.version() : version(order);
+    return "setkeeper_%s_%s.deb".formatted(version, platform.arch());
   }
 
+  /** Debian sorts a version with a tilde before the release. */
   private static String version(Order order) {
     return order.version().replace('-', '~');
   }
@@ -48,7 +50,7 @@ final class DebianPackage {
     }
     ByteArrayOutputStream control = new ByteArrayOutputStream();
     try (Tar tar = Tar.to(control, order.time())) {
-      tar.text("./control", description(order, platform, size(release)));
+      tar.text("./control", description(order, platform, release));
     }
     try (OutputStream out = Files.newOutputStream(file);
         ArArchiveOutputStream ar = new ArArchiveOutputStream(out)) {
@@ -80,14 +82,15 @@ final class DebianPackage {
     return bytes / KIB;
   }
 
-  private static String description(Order order, Platform platform, long kib) {
+  private static String description(Order order, Platform platform, Path release)
+      throws IOException {
     return """
         Package: setkeeper
         Version: %s
         Architecture: %s
         Maintainer: Setkeeper
         Installed-Size: %d
-        Depends: bash, libc6 (>= 2.17)
+        Depends: bash, %s
         Recommends: libnss-wrapper
         Section: database
         Priority: optional
@@ -96,6 +99,11 @@ final class DebianPackage {
          Runs a replica set on this machine from the manifests that a cluster would
          get, and checks, shows and scales those in a cluster.
         """
-        .formatted(version(order), platform.arch(), kib, order.url());
+        .formatted(
+            version(order),
+            platform.arch(),
+            size(release),
+            SystemLibraries.of(release.resolve("java")),
+            order.url());
   }
 }

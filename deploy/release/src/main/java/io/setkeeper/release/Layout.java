@@ -2,6 +2,7 @@ package io.setkeeper.release;
 
 import io.setkeeper.image.Commands;
 import io.setkeeper.image.Folders;
+import io.setkeeper.image.ForeignJdk;
 import io.setkeeper.image.JavaRuntime;
 import io.setkeeper.image.Unbuildable;
 import io.setkeeper.system.FileTree;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The unpacked release, in a folder. */
@@ -16,11 +18,14 @@ record Layout(Order order, Path root) {
   /** The folder in the working folder. {@code .build/build.sh} knows it too. */
   static final String FOLDER = "setkeeper";
 
+  static final String CHART = "deploy/chart";
+
   private static final List<String> PROGRAM = List.of("lib", "jvm", "examples", "version");
-  private static final List<String> FROM_CHECKOUT =
+  static final List<String> FROM_CHECKOUT =
       List.of(
           "LICENSE",
-          "deploy/chart",
+          CHART,
+          "deploy/components",
           "deploy/glusterfs",
           "deploy/manifests",
           "deploy/mongodb-8.0",
@@ -41,6 +46,9 @@ record Layout(Order order, Path root) {
     }
     for (String part : FROM_CHECKOUT) {
       copy(order.checkout(), part);
+    }
+    if (order.registry().isPresent()) {
+      new ImageNames(order.registry().get(), order.version()).writeTo(root);
     }
     Path command = root.resolve("bin/setkeeper");
     Folders.copy(order.checkout().resolve("setkeeper"), command);
@@ -63,14 +71,29 @@ record Layout(Order order, Path root) {
     return run(Path.of(System.getProperty("java.home")), "completion", shell) + "\n";
   }
 
-  /** Adds the Java runtime, and the class caches, which only this runtime can use. */
-  void addRuntime() throws IOException {
+  /** Replaces the runtime with one for another platform. Class caches can only be made there. */
+  void useForeignRuntime(ForeignJdk jdk, Set<String> modules) throws IOException {
     Path java = root.resolve("java");
-    JavaRuntime.linkFor(jars(), java);
+    FileTree.delete(java);
+    JavaRuntime.linkForeign(jdk, modules, java);
+  }
+
+  /** Replaces the runtime with this machine's, and adds class caches that only it can use. */
+  void useOwnRuntime(Set<String> modules) throws IOException {
+    Path java = root.resolve("java");
+    FileTree.delete(java);
+    JavaRuntime.linkOwn(modules, java);
     Folders.setAge(java, order.time());
+    if (order.aot()) {
+      train(java);
+    }
+  }
+
+  private void train(Path java) throws IOException {
     String said = run(java, "train", "--built-at=" + order.time(), "--aot=yes");
     if (!Files.exists(root.resolve("aot"))) {
-      throw new Unbuildable("The release has no class caches: " + said);
+      throw new Unbuildable(
+          "The class caches can't be made. Try again, or omit them with -Drelease.aot=no: " + said);
     }
     for (String left : List.of("built", "training.log", "training")) {
       FileTree.delete(root.resolve(left));
@@ -78,9 +101,10 @@ record Layout(Order order, Path root) {
     Folders.setAge(root, order.time());
   }
 
-  private List<Path> jars() throws IOException {
+  /** The JDK modules that the jars need. */
+  Set<String> modules() throws IOException {
     try (Stream<Path> jars = Files.list(root.resolve("lib"))) {
-      return jars.sorted().toList();
+      return JavaRuntime.NeededModules.of(jars.sorted().toList());
     }
   }
 

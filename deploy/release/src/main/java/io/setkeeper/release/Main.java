@@ -1,5 +1,6 @@
 package io.setkeeper.release;
 
+import io.setkeeper.image.ForeignJdk;
 import io.setkeeper.image.Unbuildable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,13 +13,17 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The program that builds the release. The Maven profile {@code release} runs it. */
 public final class Main {
   private static final double MB = 1e6;
+  private static final String CHART_NAME = "setkeeper-mongo";
 
   private Main() {}
 
@@ -32,50 +37,99 @@ public final class Main {
     }
   }
 
-  private static void build(Order order, Platform platform) throws IOException {
+  private static void build(Order order, Platform own) throws IOException {
+    Map<Platform, ForeignJdk> others = otherPlatforms(order, own);
     Layout layout = Layout.of(order);
-    Path plain = order.work().resolve(order.name() + ".tar.gz");
-    if (order.archives()) {
-      pack(order, layout, plain);
-    }
-    layout.addRuntime();
+    Set<String> modules = layout.modules();
     if (!order.archives()) {
+      layout.useOwnRuntime(modules);
       return;
     }
-    Path whole = order.work().resolve("%s-%s.tar.gz".formatted(order.name(), platform));
-    pack(order, layout, whole);
-    List<Path> files = new ArrayList<>(List.of(plain, whole));
-    if (platform.os().equals("linux")) {
-      Path debian = order.work().resolve(DebianPackage.name(order, platform));
-      DebianPackage.write(order, platform, layout.root(), debian);
-      files.add(debian);
+    Files.createDirectories(order.output());
+    Path plain = order.output().resolve(order.name() + ".tar.gz");
+    pack(order, layout.root(), order.name(), plain);
+    List<Path> files = new ArrayList<>(List.of(plain));
+    for (Map.Entry<Platform, ForeignJdk> other : others.entrySet()) {
+      layout.useForeignRuntime(other.getValue(), modules);
+      files.addAll(packWithRuntime(order, layout, other.getKey()));
     }
-    files.addAll(describe(order, platform, plain, whole));
+    // This platform comes last, so that no other archive gets its class caches.
+    layout.useOwnRuntime(modules);
+    files.addAll(packWithRuntime(order, layout, own));
+    if (order.registry().isPresent()) {
+      Path chart = order.output().resolve("%s-%s.tgz".formatted(CHART_NAME, order.version()));
+      pack(order, layout.root().resolve(Layout.CHART), CHART_NAME, chart);
+      files.add(chart);
+    }
+    files.addAll(
+        describe(order, Stream.concat(Stream.of(own), others.keySet().stream()).toList(), plain));
     list(order, files);
   }
 
-  private static void pack(Order order, Layout layout, Path file) throws IOException {
+  private static Map<Platform, ForeignJdk> otherPlatforms(Order order, Platform own)
+      throws IOException {
+    Map<Platform, ForeignJdk> jdks = new LinkedHashMap<>();
+    for (Path home : order.jdks()) {
+      ForeignJdk jdk = ForeignJdk.in(home);
+      Platform platform = Platform.of(jdk.os(), jdk.architecture());
+      if (platform.equals(own) || !platform.os().matches("linux|darwin")) {
+        throw new Unbuildable(
+            "The JDK in %s is for %s: name one for Linux or macOS, and for another platform than this machine's"
+                .formatted(home, platform));
+      }
+      jdks.putIfAbsent(platform, jdk);
+    }
+    return jdks;
+  }
+
+  private static List<Path> packWithRuntime(Order order, Layout layout, Platform platform)
+      throws IOException {
+    Path archive = archive(order, platform);
+    pack(order, layout.root(), order.name(), archive);
+    if (!platform.os().equals("linux")) {
+      return List.of(archive);
+    }
+    Path debian = order.output().resolve(DebianPackage.name(order, platform));
+    DebianPackage.write(order, platform, layout.root(), debian);
+    return List.of(archive, debian);
+  }
+
+  private static Path archive(Order order, Platform platform) {
+    return order.output().resolve("%s-%s.tar.gz".formatted(order.name(), platform));
+  }
+
+  private static void pack(Order order, Path directory, String name, Path file) throws IOException {
     try (OutputStream out = Files.newOutputStream(file);
         Tar tar = Tar.to(out, order.time())) {
-      tar.addAll(layout.root(), order.name());
+      tar.addAll(directory, name);
     }
   }
 
-  private static List<Path> describe(Order order, Platform platform, Path plain, Path whole)
+  private static List<Path> describe(Order order, List<Platform> platforms, Path plain)
       throws IOException {
+    StringBuilder entries = new StringBuilder();
+    for (Platform platform : platforms) {
+      Path archive = archive(order, platform);
+      entries.append(
+          Templates.fill(
+              "krew-platform.yaml",
+              Map.of(
+                  "VERSION", order.version(),
+                  "OS", platform.os(),
+                  "ARCH", platform.arch(),
+                  "URI", order.url() + "/" + archive.getFileName(),
+                  "SHA256", Checksum.of(archive))));
+    }
     Map<String, String> values =
         Map.of(
             "VERSION", order.version(),
             "URL", order.url(),
-            "OS", platform.os(),
-            "ARCH", platform.arch(),
+            "PLATFORMS", entries.toString().stripTrailing(),
             "PLAIN", plain.getFileName().toString(),
-            "PLAIN_SHA256", Checksum.of(plain),
-            "WHOLE", whole.getFileName().toString(),
-            "WHOLE_SHA256", Checksum.of(whole));
+            "PLAIN_SHA256", Checksum.of(plain));
     return List.of(
-        Templates.write("krew.yaml", values, order.work()),
-        Templates.write("setkeeper.rb", values, order.work()));
+        Templates.write("krew.yaml", values, order.output()),
+        Templates.write("setkeeper.rb", values, order.output()));
   }
 
   private static void list(Order order, List<Path> files) throws IOException {
@@ -84,7 +138,7 @@ public final class Main {
       sums.append("%s  %s%n".formatted(Checksum.of(file), file.getFileName()));
       System.out.printf("%7.1f MB  %s%n", Files.size(file) / MB, file);
     }
-    Files.writeString(order.work().resolve("SHA256SUMS"), sums);
+    Files.writeString(order.output().resolve("SHA256SUMS"), sums);
   }
 
   /** The SHA-256 checksum of a file. */
@@ -108,13 +162,17 @@ public final class Main {
 
     /** Writes a template into a folder, under its own name. */
     static Path write(String name, Map<String, String> values, Path folder) throws IOException {
+      return Files.writeString(folder.resolve(name), fill(name, values));
+    }
+
+    static String fill(String name, Map<String, String> values) throws IOException {
       try (InputStream in =
           Objects.requireNonNull(Templates.class.getResourceAsStream(name), name)) {
         String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         for (Map.Entry<String, String> value : values.entrySet()) {
           text = text.replace("@" + value.getKey() + "@", value.getValue());
         }
-        return Files.writeString(folder.resolve(name), text);
+        return text;
       }
     }
   }

@@ -14,16 +14,7 @@ spec:
   caveats: |
     Where the archive has no Java runtime, the plugin needs Java 25.
   platforms:
-  - selector:
-      matchLabels:
-        os: @OS@
-        arch: @ARCH@
-    uri: @URL@/@WHOLE@
-    sha256: @WHOLE_SHA256@
-    files:
-    - from: "setkeeper-@VERSION@/*"
-      to: .
-    bin: bin/setkeeper
+@PLATFORMS@
   - selector:
       matchExpressions:
       - key: os

@@ -101,9 +101,11 @@ class ReleaseIT {
     return Order.of(
         "checkout=" + CHECKOUT,
         "work=" + BUILT,
+        "output=" + BUILT,
         "version=" + VERSION,
         "time=2026-01-01T00:00:00Z",
         "url=https://example.org",
+        "aot=yes",
         "archives=yes");
   }
 

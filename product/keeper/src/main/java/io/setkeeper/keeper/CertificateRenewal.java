@@ -9,6 +9,8 @@ import io.setkeeper.observe.CertificateCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -23,7 +25,10 @@ final class CertificateRenewal implements ControlLoop.Listener {
   private static final Duration SHORTEST_PAUSE = Duration.ofMinutes(1);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
+  private static final Duration LONGEST_RELOAD_PAUSE = Duration.ofHours(1);
+
   private final ServedCertificate served;
+  private final Supplier<Optional<String>> readActiveCas;
   private final Supplier<Optional<CertificateView>> readFile;
   private final Supplier<Outcome> rotate;
   private final InstantSource clock;
@@ -36,20 +41,26 @@ final class CertificateRenewal implements ControlLoop.Listener {
   private Optional<CertificateView> inFile = Optional.empty();
   private Instant nextAttempt = Instant.MIN;
   private Duration pause = SHORTEST_PAUSE;
+  private Optional<String> activeCas = Optional.empty();
+  private Instant casChanged = Instant.MIN;
+  private Instant nextReload = Instant.MIN;
 
   /**
    * @param readFile reads the certificate in the sidecar's file; empty if there is none
+   * @param readActiveCas reads the sidecar's CA file; empty unless it is from an active TLS Secret
    * @param rotate makes mongod read its own file again
    * @param clock the time of day
    */
   CertificateRenewal(
       ServedCertificate served,
       Supplier<Optional<CertificateView>> readFile,
+      Supplier<Optional<String>> readActiveCas,
       Supplier<Outcome> rotate,
       InstantSource clock,
       CertificateEvents events) {
     this.served = served;
     this.readFile = readFile;
+    this.readActiveCas = readActiveCas;
     this.rotate = rotate;
     this.clock = clock;
     this.events = events;
@@ -94,6 +105,13 @@ final class CertificateRenewal implements ControlLoop.Listener {
       nextAttempt = now;
       pause = SHORTEST_PAUSE;
     }
+    Optional<String> cas = readActiveCas.get();
+    if (!cas.equals(activeCas)) {
+      activeCas = cas;
+      casChanged = now;
+      nextReload = now;
+      var _ = served.readAgain(now);
+    }
     served.latest(now).ifPresent(certificate -> act(certificate, now));
   }
 
@@ -103,7 +121,10 @@ final class CertificateRenewal implements ControlLoop.Listener {
       events.untrusted(now);
       return;
     }
-    switch (CertificateCheck.of(certificate, inFile, now)) {
+    if (mayChange && activeCas.isPresent() && inFile.equals(Optional.of(certificate))) {
+      reloadCas(now);
+    }
+    switch (CertificateCheck.of(certificate, inFile, now, activeCas.isPresent())) {
       case CertificateCheck.Valid valid -> {}
       case CertificateCheck.Renewed(CertificateView next) -> {
         if (mayChange && !now.isBefore(nextAttempt) && served.readAgain(now).isPresent()) {
@@ -111,6 +132,18 @@ final class CertificateRenewal implements ControlLoop.Listener {
         }
       }
       case CertificateCheck.Expires(String why) -> events.expires(certificate, why, now);
+    }
+  }
+
+  /**
+   * A server does not report which CAs it has loaded, and a router gets its files at another time
+   * than this sidecar. So the command is repeated, at intervals that double.
+   */
+  private void reloadCas(Instant now) {
+    if (!now.isBefore(nextReload) && rotate.get() instanceof Outcome.Done) {
+      nextReload =
+          now.plus(
+              Collections.min(List.of(Duration.between(casChanged, now), LONGEST_RELOAD_PAUSE)));
     }
   }
 

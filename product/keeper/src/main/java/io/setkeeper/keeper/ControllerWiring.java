@@ -15,6 +15,7 @@ import io.setkeeper.keeper.identity.SetFinder;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.keeper.loop.WakeupSignal;
 import io.setkeeper.keeper.metrics.SidecarMetrics;
+import io.setkeeper.keeper.metrics.VitalsMonitor;
 import io.setkeeper.keeper.prestop.ArbiterRule;
 import io.setkeeper.keeper.prestop.ExitPreparation;
 import io.setkeeper.keeper.prestop.FinalArchiveGate;
@@ -123,13 +124,24 @@ record ControllerWiring(
               AccessReporter.advice(scope.namespace(), scope.statefulSet()),
               steady));
       if (settings.access().tls().isPresent()) {
-        CertificateRenewal renewal = certificateRenewal(mongods, meters);
+        CertificateRenewal renewal = certificateRenewal(mongods, meters, cluster);
         listeners.add(renewal);
         shutdown.onHalt(renewal.start()::interrupt);
+        ActiveTlsWriter activeTls =
+            new ActiveTlsWriter(
+                client, scope, settings.pod(), cluster::statefulSet, setEvents::record, clock);
+        shutdown.onHalt(activeTls.start(shutdown::checkpoint)::interrupt);
       }
       shutdown.onHalt(setEvents.start()::interrupt);
       listeners.add(decisionReporter(setEvents, ownPod, meters, shutdown));
       listeners.add(meters);
+      VitalsMonitor vitals =
+          meters.ofVitals(
+              new SidecarVitalsAccess(
+                  settings, mongods, cluster, ownPod, () -> meters.refused("pod-metadata")),
+              clock);
+      listeners.add(vitals);
+      shutdown.onHalt(vitals.start()::interrupt);
       listeners.add(
           new NodeReporter(scope.namespace(), setEvents::record, meters::nodesFailed, clock));
       listeners.add(podTermination);
@@ -228,11 +240,13 @@ record ControllerWiring(
         text -> podEvents.record(new EventRecorder.Note(true, "login-refused", text)));
   }
 
-  private CertificateRenewal certificateRenewal(Mongods mongods, SidecarMetrics meters) {
+  private CertificateRenewal certificateRenewal(
+      Mongods mongods, SidecarMetrics meters, InformerCache cluster) {
     return new CertificateRenewal(
         new ServedCertificate(
             () -> mongods.servedCertificate(settings.ownMongod()), meters::certificateExpires),
         mongods::certificateInFile,
+        () -> ActiveTlsWriter.mountedCas(cluster.statefulSet(), settings),
         () -> mongods.rotateCertificates(settings.ownMongod()),
         clock,
         new CertificateEvents(

@@ -56,7 +56,11 @@ record CoordinatorWiring(
             snapshot -> ShardReport.write(client, scope, snapshot),
             clock));
     if (settings.access().tls().isPresent()) {
-      listeners.add(new RouterCertificates(events::record, clock));
+      listeners.add(
+          new RouterCertificates(
+              () -> ActiveTlsWriter.mountedCas(statefulSet.get(), settings),
+              events::record,
+              clock));
     }
     Coordinator coordinator =
         new Coordinator(

@@ -52,7 +52,12 @@ final class MongodExitReporter {
 
   private void report(MongodEnd end) {
     ExitReason why = end.why();
-    String text = "%s. Its full log: %s%s".formatted(why, readLog, end.container().name());
+    // After an abort, the pod's status has only the end of a stack trace.
+    String hint =
+        why.kind() == ExitReason.Kind.OTHER
+            ? "If it keeps crashing, setkeeper status looks for the cause. "
+            : "";
+    String text = "%s. %sIts full log: %s%s".formatted(why, hint, readLog, end.container().name());
     log.warn("{}", text);
     writeEvent.accept(text);
     count.accept(why.kind());

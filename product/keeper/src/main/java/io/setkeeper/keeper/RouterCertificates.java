@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * A listener that makes the routers read their renewed certificate. They have no sidecar, and share
@@ -24,11 +25,16 @@ final class RouterCertificates implements ClusterPass.Listener {
   /** The pod, and where its mongos is. */
   private record Key(String uid, Optional<String> address) {}
 
+  private final Supplier<Optional<String>> readActiveCas;
   private final Consumer<EventRecorder.Note> events;
   private final InstantSource clock;
   private Map<Key, CertificateRenewal> renewals = Map.of();
 
-  RouterCertificates(Consumer<EventRecorder.Note> events, InstantSource clock) {
+  RouterCertificates(
+      Supplier<Optional<String>> readActiveCas,
+      Consumer<EventRecorder.Note> events,
+      InstantSource clock) {
+    this.readActiveCas = readActiveCas;
     this.events = events;
     this.clock = clock;
   }
@@ -64,6 +70,7 @@ final class RouterCertificates implements ClusterPass.Listener {
     return new CertificateRenewal(
         new ServedCertificate(() -> servers.send(part, pod, Mongods::servedCertificate), _ -> {}),
         () -> servers.send(part, pod, (mongods, _) -> mongods.certificateInFile()),
+        readActiveCas,
         () ->
             servers
                 .send(part, pod, (mongods, at) -> Optional.of(mongods.rotateCertificates(at)))

@@ -144,10 +144,7 @@ final class Sidecar {
             "/readyz",
             unlessPaused(health::ready),
             "/metrics",
-            unlessPaused(
-                () ->
-                    new EndpointResponse(
-                        200, "text/plain; version=0.0.4; charset=utf-8", registry.scrape())),
+            unlessPaused(this::scrape),
             "/prestop",
             unlessPaused(() -> EndpointResponse.ok(preStopHook.await()))),
         Map.of(
@@ -165,6 +162,11 @@ final class Sidecar {
             this::receiveFinalArchive,
             BackupReport.PATH,
             backups));
+  }
+
+  private EndpointResponse scrape() throws InterruptedException {
+    meters.beforeScrape();
+    return new EndpointResponse(200, "text/plain; version=0.0.4; charset=utf-8", registry.scrape());
   }
 
   private EndpointResponse receiveFinalArchive(String text) {

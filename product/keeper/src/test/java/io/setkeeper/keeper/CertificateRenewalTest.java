@@ -27,6 +27,7 @@ class CertificateRenewalTest {
   private Optional<CertificateView> served = Optional.of(OLD);
   private CertificateView inFile = OLD;
   private Outcome answer = new Outcome.Done();
+  private Optional<String> activeCas = Optional.empty();
   private int attempts;
   private final List<Instant> shown = new ArrayList<>();
   private final List<EventRecorder.Note> events = new ArrayList<>();
@@ -34,6 +35,7 @@ class CertificateRenewalTest {
       new CertificateRenewal(
           new ServedCertificate(() -> served, shown::add),
           () -> Optional.of(inFile),
+          () -> activeCas,
           this::rotate,
           () -> now,
           new CertificateEvents(events::add, "this pod's mongod", "kubectl rollout restart"));
@@ -57,6 +59,34 @@ class CertificateRenewalTest {
       renewal.check();
       now = now.plusSeconds(30);
     }
+  }
+
+  @Test
+  void onlyWithAnActiveSecretDoesMongodLoadACertificateOfAnotherCa() {
+    pass(Sets.statefulSet());
+    inFile =
+        new CertificateView(
+            "other", OLD.subject(), OLD.names(), Optional.of("other CA"), OLD.from(), OLD.until());
+    looksFor(Duration.ofMinutes(5));
+    assertThat(served).contains(OLD);
+
+    activeCas = Optional.of("both");
+    renewal.check();
+    assertThat(served).contains(inFile);
+  }
+
+  @Test
+  void changedCasAreLoadedAtOnceAndAgainForARouterThatGetsThemLater() {
+    pass(Sets.statefulSet());
+    activeCas = Optional.of("old");
+    looksFor(Duration.ofMinutes(20));
+    attempts = 0;
+
+    activeCas = Optional.of("both");
+    looksFor(Duration.ofSeconds(30));
+    assertThat(attempts).isOne();
+    looksFor(Duration.ofMinutes(10));
+    assertThat(attempts).isEqualTo(6);
   }
 
   @Test

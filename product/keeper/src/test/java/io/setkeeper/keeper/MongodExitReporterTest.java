@@ -23,9 +23,7 @@ class MongodExitReporterTest {
 
     assertThat(events)
         .containsExactly(
-            "mongod exited because its volume is full (No space left on device). Expand the"
-                + " pod's PVC, if its StorageClass allows that, or free space on the volume. Its"
-                + " full log: kubectl logs -n shop mongo-0 --previous -c mongo");
+            "mongod exited because its volume is full (No space left on device). Expand the volumes (setkeeper resize), or free space on this one. Its full log: kubectl logs -n shop mongo-0 --previous -c mongo");
     reporter.see(Optional.of(Ends.fullVolume("second")));
     assertThat(counted).containsExactly(ExitReason.Kind.DISK_FULL, ExitReason.Kind.DISK_FULL);
   }

@@ -2,11 +2,13 @@ package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /** The sidecar's own pod, the only one that it labels and annotates. */
 public final class OwnPod {
@@ -73,12 +75,22 @@ public final class OwnPod {
                 REASON,
                 reason,
                 SidecarContract.CAPABILITIES,
-                SidecarContract.DRAINS_WRITES + "," + SidecarContract.COORDINATES_SHARDS)));
+                SidecarContract.DRAINS_WRITES
+                    + ","
+                    + SidecarContract.COORDINATES_SHARDS
+                    + ","
+                    + SidecarContract.HOLDS_REMOVAL)));
   }
 
   /** Writes the state of the backups on the pod. */
   public Outcome publishBackup(String report) {
     return merge(Map.of("annotations", Map.of(BACKUP, report)));
+  }
+
+  /** Writes the growth of the volume on the pod, or removes it. */
+  public Outcome publishDiskGrowth(OptionalLong bytesPerDay) {
+    String value = bytesPerDay.isPresent() ? Long.toString(bytesPerDay.getAsLong()) : null;
+    return merge(Map.of("annotations", Json.object().put(DiskGrowth.ANNOTATION, value)));
   }
 
   /** Writes the state of the declared users on the pod. */

@@ -65,10 +65,11 @@ public final class SecretCache implements AutoCloseable {
   /**
    * Changes a Secret, if it is still as it was read.
    *
+   * @param metadata a merge patch of its labels and annotations
    * @param keys the keys that are removed unless the data has them
    */
   public Outcome write(
-      String name, Map<String, String> labels, Map<String, String> data, Set<String> keys) {
+      String name, ObjectNode metadata, Map<String, String> data, Set<String> keys) {
     ObjectNode read = Objects.requireNonNull(secrets.get(name));
     ObjectNode entries = Json.object();
     keys.forEach(entries::putNull);
@@ -82,11 +83,9 @@ public final class SecretCache implements AutoCloseable {
           name,
           Map.of(
               "metadata",
-              Map.of(
-                  "resourceVersion",
-                  Json.text(read, "metadata", "resourceVersion"),
-                  "labels",
-                  labels),
+              metadata
+                  .deepCopy()
+                  .put("resourceVersion", Json.text(read, "metadata", "resourceVersion")),
               "data",
               entries));
       return new Outcome.Done();

@@ -66,6 +66,7 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
 
   private static void put(ObjectNode json, UsersView.Declared declared) {
     json.put("secret", declared.secret());
+    declared.warning().ifPresent(it -> json.put("warning", it));
     declared.roles().forEach(it -> add(json, "roles", it));
     declared.missingRoles().forEach(it -> add(json, "missingRoles", it));
     declared.differences().forEach(it -> Json.list(json, "differences").add(it));
@@ -150,7 +151,8 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
         each(json, "roles", UserReport::principal),
         each(json, "missingRoles", UserReport::principal),
         Fields.texts(json, "differences"),
-        binding);
+        binding,
+        Fields.optional(json, "warning"));
   }
 
   private static Principal principal(JsonNode json) {
@@ -181,6 +183,8 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
         .map(UserReport::view)
         .orElse(
             new UsersView.Pending(
-                "the primary's sidecar has not reported them yet; if this persists, update the sidecar's image"));
+                term < 0
+                    ? "their state is unknown until a primary answers"
+                    : "the primary's sidecar has not reported them yet; if this persists, update the sidecar's image"));
   }
 }

@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -259,6 +260,16 @@ class RightsTest {
           write.apply(new StateWriter(client, SCOPE, cluster, "mongo-0", InstantSource.system()));
       assertThat(outcome).isInstanceOf(Outcome.Refused.class);
       return ((Outcome.Refused) outcome).why();
+    }
+  }
+
+  @Test
+  void withTheRightToPatchThePodItsDiskGrowthIsWrittenAndRemoved() throws ApiFailure {
+    OwnPod pod = new OwnPod(client, "default", "mongo-0");
+    for (OptionalLong growth : List.of(OptionalLong.of(5_000_000_000L), OptionalLong.empty())) {
+      assertThat(pod.publishDiskGrowth(growth)).isEqualTo(new Outcome.Done());
+      assertThat(new NamespacedApi(client, "default").get(Kind.POD, "mongo-0").map(DiskGrowth::of))
+          .hasValue(growth);
     }
   }
 

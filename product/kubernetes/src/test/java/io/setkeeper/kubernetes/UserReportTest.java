@@ -37,7 +37,13 @@ class UserReportTest {
                 .map(
                     it ->
                         new UsersView.Declared(
-                            "a", user, List.of(role), List.of(role), List.of("roles"), it))
+                            "a",
+                            user,
+                            List.of(role),
+                            List.of(role),
+                            List.of("roles"),
+                            it,
+                            Optional.of("why")))
                 .toList(),
             List.of(new UsersView.Unusable(Principal.Kind.ROLE, "b", "why")),
             List.of(

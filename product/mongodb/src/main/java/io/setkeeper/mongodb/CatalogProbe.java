@@ -3,8 +3,10 @@ package io.setkeeper.mongodb;
 import static io.setkeeper.mongodb.connection.Queries.text;
 
 import com.mongodb.MongoException;
+import com.mongodb.client.model.Filters;
 import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.Catalog;
+import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
@@ -13,6 +15,7 @@ import io.setkeeper.mongodb.connection.Queries;
 import io.setkeeper.mongodb.connection.Replies;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,25 +39,22 @@ final class CatalogProbe {
   }
 
   /** Moves are read before the placement: one that ends in between must not look due again. */
-  Catalog.Known read() {
+  Catalog.Known read(Router.Detail detail) {
     List<BsonDocument> listed =
         queries.find("config", "shards", new BsonDocument()).stream()
             .sorted(Comparator.comparing(it -> text(it, "_id")))
             .toList();
     MongoVersion features = features();
-    // listDatabases takes no limit, so this fails first if there are too many.
-    queries.config("databases", "[{$project: {_id: 1}}]");
-    Optional<BsonDocument> stored = ofShards(() -> router.ask("listDatabases"));
-    Optional<List<String>> moves =
-        stored
-            .filter(_ -> listed.stream().anyMatch(it -> Replies.flag(it, "draining")))
-            .flatMap(_ -> ofShards(this::moves));
-    Placement placement = Placement.read(queries);
+    boolean anyDrains = listed.stream().anyMatch(it -> Replies.flag(it, "draining"));
+    Optional<List<String>> moves = anyDrains ? ofShards(this::moves) : Optional.empty();
+    int limit = detail == Router.Detail.FULL ? Integer.MAX_VALUE : Queries.PAGE;
+    ShardDatabases databases = ShardDatabases.read(queries, limit);
+    Placement placement = new Placement(queries, limit);
+    Map<String, Long> chunks = placement.chunks(Filters.empty());
     List<Shard> shards = new ArrayList<>();
     for (BsonDocument shard : listed) {
       String name = text(shard, "_id");
       boolean draining = Replies.flag(shard, "draining");
-      Optional<Map<String, Long>> sizes = stored.map(it -> sizes(it, name));
       shards.add(
           new Shard(
               name,
@@ -62,15 +62,18 @@ final class CatalogProbe {
               hosts(text(shard, "host")),
               draining,
               Queries.texts(shard, "tags"),
-              placement.sharded(name).mapToLong(Placement.Chunks::count).sum(),
-              sizes.stream()
-                  .mapToLong(it -> it.values().stream().mapToLong(Long::longValue).sum())
-                  .findFirst(),
-              placement.databases(name),
-              placement.unknown(sizes.orElse(Map.of()).keySet()),
+              chunks.getOrDefault(name, 0L),
+              databases.bytes(name),
+              databases.withPrimary(name),
+              databases.strays(name),
               moves
-                  .filter(_ -> draining)
-                  .flatMap(_ -> ofShards(() -> remaining(name, placement, features)))));
+                  .filter(_ -> draining && databases.hasSizes())
+                  .flatMap(
+                      _ ->
+                          ofShards(
+                              () ->
+                                  remaining(
+                                      name, databases.withPrimary(name), placement, features)))));
     }
     return new Catalog.Known(
         // Without a shard, a router answers an aggregation with no documents.
@@ -86,7 +89,7 @@ final class CatalogProbe {
             .map(it -> text(it, "_id"))
             .collect(Collectors.toSet()),
         moves.orElse(List.of()),
-        placement.homes());
+        detail == Router.Detail.FULL ? placement.homes() : nextHomes(shards, placement));
   }
 
   Balancer balancer() {
@@ -126,28 +129,70 @@ final class CatalogProbe {
         .toList();
   }
 
-  private Shard.Remaining remaining(String shard, Placement placement, MongoVersion features) {
+  /**
+   * Each database costs a command, so only one page of them is searched for collections. Later
+   * databases enter that page as the first ones move away.
+   */
+  private Shard.Remaining remaining(
+      String shard, NameList databases, Placement placement, MongoVersion features) {
+    NameList collections =
+        features.isSince(8, 0)
+            ? placement.movable(
+                shard, databases.first().stream().limit(Queries.PAGE).toList(), version())
+            : NameList.EMPTY;
     return new Shard.Remaining(
-        features.isSince(8, 0) ? placement.unsharded(shard, queries) : List.of(),
-        placement.sharded(shard).mapToLong(Placement.Chunks::jumbo).sum(),
-        placement
-            .sharded(shard)
-            .filter(it -> !it.balanced())
-            .map(Placement.Chunks::namespace)
-            .sorted()
+        collections,
+        placement.chunks(Filters.eq("jumbo", true)).getOrDefault(shard, 0L),
+        placement.unbalanced(shard),
+        !collections.isEmpty() && indexBuilds().contains(collections.first().getFirst()));
+  }
+
+  /** Routers are upgraded last, so no shard has an older version. */
+  String version() {
+    return text(router.ask("buildInfo"), "version");
+  }
+
+  private List<String> indexBuilds() {
+    return CurrentOperations.read(
+            router,
+            """
+        [{$currentOp: {allUsers: true}},
+         {$match: {'command.createIndexes': {$type: 'string'}, ns: {$type: 'string'}}},
+         {$group: {_id: '$ns'}}]
+        """)
+        .stream()
+        .map(Placement::namespace)
+        .toList();
+  }
+
+  /** The namespaces with open change streams. On a shard, these are the tailable aggregations. */
+  NameList changeStreams() {
+    return NameList.of(
+        CurrentOperations.read(
+                router,
+                """
+        [{$currentOp: {allUsers: true, idleCursors: true}},
+         {$match: {'cursor.tailable': true, 'cursor.originatingCommand.find': {$exists: false},
+                   ns: {$type: 'string', $ne: 'local.oplog.rs'}}},
+         {$group: {_id: '$ns'}}, {$sort: {_id: 1}}]
+        """)
+            .stream()
+            .map(
+                it ->
+                    text(it, "_id").replace("$cmd.aggregate", "*").replaceFirst("^admin[.]", "*."))
             .toList());
   }
 
-  /** The bytes of each of the users' databases on a shard. */
-  private static Map<String, Long> sizes(BsonDocument listDatabases, String shard) {
-    return Replies.documents(listDatabases, "databases")
-        .filter(
-            it ->
-                Databases.isOfUser(text(it, "name"))
-                    && it.getDocument("shards", new BsonDocument()).containsKey(shard))
-        .collect(
-            Collectors.toMap(
-                it -> text(it, "name"), it -> Replies.integer(it.getDocument("shards"), shard, 0)));
+  /** The homes of the collection and the database that each draining shard moves next. */
+  private static Map<String, Catalog.Home> nextHomes(List<Shard> shards, Placement placement) {
+    Map<String, Catalog.Home> homes = new HashMap<>();
+    for (Shard shard : shards) {
+      shard.remaining().stream()
+          .flatMap(left -> Stream.of(left.collections(), shard.databases()))
+          .flatMap(names -> names.first().stream().limit(1))
+          .forEach(name -> homes.putAll(placement.homes(Placement.databaseOf(name))));
+    }
+    return homes;
   }
 
   /** The hosts in {@code SET/HOST,HOST}. */
@@ -163,7 +208,8 @@ final class CatalogProbe {
         .orElseThrow(() -> new MongoException("the cluster has no " + what + " yet"));
   }
 
-  private static <T> Optional<T> ofShards(Supplier<T> request) {
+  /** The result of a request; empty if it fails, as it does while any shard is unavailable. */
+  static <T> Optional<T> ofShards(Supplier<T> request) {
     try {
       return Optional.of(request.get());
     } catch (MongoException unanswered) {

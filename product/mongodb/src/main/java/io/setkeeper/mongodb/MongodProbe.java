@@ -73,7 +73,12 @@ public final class MongodProbe {
   private Mongod state() {
     BsonDocument status;
     try {
-      status = commands.ask("replSetGetStatus");
+      // The progress of an initial sync lists every collection, and could fill the heap.
+      status =
+          commands.ask(
+              "admin",
+              new BsonDocument("replSetGetStatus", new BsonInt32(1))
+                  .append("initialSync", new BsonInt32(0)));
     } catch (MongoException e) {
       return switch (Failures.answered(e) ? e.getCode() : 0) {
         case ErrorCodes.NOT_YET_INITIALIZED -> withoutConfig();

@@ -20,6 +20,7 @@ import io.setkeeper.mongodb.tls.CertificateView;
 import io.setkeeper.mongodb.tls.Pem;
 import io.setkeeper.mongodb.tls.TlsContext;
 import io.setkeeper.mongodb.tls.TlsSettings;
+import io.setkeeper.mongodb.vitals.VitalsProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,6 +98,11 @@ public final class Mongods implements AutoCloseable {
     return CompatibilityCommands.version(connection(address));
   }
 
+  /** Asks a mongod whether it is too stale to catch up; empty if it does not answer. */
+  public Optional<Boolean> isTooStale(HostPort address) {
+    return SyncSource.isTooStale(connection(address));
+  }
+
   /** Asks a mongod for the {@code _id} of each member's sync source, by the member's own. */
   public Optional<Map<Integer, Integer>> syncSources(HostPort address) {
     return SyncSource.all(connection(address));
@@ -161,6 +167,11 @@ public final class Mongods implements AutoCloseable {
   /** Does the same when its writes have ended. Only for a mongod whose pod terminates. */
   public WriteDrain.Result drainAndStepDown(HostPort address) {
     return WriteDrain.stepDown(connection(address), WriteDrain.LONGEST);
+  }
+
+  /** The probe of a mongod's vital signs. */
+  public VitalsProbe vitals(HostPort address) {
+    return new VitalsProbe(connection(address));
   }
 
   /** The commands about collections. */

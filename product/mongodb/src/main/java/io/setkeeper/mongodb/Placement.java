@@ -2,110 +2,221 @@ package io.setkeeper.mongodb;
 
 import static io.setkeeper.mongodb.connection.Queries.text;
 
+import com.mongodb.client.model.Filters;
+import io.setkeeper.core.sharding.Catalog;
+import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.mongodb.connection.Queries;
 import io.setkeeper.mongodb.connection.Replies;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
+import org.bson.conversions.Bson;
 
 /**
- * Which shard has which databases, collections and chunks (manual: config database).
+ * The queries for which shard has which collections and chunks (manual: config database).
  *
- * @param primaries the primary shard of each database
- * @param chunks an entry for each collection on each shard
+ * <p>An unsharded collection is <em>tracked</em>, with one chunk, once it has been moved. The
+ * catalog has no entry for one that never left its database's primary shard.
+ *
+ * @param limit the most names to keep in a list
  */
-record Placement(Map<String, String> primaries, List<Chunks> chunks) {
-  static final String BUCKETS = "\\.system\\.buckets\\.";
+record Placement(Queries router, int limit) {
+  private static final String BUCKETS = ".system.buckets.";
+  private static final Bson UNSHARDED = Filters.eq("unsplittable", true);
+  private static final String COUNT = "[{$group: {_id: '$shard', count: {$sum: 1}}}]";
 
-  /**
-   * The chunks of one collection on one shard.
-   *
-   * @param sharded false for an unsharded collection that was moved once. It has one chunk.
-   */
-  record Chunks(
-      String namespace, String shard, long count, long jumbo, boolean sharded, boolean balanced) {}
+  /** The namespace in an entry's {@code _id}, as clients know it. */
+  static String namespace(BsonDocument entry) {
+    return text(entry, "_id").replace(BUCKETS, ".");
+  }
 
-  static Placement read(Queries router) {
-    Map<String, String> primaries = new TreeMap<>();
+  static String databaseOf(String namespace) {
+    return namespace.split("\\.", 2)[0];
+  }
+
+  /** The number of matching chunks of sharded collections, by shard. */
+  Map<String, Long> chunks(Bson filter) {
+    Map<String, Long> counts = count(filter);
+    forEachPage(
+        UNSHARDED,
+        page ->
+            count(Filters.and(filter, Filters.in("uuid", page.keySet())))
+                .forEach(
+                    (shard, unsharded) ->
+                        counts.computeIfPresent(shard, (_, all) -> Math.max(0, all - unsharded))));
+    return counts;
+  }
+
+  private Map<String, Long> count(Bson filter) {
+    Map<String, Long> counts = new HashMap<>();
     router
-        .config("databases", "[{$project: {primary: 1}}]")
-        .forEach(it -> primaries.put(text(it, "_id"), text(it, "primary")));
-    Map<BsonValue, BsonDocument> collections = new HashMap<>();
-    router
-        .config("collections", "[{$project: {uuid: 1, unsplittable: 1, noBalance: 1}}]")
-        .forEach(it -> collections.put(it.get("uuid", new BsonDocument()), it));
-    List<Chunks> chunks = new ArrayList<>();
-    for (BsonDocument group :
-        router.config(
-            "chunks",
-            "[{$group: {_id: {uuid: '$uuid', shard: '$shard'}, count: {$sum: 1}, jumbo: {$sum: {$cond: ['$jumbo', 1, 0]}}}}]")) {
-      BsonDocument id = group.getDocument("_id");
-      BsonDocument collection = collections.getOrDefault(id.get("uuid"), new BsonDocument());
-      chunks.add(
-          new Chunks(
-              Replies.text(collection, "_id").orElse("").replaceFirst(BUCKETS, "."),
-              text(id, "shard"),
-              Replies.integer(group, "count", 0),
-              Replies.integer(group, "jumbo", 0),
-              !Replies.flag(collection, "unsplittable"),
-              !Replies.flag(collection, "noBalance")));
-    }
-    return new Placement(primaries, chunks);
+        .config("chunks", filter, COUNT)
+        .forEach(it -> counts.put(text(it, "_id"), Replies.integer(it, "count", 0)));
+    return counts;
   }
 
-  List<String> databases(String shard) {
-    return primaries.keySet().stream().filter(it -> shard.equals(primaries.get(it))).toList();
+  /** The sharded collections with chunks on a shard for which balancing is disabled. */
+  NameList unbalanced(String shard) {
+    Namespaces found = new Namespaces(limit);
+    tracked(Filters.and(Filters.eq("noBalance", true), Filters.nor(UNSHARDED)), shard, found);
+    return found.list;
   }
 
-  /** Those of these databases that have no primary shard. */
-  List<String> unknown(Set<String> databases) {
-    return databases.stream().filter(it -> !primaries.containsKey(it)).sorted().toList();
+  /** The collections for {@code moveCollection}: all tracked ones, and those in these databases. */
+  NameList movable(String shard, List<String> databases, String version) {
+    Namespaces found = new Namespaces(limit);
+    tracked(
+        Filters.and(
+            UNSHARDED,
+            Filters.nor(Filters.regex("_id", "^[^.]+\\.system\\.(buckets\\.)?resharding\\."))),
+        shard,
+        found);
+    databases.forEach(it -> untracked(it, Filters.nor(needsMovePrimary(version)), found));
+    return found.list;
   }
 
-  Stream<Chunks> sharded(String shard) {
-    return chunks.stream().filter(it -> it.sharded() && it.shard().equals(shard));
+  /** The unsharded collections in these databases that only {@code movePrimary} can move. */
+  NameList immovable(List<String> databases, String version) {
+    Namespaces found = new Namespaces(limit);
+    databases.forEach(it -> untracked(it, needsMovePrimary(version), found));
+    return found.list;
   }
 
-  Map<String, Set<String>> homes() {
-    return chunks.stream()
-        .filter(it -> !it.sharded())
+  /** Resharding accepts time series from 8.0.10 on (manual: Reshard a Collection). */
+  private static Bson needsMovePrimary(String version) {
+    Bson encrypted = Filters.exists("options.encryptedFields");
+    return version.matches("8\\.0\\.\\d(\\D.*)?")
+        ? Filters.or(encrypted, Filters.eq("type", "timeseries"))
+        : encrypted;
+  }
+
+  /** The homes of all databases with a tracked unsharded collection. */
+  Map<String, Catalog.Home> homes() {
+    return homesMatching(UNSHARDED);
+  }
+
+  /** The same for one database. In the order of names, '/' follows '.'. */
+  Map<String, Catalog.Home> homes(String database) {
+    return homesMatching(
+        Filters.and(
+            UNSHARDED, Filters.gt("_id", database + "."), Filters.lt("_id", database + "/")));
+  }
+
+  private Map<String, Catalog.Home> homesMatching(Bson collections) {
+    Map<String, Set<String>> movedTo = new HashMap<>();
+    forEachPage(
+        collections,
+        page -> {
+          for (BsonDocument chunk :
+              router.config(
+                  "chunks",
+                  Filters.in("uuid", page.keySet()),
+                  "[{$project: {uuid: 1, shard: 1}}]")) {
+            movedTo
+                .computeIfAbsent(
+                    databaseOf(Objects.requireNonNull(page.get(chunk.get("uuid")))),
+                    _ -> new HashSet<>())
+                .add(text(chunk, "shard"));
+          }
+        });
+    return movedTo.keySet().stream()
+        .gather(Gatherers.windowFixed(Queries.PAGE))
+        .flatMap(names -> router.config("databases", Filters.in("_id", names), "[]").stream())
         .collect(
-            Collectors.groupingBy(
-                it -> it.namespace().split("\\.", 2)[0],
-                Collectors.mapping(Chunks::shard, Collectors.toSet())));
+            Collectors.toMap(
+                it -> text(it, "_id"),
+                it ->
+                    new Catalog.Home(
+                        text(it, "primary"), movedTo.getOrDefault(text(it, "_id"), Set.of()))));
   }
 
-  /** The catalog has no entry for a collection that never left its database's primary shard. */
-  List<String> unsharded(String shard, Queries router) {
-    Set<String> tracked = chunks.stream().map(Chunks::namespace).collect(Collectors.toSet());
-    return Stream.concat(
-            chunks.stream()
-                .filter(it -> !it.sharded() && it.shard().equals(shard))
-                .map(Chunks::namespace)
-                .filter(it -> !it.contains(".resharding.")),
-            databases(shard).stream()
-                .flatMap(database -> movable(database, router))
-                .filter(it -> !tracked.contains(it)))
-        .sorted()
+  private void tracked(Bson collections, String shard, Namespaces found) {
+    forEachPage(
+        collections,
+        page -> {
+          Bson chunks = Filters.and(Filters.in("uuid", page.keySet()), Filters.eq("shard", shard));
+          found.add(
+              router.config("chunks", chunks, "[{$group: {_id: '$uuid'}}]").stream()
+                  .map(it -> Objects.requireNonNull(page.get(it.get("_id"))))
+                  .toList());
+        });
+  }
+
+  /** Views and MongoDB's own collections are omitted. They move with their database. */
+  private void untracked(String database, Bson filter, Namespaces found) {
+    Bson ofUser =
+        Filters.nor(
+            Filters.eq("type", "view"),
+            Filters.regex("name", "^(system|enxcol_|tmp\\.agg_out)\\."));
+    List<String> page = new ArrayList<>();
+    router
+        .server()
+        .forEachCollection(
+            database,
+            Filters.and(ofUser, filter).toBsonDocument(),
+            name -> {
+              if (page.size() == Queries.PAGE) {
+                found.add(withoutTracked(database, page));
+                page.clear();
+              }
+              page.add(name);
+            });
+    if (!page.isEmpty()) {
+      found.add(withoutTracked(database, page));
+    }
+  }
+
+  private List<String> withoutTracked(String database, List<String> names) {
+    List<String> ids =
+        names.stream()
+            .flatMap(it -> Stream.of(database + "." + it, database + BUCKETS + it))
+            .toList();
+    Set<String> tracked =
+        router.config("collections", Filters.in("_id", ids), "[{$project: {_id: 1}}]").stream()
+            .map(Placement::namespace)
+            .collect(Collectors.toSet());
+    return names.stream()
+        .map(it -> database + "." + it)
+        .filter(it -> !tracked.contains(it))
         .toList();
   }
 
-  /** Views, MongoDB's own collections and encrypted ones go with {@code movePrimary}. */
-  private static Stream<String> movable(String database, Queries router) {
-    List<BsonDocument> all = router.collections(database);
-    Set<String> encrypted = router.encrypted(database);
-    return all.stream()
-        .filter(it -> !text(it, "type").equals("view"))
-        .map(it -> text(it, "name"))
-        .filter(it -> Stream.of("system.", "enxcol_.", "tmp.agg_out.").noneMatch(it::startsWith))
-        .filter(it -> !encrypted.contains(it))
-        .map(it -> database + "." + it);
+  /** Passes on the namespaces of matching tracked collections by their UUID, a page at a time. */
+  private void forEachPage(Bson filter, Consumer<Map<BsonValue, String>> action) {
+    router.forEachPage(
+        "collections",
+        Filters.and(filter, Filters.exists("uuid")),
+        "{uuid: 1}",
+        page -> {
+          Map<BsonValue, String> namespaces = new HashMap<>();
+          page.forEach(it -> namespaces.put(it.getBinary("uuid"), namespace(it)));
+          if (!namespaces.isEmpty()) {
+            action.accept(namespaces);
+          }
+        });
+  }
+
+  /** The namespaces that the pages so far have yielded. */
+  private static final class Namespaces {
+    private final int limit;
+    private NameList list = NameList.EMPTY;
+
+    Namespaces(int limit) {
+      this.limit = limit;
+    }
+
+    void add(List<String> namespaces) {
+      list = list.plus(namespaces, limit);
+    }
   }
 }

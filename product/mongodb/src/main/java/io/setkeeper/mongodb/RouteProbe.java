@@ -53,7 +53,10 @@ public record RouteProbe(TlsSettings tls, Duration timeout) {
     UNTRUSTED,
     /** TLS works, but {@code hello} is not answered. */
     NO_HELLO,
-    ANSWERED
+    /** A mongod has answered. */
+    ANSWERED,
+    /** A mongos has answered. It does not report its own address. */
+    ROUTER
   }
 
   /**
@@ -126,7 +129,9 @@ public record RouteProbe(TlsSettings tls, Duration timeout) {
               .getDatabase("admin")
               .runCommand(new BsonDocument("hello", new BsonInt32(1)), BsonDocument.class);
       return new Result(
-          Stage.ANSWERED,
+          Replies.text(hello, "msg").equals(Optional.of("isdbgrid"))
+              ? Stage.ROUTER
+              : Stage.ANSWERED,
           Replies.text(hello, "me").orElse(""),
           Replies.text(hello, "setName").orElse(""));
     }

@@ -8,6 +8,7 @@ import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterAction;
 import io.setkeeper.core.sharding.CollectionSize;
+import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.Failures;
@@ -35,14 +36,22 @@ public final class Router {
 
   private final Commands mongos;
 
+  /** How much of the catalog a reader keeps. Both give the same decisions. */
+  public enum Detail {
+    /** Counts and the first names. Its memory does not grow with the catalog. */
+    SUMMARY,
+    /** All names. */
+    FULL
+  }
+
   Router(Commands mongos) {
     this.mongos = mongos;
   }
 
   /** Reads the shards, what each has, and the state of the balancer. */
-  public Catalog catalog() {
+  public Catalog catalog(Detail detail) {
     try {
-      return new CatalogProbe(mongos).read();
+      return new CatalogProbe(mongos).read(detail);
     } catch (MongoException e) {
       return new Catalog.Unknown(Failures.words(e));
     } catch (RuntimeException e) {
@@ -57,6 +66,21 @@ public final class Router {
     } catch (MongoException | BsonInvalidOperationException e) {
       return Optional.empty();
     }
+  }
+
+  /** Reads the namespaces that have open change streams; empty without an answer. */
+  public Optional<NameList> changeStreams() {
+    return CatalogProbe.ofShards(new CatalogProbe(mongos)::changeStreams);
+  }
+
+  /**
+   * Reads the unsharded collections that {@code moveCollection} rejects; empty without an answer.
+   */
+  public Optional<NameList> immovableIn(List<String> databases) {
+    return CatalogProbe.ofShards(
+        () ->
+            new Placement(new Queries(mongos), Queries.PAGE)
+                .immovable(databases, new CatalogProbe(mongos).version()));
   }
 
   /** Reads the state of the balancer; empty without an answer. */
@@ -208,7 +232,7 @@ public final class Router {
 
     private Set<String> namespaces(String collection, String pipeline) {
       return router.config(collection, pipeline).stream()
-          .map(it -> text(it, "_id").replaceFirst(Placement.BUCKETS, "."))
+          .map(Placement::namespace)
           .collect(Collectors.toSet());
     }
 

@@ -6,6 +6,7 @@ import io.setkeeper.core.users.Principal;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Replies;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -79,11 +80,11 @@ public final class ShardCommands {
         Failures::outcome);
   }
 
-  /** The free bytes on a mongod's volume. */
-  public Optional<Long> freeBytes() {
-    return answer(() -> server.ask("dbStats"))
-        .filter(it -> Replies.integer(it, "fsTotalSize", 0) > 0)
-        .map(it -> Replies.integer(it, "fsTotalSize", 0) - Replies.integer(it, "fsUsedSize", 0));
+  /** How long a shard's mongod keeps a range that has moved away. */
+  public Optional<Duration> orphanCleanupDelay() {
+    BsonDocument command = BsonDocument.parse("{getParameter: 1, orphanCleanupDelaySecs: 1}");
+    return answer(() -> server.ask("admin", command))
+        .map(it -> Duration.ofSeconds(Replies.integer(it, "orphanCleanupDelaySecs", 0)));
   }
 
   private static <T> Optional<T> answer(Supplier<T> request) {

@@ -28,6 +28,15 @@ final class SyncSource {
     }
   }
 
+  /** Whether a mongod has found no member whose oplog it can follow; empty without an answer. */
+  static Optional<Boolean> isTooStale(Commands mongod) {
+    try {
+      return Optional.of(Replies.flag(mongod.ask("replSetGetStatus"), "tooStale"));
+    } catch (MongoException e) {
+      return Optional.empty();
+    }
+  }
+
   private static int sourceId(BsonDocument member) {
     return (int) Replies.integer(member, "syncSourceId", -1);
   }

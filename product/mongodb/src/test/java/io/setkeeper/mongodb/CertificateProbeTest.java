@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.Timeouts;
+import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.CertificateView;
+import io.setkeeper.mongodb.tls.TlsFiles;
 import io.setkeeper.mongodb.tls.TlsSettings;
+import io.setkeeper.mongodb.tls.TrustProbe;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.TestCertificate;
 import java.nio.file.Path;
@@ -46,6 +49,30 @@ class CertificateProbeTest {
         Timeouts.FAR,
         (HostPort address) -> HOST,
         () -> {});
+  }
+
+  @Test
+  void aPeerConnectsOnlyIfEachSideHasVerifiedTheOther() {
+    Authority renewed = Authority.named("renewed");
+
+    assertThat(connects(OURS, OURS, true)).isTrue();
+    assertThat(connects(renewed, OURS, true)).isFalse();
+    assertThat(connects(OURS, renewed, true)).isFalse();
+    assertThat(connects(renewed, OURS, false)).as("without sending the certificate").isFalse();
+  }
+
+  private static boolean connects(Authority issuer, Authority trusted, boolean demandsClients) {
+    try (FakeMongod mongod =
+        FakeMongod.start(
+            OURS.server(OURS.issue("member"), demandsClients),
+            "127.0.0.1",
+            new KeyfileMongod(false))) {
+      return TrustProbe.connects(
+          mongod.address(),
+          new TlsFiles(
+              new CertificateText("peer", issuer.memberPem()),
+              new CertificateText("ca", trusted.pem())));
+    }
   }
 
   @Test

@@ -45,9 +45,20 @@ public sealed interface CertificateCheck {
    */
   static CertificateCheck of(
       CertificateView served, Optional<CertificateView> inFile, Instant now) {
+    return of(served, inFile, now, false);
+  }
+
+  /**
+   * The same, for files that may come from a {@code CaTransition}.
+   *
+   * @param allowsNewCa whether a certificate of another CA gets into the file only when the other
+   *     members trust it
+   */
+  static CertificateCheck of(
+      CertificateView served, Optional<CertificateView> inFile, Instant now, boolean allowsNewCa) {
     Optional<String> flaw =
         inFile.isPresent()
-            ? flaw(served, inFile.get(), now)
+            ? flaw(served, inFile.get(), now, allowsNewCa)
             : Optional.of("the sidecar has no certificate to replace it (MONGO_TLS_CERT)");
     if (inFile.isPresent() && flaw.isEmpty()) {
       return new Renewed(inFile.get());
@@ -56,11 +67,12 @@ public sealed interface CertificateCheck {
   }
 
   /** Why a certificate can't replace the one that mongod serves; empty if it can. */
-  private static Optional<String> flaw(CertificateView served, CertificateView next, Instant now) {
+  private static Optional<String> flaw(
+      CertificateView served, CertificateView next, Instant now, boolean allowsNewCa) {
     if (next.fingerprint().equals(served.fingerprint())) {
       return Optional.of("its file still has the same one");
     }
-    if (!next.until().isAfter(served.until())) {
+    if (!allowsNewCa && !next.until().isAfter(served.until())) {
       return Optional.of("the one in its file does not expire later");
     }
     if (now.isBefore(next.from())) {
@@ -79,7 +91,9 @@ public sealed interface CertificateCheck {
     if (!missing.isEmpty()) {
       return Optional.of("the one in its file lacks the names " + String.join(", ", missing));
     }
-    return next.authority().isPresent() && next.authority().equals(served.authority())
+    return next.authority().isPresent()
+            && (next.authority().equals(served.authority())
+                || (allowsNewCa && served.authority().isPresent()))
         ? Optional.empty()
         : Optional.of("the one in its file is not signed by the same CA in MONGO_TLS_CA");
   }

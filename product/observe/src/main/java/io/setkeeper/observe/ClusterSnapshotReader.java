@@ -24,11 +24,13 @@ import java.util.function.Function;
  */
 public final class ClusterSnapshotReader {
   private final PodTransport transport;
+  private final Router.Detail detail;
   private volatile Optional<Route> route = Optional.empty();
 
   private record Route(ClusterPart part, Pod pod) {}
 
-  public ClusterSnapshotReader(PodTransport transport) {
+  public ClusterSnapshotReader(Router.Detail detail, PodTransport transport) {
+    this.detail = detail;
     this.transport = transport;
   }
 
@@ -65,7 +67,7 @@ public final class ClusterSnapshotReader {
               next.part(),
               next.pod(),
               (mongods, at) -> {
-                Catalog catalog = mongods.router(at).catalog();
+                Catalog catalog = mongods.router(at).catalog(detail);
                 if (catalog instanceof Catalog.Unknown(String why)) {
                   failures.add(next.pod().name() + ": " + why);
                   return Optional.empty();

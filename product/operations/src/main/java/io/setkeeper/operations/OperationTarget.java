@@ -1,5 +1,7 @@
 package io.setkeeper.operations;
 
+import io.setkeeper.core.maintenance.MaintenancePolicy;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Access;
@@ -43,6 +45,11 @@ public record OperationTarget(
 
   public StatefulSetPatches patches() {
     return new StatefulSetPatches(kube, set.ref());
+  }
+
+  /** Reads the maintenance policy. */
+  public MaintenancePolicy policy() {
+    return MaintenanceAnnotations.policy(kube.find(set.ref()).orElseThrow(set::gone));
   }
 
   /** Reads the pod template, with mongod's config file if that is in a ConfigMap. */

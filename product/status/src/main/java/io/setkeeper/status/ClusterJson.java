@@ -10,6 +10,7 @@ import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.risk.Exposure;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -44,7 +45,11 @@ public final class ClusterJson {
     status.mongodb().versions().forEach(mongodb.putArray("versions")::add);
     json.putArray("problems").addAll(status.problems().stream().map(Problem::json).toList());
     ClusterWarnings warnings = new ClusterWarnings(status);
-    json.putArray("warnings").addAll(warnings.risks().stream().map(ProblemText::json).toList());
+    json.putArray("warnings")
+        .addAll(
+            Stream.concat(warnings.risks().stream(), status.vitalWarnings().stream())
+                .map(ProblemText::json)
+                .toList());
     json.putArray("open").addAll(warnings.open().stream().map(Exposure::json).toList());
     status
         .backups()
@@ -68,7 +73,7 @@ public final class ClusterJson {
         .put("role", set.roleLabel())
         .put("replicas", set.state().wanted())
         .put("readyReplicas", set.ready())
-        .setAll(StatusJson.of(set.status()));
+        .setAll(set.state().json());
   }
 
   /** The object for a router. */
@@ -97,7 +102,7 @@ public final class ClusterJson {
         .put("chunks", shard.listed().map(Shard::chunks).orElse(null))
         .putNull("databases")
         .putNull("remaining");
-    shard.listed().ifPresent(it -> it.databases().forEach(json.putArray("databases")::add));
+    shard.listed().ifPresent(it -> it.databases().first().forEach(json.putArray("databases")::add));
     shard
         .listed()
         .flatMap(Shard::remaining)
@@ -105,7 +110,7 @@ public final class ClusterJson {
             left -> {
               ObjectNode remaining =
                   json.putObject("remaining").put("jumboChunks", left.jumboChunks());
-              left.collections().forEach(remaining.putArray("collections")::add);
+              left.collections().first().forEach(remaining.putArray("collections")::add);
             });
     return json.set("next", decision(shard.next()));
   }

@@ -14,11 +14,13 @@ import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.StoppedSets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,6 +71,29 @@ record ClusterProblems(Routing routing) {
             + routing.command("explain", config.name()));
   }
 
+  /** The one problem of a cluster whose StatefulSets are all scaled to zero. */
+  Problem stopped(Stream<Problem> ofSets) {
+    return ofCluster(
+            "it is stopped: all its StatefulSets have 0 replicas",
+            Stream.concat(ofSets.map(Problem::remedy), Stream.of(startRouters()))
+                .collect(Collectors.joining("\n")))
+        .about(Problem.Topic.STOPPED);
+  }
+
+  private String startRouters() {
+    return routing.cluster().parts(ClusterRole.ROUTER).stream()
+        .map(
+            it ->
+                "Start %s: setkeeper scale statefulset/%s --replicas=%d%s"
+                    .formatted(
+                        it.name(),
+                        it.name(),
+                        StoppedSets.appliedReplicas(it.statefulSet()).orElse(2),
+                        routing.options()))
+        .reduce("%s\n%s"::formatted)
+        .orElse(apply("the routers' StatefulSet"));
+  }
+
   private List<Problem> ofParts() {
     ShardedCluster cluster = routing.cluster();
     List<Problem> all = new ArrayList<>();
@@ -79,13 +104,7 @@ record ClusterProblems(Routing routing) {
               apply("their StatefulSet") + ", and reuse its previous PVCs if it had any"));
     }
     if (routing.wantedRouters() == 0) {
-      all.add(
-          ofCluster(
-              "it has no router, so no client can reach it",
-              cluster.routers().stream()
-                  .findFirst()
-                  .map(it -> "Scale them up: " + routing.command("scale --replicas=2", it.name()))
-                  .orElse(apply("the routers' StatefulSet"))));
+      all.add(ofCluster("it has no router, so no client can reach it", startRouters()));
     }
     if (cluster.parts(ClusterRole.CONFIG).size() > 1) {
       all.add(refusal(cluster.toString(), routing.decision().reason()));

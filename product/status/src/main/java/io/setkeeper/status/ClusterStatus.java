@@ -9,6 +9,9 @@ import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.RootCauses;
+import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.vitals.CertificateStatus;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -36,8 +39,31 @@ public record ClusterStatus(
     diagnosis = List.copyOf(diagnosis);
   }
 
-  ClusterStatus with(List<Problem> found) {
-    return new ClusterStatus(at, routing, sets, backups, connection, found);
+  ClusterStatus with(List<ClusterSet> diagnosed, List<Problem> found) {
+    return new ClusterStatus(at, routing, diagnosed, backups, connection, found);
+  }
+
+  /** The warnings about the vital signs of its replica sets. One that they share appears once. */
+  public List<ProblemText> vitalWarnings() {
+    return needed().flatMap(it -> it.state().vitals().warnings().stream()).distinct().toList();
+  }
+
+  /** The certificates, which all parts share. */
+  public CertificateStatus certificate() {
+    return config().map(it -> it.state().vitals().certificate()).orElse(CertificateStatus.UNKNOWN);
+  }
+
+  @Override
+  public List<String> warnings() {
+    ClusterWarnings own = new ClusterWarnings(this);
+    return Stream.of(
+            ProblemText.of(problems()).stream().map(ProblemText::cause),
+            needed().flatMap(it -> it.state().warnings().stream()),
+            own.risks().stream().map(ProblemText::cause),
+            Exposure.warnings(own.open()))
+        .flatMap(it -> it)
+        .distinct()
+        .toList();
   }
 
   /** The warnings about the backups of its replica sets. */
@@ -95,10 +121,27 @@ public record ClusterStatus(
   }
 
   /** The sets that are not healthy, with the reason. */
-  public Stream<String> setIssues() {
+  private Stream<String> setIssues() {
     return needed()
         .filter(it -> !it.status().healthy())
         .map(it -> it.name() + ": " + it.status().obstacle());
+  }
+
+  /** The issues of its sets and routers that none of its problems explains. */
+  public Stream<String> symptoms() {
+    return Stream.concat(
+        needed()
+            .filter(it -> !it.status().healthy())
+            .flatMap(
+                it -> new Symptoms(it.state()).obstacle().map((it.name() + ": ")::concat).stream()),
+        routing.routerIssues());
+  }
+
+  /** Whether all its StatefulSets are scaled to zero. */
+  public boolean isStopped() {
+    return config().isPresent()
+        && routing.wantedRouters() == 0
+        && sets.stream().allMatch(it -> it.state().isStopped());
   }
 
   @Override
@@ -113,24 +156,25 @@ public record ClusterStatus(
 
   @Override
   public List<Problem> problems() {
-    // Without a login, the routers refuse the caller too.
+    Stream<Problem> ofSets = needed().flatMap(it -> it.status().problems().stream());
+    if (isStopped()) {
+      return Stream.concat(
+              diagnosis.stream(), Stream.of(new ClusterProblems(routing).stopped(ofSets)))
+          .toList();
+    }
+    // Routers refuse a caller without credentials too, and can't answer without config servers.
     List<Problem> ofRouting =
-        config().filter(ClusterSet::lacksLogin).isPresent()
+        config().filter(it -> it.lacksLogin() || it.state().isStopped()).isPresent()
             ? routing.podProblems()
             : routing.problems();
     Stream<Problem> ofConfig =
         config()
             .filter(it -> coordinator().isEmpty() && !it.lacksLogin())
-            .filter(it -> !it.hasPodIn(diagnosis))
+            .filter(it -> !it.hasPodIn(diagnosis) && !it.state().isStopped())
             .map(it -> new ClusterProblems(routing).withoutPrimary(it.set()))
             .stream();
-    return Stream.of(
-            diagnosis.stream(),
-            needed().flatMap(it -> it.status().problems().stream()),
-            ofConfig,
-            ofRouting.stream())
-        .flatMap(it -> it)
-        .toList();
+    return RootCauses.of(
+        Stream.of(diagnosis.stream(), ofSets, ofConfig, ofRouting.stream()).flatMap(it -> it));
   }
 
   /** The versions of all mongods and routers. */

@@ -12,6 +12,7 @@ import io.setkeeper.kubernetes.ClusterLayouts;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.Router;
 import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.observe.ClusterSnapshotReader;
@@ -29,6 +30,7 @@ import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.SetObjects;
 import io.setkeeper.status.problem.StalledRouters;
+import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.system.Parallel;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -69,7 +71,7 @@ public final class ClusterStatusReader implements DeploymentReader {
     this.place = place;
     this.clock = clock;
     this.connections = new ClusterConnections(kube, place, cluster, access, clock);
-    this.snapshots = new ClusterSnapshotReader(connections);
+    this.snapshots = new ClusterSnapshotReader(Router.Detail.FULL, connections);
     this.diagnosis = new DiagnosisReader(kube, place, cluster.namespace());
     this.problems = new ProblemReader(kube, place, cluster.namespace());
   }
@@ -113,7 +115,12 @@ public final class ClusterStatusReader implements DeploymentReader {
     List<MongoSet> parts = status.cluster().parts().stream().map(ShardedCluster.Part::set).toList();
     List<Problem> found = new ArrayList<>(diagnosis.read(parts, targets, status.at()));
     stalledRouters(status).ifPresent(found::add);
-    return status.with(found);
+    return status.with(Parallel.map(status.sets(), this::withVitals), found);
+  }
+
+  private ClusterSet withVitals(ClusterSet part) {
+    SetVitals vitals = reader(part.set()).vitals(diagnosis.certificate());
+    return new ClusterSet(part.set(), part.role(), part.state().with(vitals));
   }
 
   private Optional<Problem> stalledRouters(ClusterStatus status) {

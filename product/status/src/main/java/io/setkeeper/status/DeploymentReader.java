@@ -28,8 +28,9 @@ public sealed interface DeploymentReader extends AutoCloseable
   DeploymentStatus read();
 
   /**
-   * Reads the state for a person: it also checks TLS, the credentials, and what the pods need to
-   * restart. Operations use {@link #read}, because they change these step by step.
+   * Reads the state for a person: it also reads the vital signs, and checks TLS, the credentials,
+   * and what the pods need to restart. Operations use {@link #read}, because they change these step
+   * by step.
    */
   DeploymentStatus diagnose();
 

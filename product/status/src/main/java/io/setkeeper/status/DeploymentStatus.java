@@ -15,13 +15,16 @@ public sealed interface DeploymentStatus permits StatusSnapshot, ClusterStatus {
   /** Its problems, causes before their effects. */
   List<Problem> problems();
 
+  /** Everything that needs attention even if it is healthy, in a sentence each. */
+  List<String> warnings();
+
   /** Its declared users and roles. */
   List<UserStatus> users();
 
   /** The JSON output of {@code status}. Each kind of deployment has its own format. */
   default ObjectNode json() {
     return switch (this) {
-      case StatusSnapshot set -> StatusJson.of(set.status());
+      case StatusSnapshot set -> set.vitals().addTo(StatusJson.of(set.status()));
       case ClusterStatus cluster -> ClusterJson.of(cluster);
     };
   }

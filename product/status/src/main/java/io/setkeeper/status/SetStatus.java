@@ -1,6 +1,7 @@
 package io.setkeeper.status;
 
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.DataFault;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.risk.Exposure;
@@ -138,6 +139,17 @@ public record SetStatus(
   /** Whether the set is whole, each member's pod is ready, and its data is that of the primary. */
   public boolean healthy() {
     return whole && issues.isEmpty();
+  }
+
+  /** Whether the mongod of a pod keeps crashing because its volume is full. */
+  public boolean isDiskFull(String pod) {
+    return problems.stream()
+        .anyMatch(it -> it.topic() == Problem.Topic.DISK_FULL && it.object().equals("pod/" + pod));
+  }
+
+  /** The members that are provably too stale or damaged. */
+  public List<DataFault> dataFaults() {
+    return problems.stream().flatMap(it -> it.fault().stream()).toList();
   }
 
   /** The reason why the set is not healthy; empty before anything is known. */

@@ -83,7 +83,7 @@ public record ShardStatus(
     String collections =
         shard
             .remaining()
-            .map(it -> it.collections().size())
+            .map(it -> it.collections().count())
             .filter(it -> it > 0)
             .map(it -> ", " + Plural.of(it, "unsharded collection"))
             .orElse("");
@@ -91,7 +91,7 @@ public record ShardStatus(
         + jumbo
         + collections
         + " and "
-        + Plural.of(shard.databases().size(), "database");
+        + Plural.of(shard.databases().count(), "database");
   }
 
   /** A sentence on its drain; empty if it has none. */

@@ -37,10 +37,14 @@ import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
+import io.setkeeper.status.problem.RootCauses;
 import io.setkeeper.status.risk.Exposure;
 import io.setkeeper.status.risk.Exposures;
 import io.setkeeper.status.risk.NodeZones;
 import io.setkeeper.status.risk.Risks;
+import io.setkeeper.status.vitals.CertificateStatus;
+import io.setkeeper.status.vitals.SetVitals;
+import io.setkeeper.status.vitals.VitalsReader;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -60,6 +64,7 @@ public final class StatusReader implements DeploymentReader {
   private final SetReader reader;
   private final ProblemReader problems;
   private final DiagnosisReader diagnosis;
+  private final VitalsReader vitals;
   private final NodeZones zones;
   private final ExternalWarnings external;
   private final ReportedVersions versions;
@@ -81,6 +86,7 @@ public final class StatusReader implements DeploymentReader {
     this.reader = SetReader.open(kube, place, set, access);
     this.problems = new ProblemReader(kube, place, set.namespace());
     this.diagnosis = new DiagnosisReader(kube, place, set.namespace());
+    this.vitals = new VitalsReader(kube, place, set, reader);
     this.zones = new NodeZones(kube);
     this.external = new ExternalWarnings(kube, pod -> reader.send(pod, Mongods::protection));
     this.versions = new ReportedVersions(pod -> reader.send(pod, Mongods::version));
@@ -136,10 +142,19 @@ public final class StatusReader implements DeploymentReader {
   public StatusSnapshot diagnose() {
     StatusSnapshot state = read();
     List<Problem> found = diagnosis.read(List.of(set), targets(), clock.instant());
-    return state.with(
-        state
-            .status()
-            .with(Stream.concat(found.stream(), state.status().problems().stream()).toList()));
+    return state
+        .with(vitals(diagnosis.certificate()))
+        .with(
+            state
+                .status()
+                .with(
+                    RootCauses.of(
+                        Stream.concat(found.stream(), state.status().problems().stream()))));
+  }
+
+  /** The vital signs of the members of the last reading. */
+  SetVitals vitals(CertificateStatus certificate) {
+    return vitals.read(snapshot(), certificate, clock.instant());
   }
 
   /** The pods of the last reading, for a diagnosis. */
@@ -228,7 +243,9 @@ public final class StatusReader implements DeploymentReader {
     return status.with(
         Stream.concat(
                 reader.lacksLogin() ? Stream.of(CredentialsProblem.of(set)) : Stream.empty(),
-                problems.of(set, status.keeper().decision(), formed, snapshot, now).stream())
+                problems
+                    .of(set, status.keeper().decision(), formed, snapshot, reader, now)
+                    .stream())
             .toList());
   }
 

@@ -3,9 +3,14 @@ package io.setkeeper.status;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.risk.Risks;
+import io.setkeeper.status.vitals.SetVitals;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The state of a set at one moment, as it is shown.
@@ -14,18 +19,30 @@ import java.util.Optional;
  * @param pods by ordinal
  * @param claims the phase of each claim, by name
  * @param connection the connection string for clients on this machine, once there is a proxy
+ * @param vitals known only after a {@linkplain DeploymentReader#diagnose diagnosis}
  */
 public record StatusSnapshot(
     int wanted,
     List<PodInfo> pods,
     Map<String, String> claims,
     SetStatus status,
-    Optional<String> connection)
+    Optional<String> connection,
+    SetVitals vitals)
     implements DeploymentStatus {
 
   public StatusSnapshot {
     pods = List.copyOf(pods);
     claims = Map.copyOf(claims);
+  }
+
+  /** A snapshot without vital signs. */
+  public StatusSnapshot(
+      int wanted,
+      List<PodInfo> pods,
+      Map<String, String> claims,
+      SetStatus status,
+      Optional<String> connection) {
+    this(wanted, pods, claims, status, connection, SetVitals.UNKNOWN);
   }
 
   /** The snapshot before anything exists. */
@@ -35,7 +52,28 @@ public record StatusSnapshot(
 
   /** The same snapshot with another status. */
   public StatusSnapshot with(SetStatus other) {
-    return new StatusSnapshot(wanted, pods, claims, other, connection);
+    return new StatusSnapshot(wanted, pods, claims, other, connection, vitals);
+  }
+
+  /** The same snapshot with vital signs. */
+  public StatusSnapshot with(SetVitals read) {
+    return new StatusSnapshot(wanted, pods, claims, status, connection, read);
+  }
+
+  @Override
+  public List<String> warnings() {
+    return Stream.of(
+            ProblemText.of(problems()).stream().map(ProblemText::cause),
+            vitals.warnings().stream().map(ProblemText::cause),
+            status.backup().stream().flatMap(it -> it.warnings().stream()).map(ProblemText::cause),
+            status.risks().known().stream().map(Risks.Risk::cause),
+            status.risks().external().stream(),
+            Exposure.warnings(status.open()),
+            users().stream()
+                .filter(it -> it.state() == UserStatus.State.PROBLEM)
+                .map(UserStatus::text))
+        .flatMap(it -> it)
+        .toList();
   }
 
   @Override
@@ -56,6 +94,11 @@ public record StatusSnapshot(
   @Override
   public List<UserStatus> users() {
     return status.users();
+  }
+
+  /** Whether its StatefulSet is scaled to zero. */
+  public boolean isStopped() {
+    return problems().stream().anyMatch(it -> it.topic() == Problem.Topic.STOPPED);
   }
 
   /** The member that runs in a pod. */

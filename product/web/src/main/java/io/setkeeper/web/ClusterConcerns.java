@@ -21,7 +21,9 @@ record ClusterConcerns(ClusterStatus status) {
     if (!status.healthy()) {
       return Condition.UNHEALTHY;
     }
-    if (!status.problems().isEmpty() || ofUsers().findAny().isPresent()) {
+    if (!status.problems().isEmpty()
+        || ofUsers().findAny().isPresent()
+        || !status.vitalWarnings().isEmpty()) {
       return Condition.PROBLEM;
     }
     return status.backupWarnings().isEmpty() ? Condition.HEALTHY : Condition.BACKUPS;
@@ -34,6 +36,7 @@ record ClusterConcerns(ClusterStatus status) {
             ofSets(),
             ofRouters(),
             ofUsers(),
+            status.vitalWarnings().stream(),
             status.backupWarnings().stream())
         .flatMap(it -> it)
         .map(Concerns::json)

@@ -2,6 +2,7 @@ package io.setkeeper.web;
 
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.SizeText;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.CopyProgress;
@@ -18,7 +19,6 @@ import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.Redaction;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.ShardStatus;
-import io.setkeeper.status.SizeText;
 import io.setkeeper.status.history.HistoryJson;
 import io.setkeeper.status.history.SetHistory;
 import java.time.ZoneId;
@@ -54,6 +54,7 @@ public record ClusterDetail(
         .set("why", RemedyStep.json(RemedyStep.of(next.why())));
     json.putArray("problems").addAll(concerns.problems());
     json.putArray("warnings").addAll(concerns.warnings());
+    json.set("vitals", VitalsJson.of(status));
     json.set("history", HistoryJson.of(history));
     status.restorable(ZoneId.systemDefault()).ifPresent(it -> json.set("backups", backups(it)));
     json.set("connection", RemedyStep.json(connection()));

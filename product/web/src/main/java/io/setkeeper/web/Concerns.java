@@ -27,6 +27,7 @@ record Concerns(SetDetail detail) {
     detail.members().stream()
         .flatMap(it -> ofUsers(it.state().status()))
         .forEach(it -> all.add(json(it)));
+    detail.row().summary().vitalWarnings().forEach(it -> all.add(json(it)));
     List<RemedyStep> remedy =
         List.of(
             new RemedyStep("List the backups in the repository:", detail.command("backup list")),

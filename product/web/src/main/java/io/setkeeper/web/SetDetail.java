@@ -90,6 +90,7 @@ public record SetDetail(
     SetExplanation explanation = members.explanation();
     json.put("mongodb", members.state().status().mongodb().toString());
     json.putArray("members").addAll(new MemberJson(members).all());
+    json.set("vitals", VitalsJson.of(members.state().vitals()));
     explanation
         .before()
         .ifPresent(

@@ -84,8 +84,18 @@ public record Dist(Path root, Optional<Path> training) {
 
   /** The version of the build. */
   public String version() {
+    return read("version");
+  }
+
+  /** The sidecar's image of this build. Only a published release has the file {@code registry}. */
+  public String sidecarImage() {
+    String registry = Files.exists(root.resolve("registry")) ? read("registry") : "setkeeper";
+    return registry + "/keeper:" + version();
+  }
+
+  private String read(String file) {
     try {
-      return Files.readString(root.resolve("version")).strip();
+      return Files.readString(root.resolve(file)).strip();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,5 +1,6 @@
 package io.setkeeper.server;
 
+import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.keeper.SidecarThread;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.remote.Environment;
@@ -24,6 +25,10 @@ import java.util.function.Consumer;
  * The container images that a sandbox can run. Each is a program of this build or of this machine.
  */
 public final class Images {
+  /** Those of Setkeeper's own manifests. The first can't be changed while mongod runs. */
+  private static final List<String> FAILOVER_PARAMETERS =
+      List.of("oplogNetworkTimeoutBufferSeconds=1", "oplogFetcherSteadyStateMaxFetcherRestarts=0");
+
   private Images() {}
 
   /** An image whose program is known with its version. */
@@ -50,7 +55,8 @@ public final class Images {
   }
 
   /** The image of the sandbox's own mongod, and of those that an upgrade has added. */
-  private record SeveralReleases(ImageLauncher own, Releases others) implements ImageLauncher {
+  private record SeveralReleases(ImageLauncher own, Releases others, boolean quickFailover)
+      implements ImageLauncher {
     @Override
     public String name() {
       return own.name();
@@ -63,7 +69,7 @@ public final class Images {
 
     @Override
     public ImageLauncher of(Container container) {
-      return others.program(container.image()).<ImageLauncher>map(Images::of).orElse(own);
+      return others.program(container.image()).map(it -> Images.of(it, quickFailover)).orElse(own);
     }
 
     @Override
@@ -72,9 +78,14 @@ public final class Images {
     }
   }
 
-  private static ImageLauncher of(MongodProgram.Native program) {
+  static ImageLauncher of(MongodProgram.Native program, boolean quickFailover) {
+    boolean isSupported =
+        MongoVersion.parse(program.version()).filter(it -> it.isSince(5, 0)).isPresent();
     return new Identified(
-        new MongodImage(List.of(program.binary().toString()), false),
+        new MongodImage(
+            List.of(program.binary().toString()),
+            false,
+            quickFailover && isSupported ? FAILOVER_PARAMETERS : List.of()),
         MongodVersion.MONGOD_ID + program.version());
   }
 
@@ -82,15 +93,18 @@ public final class Images {
    * The images, with the given program as mongod.
    *
    * @param others the programs for images of other releases
+   * @param quickFailover whether mongod gets the parameters that the web UI's playground needs
    */
-  public static List<ImageLauncher> of(Dist dist, MongodProgram mongod, Releases others) {
+  public static List<ImageLauncher> of(
+      Dist dist, MongodProgram mongod, Releases others, boolean quickFailover) {
     ImageLauncher mongo =
         switch (mongod) {
           case MongodProgram.StandIn() ->
               new Identified(
                   new MongodImage(dist.command(Dist.Program.STANDIN), true),
                   MongodVersion.STANDIN_ID + ServerReplies.VERSION);
-          case MongodProgram.Native program -> new SeveralReleases(of(program), others);
+          case MongodProgram.Native program ->
+              new SeveralReleases(of(program, quickFailover), others, quickFailover);
         };
     ImageLauncher sidecar =
         new SidecarImage(
@@ -109,7 +123,7 @@ public final class Images {
 
   /** Whether a sandbox can run a container, whichever mongod it has. */
   public static boolean canRun(Dist dist, Container container) {
-    return of(dist, new MongodProgram.StandIn(), new Releases(Path.of(""))).stream()
+    return of(dist, new MongodProgram.StandIn(), new Releases(Path.of("")), false).stream()
         .anyMatch(image -> image.matches(container));
   }
 

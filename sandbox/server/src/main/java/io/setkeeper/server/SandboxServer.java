@@ -54,7 +54,8 @@ public final class SandboxServer {
     SandboxSettings settings =
         new SandboxSettings(
             state.path(),
-            Images.of(dist, mongod, Releases.of(state)),
+            // A sandbox with an owner runs tests, which need mongod's tolerant defaults.
+            Images.of(dist, mongod, Releases.of(state), owner.isEmpty()),
             GlusterStorage.of(state, gluster),
             Clock.systemUTC());
     try (Sandbox sandbox = Sandbox.start(settings);

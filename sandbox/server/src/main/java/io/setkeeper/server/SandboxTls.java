@@ -9,6 +9,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The files with which the mongods of a sandbox use TLS. They are on this machine, so its other
@@ -74,6 +75,6 @@ public record SandboxTls(StateFolder state, String namespace, PodTemplate templa
 
   /** Whether the sandbox writes the files of a volume itself, when a container starts. */
   private static boolean isCopy(Mongod.Mount mount) {
-    return Json.has(mount.volume(), "secret") || Json.has(mount.volume(), "configMap");
+    return Stream.of("secret", "configMap", "projected").anyMatch(mount.volume()::has);
   }
 }

@@ -20,6 +20,16 @@ class DistTest {
   }
 
   @Test
+  void aPublishedReleaseNamesTheImageInItsRegistry() throws IOException {
+    Dist dist = Dist.of(jarIn(folder));
+    assertThat(dist.sidecarImage()).isEqualTo("setkeeper/keeper:1.2");
+
+    Files.writeString(folder.resolve("registry"), "example.org:5000/db\n");
+
+    assertThat(dist.sidecarImage()).isEqualTo("example.org:5000/db/keeper:1.2");
+  }
+
+  @Test
   void aMovedDistributionRunsItsOwnPrograms() throws IOException {
     String jar = jarIn(folder.resolve("before"));
     Path moved = folder.resolve("after");

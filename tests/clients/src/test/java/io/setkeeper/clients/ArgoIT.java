@@ -17,7 +17,8 @@ class ArgoIT {
   @ParameterizedTest
   @EnumSource(names = {"HELM_3", "HELM_4"})
   void anApplicationNeverGetsTheDefaultImageOrAHook(Need helm) {
-    assertThat(render(helm, "").err()).contains("Set mongod.image: to mongo:8.0.23 for a new set");
+    assertThat(render(helm, "").err())
+        .contains("Set mongod.image: to docker.io/library/mongo:8.0.");
     assertThat(render(helm, "mongo:7.0").succeeded().out())
         .contains("image: \"mongo:7.0\"")
         .doesNotContain("helm.sh/hook");

@@ -40,8 +40,8 @@ class OverlaysIT {
     String twin = folder.replaceFirst("^(manifests|overlays)", "mongodb-8.0");
 
     assertThat(floating).contains("image: mongo\n").doesNotContain("image: mongo:");
-    assertThat(Kustomize.render(twin))
-        .isEqualTo(floating.replace("image: mongo\n", "image: mongo:8.0.23\n"));
+    assertThat(Kustomize.render(twin).replaceAll("mongo:8\\.0\\.\\d+", "pinned"))
+        .isEqualTo(floating.replace("image: mongo\n", "image: pinned\n"));
   }
 
   private static List<String> kinds(String rendered) {

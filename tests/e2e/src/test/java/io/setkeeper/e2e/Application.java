@@ -35,9 +35,15 @@ final class Application {
    * is also its {@code appName}.
    */
   String start() {
+    return start(0);
+  }
+
+  /** The same for a pod whose documents have this many random bytes. */
+  String start(int bytes) {
     started++;
     String name = "app-" + started;
-    new ApplicationPod(set).start(name, ApplicationPod.documented(), List.of("write", name));
+    new ApplicationPod(set)
+        .start(name, ApplicationPod.documented(), List.of("write", name, "" + bytes));
     TestSet.patiently("the start of " + name)
         .until(() -> !set.pod(name).getStatus().getPhase().equals("Pending"));
     pods.put(name, 0);

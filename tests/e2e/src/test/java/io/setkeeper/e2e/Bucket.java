@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A bucket of a real S3 server, outside the cluster. The cluster has a network of its own, so a
@@ -27,17 +26,7 @@ final class Bucket implements AutoCloseable {
   private final List<Background> relays;
 
   Bucket(Node node, Path folder) {
-    Path socket = folder.resolve("s3");
-    relays =
-        Stream.of(
-                List.of("socat", "UNIX-LISTEN:%s,fork".formatted(socket), "TCP:127.0.0.1:" + port),
-                node.inside(
-                    List.of(
-                        "socat",
-                        "TCP-LISTEN:%d,bind=%s,reuseaddr,fork".formatted(port, NODE),
-                        "UNIX-CONNECT:" + socket)))
-            .map(command -> Background.start(new ProcessBuilder(command)))
-            .toList();
+    relays = node.relay(port, NODE, folder.resolve("s3"));
   }
 
   /** The repository's address for this machine. */

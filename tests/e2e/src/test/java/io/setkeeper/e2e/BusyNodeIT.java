@@ -70,7 +70,7 @@ class BusyNodeIT {
 
   @Test
   void aPrimaryThatStandsStillForTwoSecondsStaysPrimary() throws Exception {
-    MongodProcess mongod = MongodProcess.of(primary());
+    ContainerProcess mongod = ContainerProcess.of(primary(), "mongo");
     nobodyIsElected(
         "pauses of 2 s",
         () -> {
@@ -108,7 +108,7 @@ class BusyNodeIT {
 
   @Test
   void aPrimaryWithASlowDiskStaysPrimary() throws Exception {
-    MongodProcess mongod = MongodProcess.of(primary());
+    ContainerProcess mongod = ContainerProcess.of(primary(), "mongo");
     nobodyIsElected(
         "a slow disk",
         () -> {

@@ -39,7 +39,7 @@ class FailureIT {
 
   @Test
   @Tag("long")
-  void anExpiredCertificateIsNamedWithItsDates() throws IOException {
+  void anExpiredCertificateIsNamedWithItsSecret() throws IOException {
     Authority authority = Authority.rsa();
     Instant expiry = Instant.now().minus(Duration.ofDays(275));
     Secret secret =
@@ -61,7 +61,9 @@ class FailureIT {
         };
     try (TestSet set = setOfOne("expired", withTls)) {
       set.apply(secret);
-      isDown(set, "its certificate is expired", "valid from", "Renew the certificate");
+      awaitEnd(set);
+      assertThat(Setkeeper.of(set).run("status").out())
+          .contains("secret/tls: its certificate expired at", "Write a renewed certificate");
     }
   }
 
@@ -81,7 +83,7 @@ class FailureIT {
           add(pod, "--dbpath=" + FOLDER);
         };
     try (TestSet set = setOfOne("full", onATinyVolume)) {
-      isDown(set, "its volume is full", "Expand the pod's PVC");
+      isDown(set, "its volume is full", "Expand the volumes");
     }
   }
 
@@ -137,8 +139,7 @@ class FailureIT {
         .add(new VolumeMountBuilder().withName("trial").withMountPath(FOLDER).build());
   }
 
-  /** The Event may say less than {@code status}, because it has only the end of the log. */
-  private static void isDown(TestSet set, String... why) {
+  private static void awaitEnd(TestSet set) {
     TestSet.patiently("an Event about the end of mongod")
         .untilAsserted(
             () ->
@@ -146,6 +147,11 @@ class FailureIT {
                         set.client().v1().events().inNamespace(set.namespace()).list().getItems())
                     .extracting(Event::getReason)
                     .contains("MongodEnded"));
+  }
+
+  /** The Event may say less than {@code status}, because it has only the end of the log. */
+  private static void isDown(TestSet set, String... why) {
+    awaitEnd(set);
     String status =
         TestSet.patiently("a status with the reason")
             .pollInterval(Duration.ofSeconds(5))

@@ -6,6 +6,7 @@ import io.setkeeper.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /**
@@ -36,9 +37,15 @@ sealed interface Installation {
    * The output of {@code setkeeper create}.
    *
    * @param options further options of that command
+   * @param mongodOptions options that the owner adds to mongod in the manifest
    */
-  record Created(Terminal terminal, Bucket bucket, String options) implements Installation {
+  record Created(Terminal terminal, Bucket bucket, String options, List<String> mongodOptions)
+      implements Installation {
     private static final Page README = new Page("README.md");
+
+    Created(Terminal terminal, Bucket bucket, String options) {
+      this(terminal, bucket, options, List.of());
+    }
 
     @Override
     public void install(Target target) throws IOException {
@@ -62,7 +69,13 @@ sealed interface Installation {
           Files.writeString(
               file,
               Files.readString(file)
-                  .replaceAll("(?m)^ {6}containers:", SCHEDULING.indent(6) + "$0"));
+                  .replaceAll("(?m)^ {6}containers:", SCHEDULING.indent(6) + "$0")
+                  .replaceFirst(
+                      "(?m)^( +- )\"?--replSet",
+                      mongodOptions.stream()
+                              .map(it -> "$1" + it + "\n")
+                              .collect(Collectors.joining())
+                          + "$0"));
         }
       }
       terminal.type(README.command("kubectl create -f"));

@@ -282,14 +282,15 @@ class LifecycleIT {
 
   @Test
   @Order(6)
-  void aRenewedCertificateIsLoadedWithoutARestartOfAMember() throws Exception {
+  void certificatesFromTheCommandAndTheCronJobAreLoadedWithoutARestartOfAMember() throws Exception {
     step(
         "certificate",
         () -> {
           Map<String, String> members = shop.containers();
           members.keySet().removeIf(name -> name.startsWith("shop-router"));
-          assertThat(terminal.type(documented(ROTATION, "rotate certificates")))
-              .contains("present the new certificate");
+          MemberCertificates certificates = new MemberCertificates(shop);
+          certificates.renewWith(terminal, documented(ROTATION, "rotate certificates"));
+          certificates.renewByTheCronJob(terminal);
           assertThat(shop.containers()).containsAllEntriesOf(members);
         });
   }

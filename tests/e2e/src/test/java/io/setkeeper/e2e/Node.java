@@ -1,10 +1,12 @@
 package io.setkeeper.e2e;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The single node of {@code e2e/cluster}, with the operations that tests may perform on it. */
 final class Node {
@@ -57,6 +59,23 @@ final class Node {
             "-s",
             "9",
             id));
+  }
+
+  /**
+   * Offers a loopback port of this machine at an address of the node, through a Unix socket.
+   *
+   * @return the processes, which the caller closes
+   */
+  List<Background> relay(int port, String address, Path socket) {
+    return Stream.of(
+            List.of("socat", "UNIX-LISTEN:%s,fork".formatted(socket), "TCP:127.0.0.1:" + port),
+            inside(
+                List.of(
+                    "socat",
+                    "TCP-LISTEN:%d,bind=%s,reuseaddr,fork".formatted(port, address),
+                    "UNIX-CONNECT:" + socket)))
+        .map(command -> Background.start(new ProcessBuilder(command)))
+        .toList();
   }
 
   /** Returns a command of {@code e2e/cluster storage}. */

@@ -84,6 +84,21 @@ record ReferenceSet(TestSet members) {
     return new String(Base64.getDecoder().decode(data.getOrDefault(key, "")), UTF_8);
   }
 
+  /** The messages of the namespace's Events with this reason. */
+  List<String> events(String reason) {
+    return members
+        .client()
+        .v1()
+        .events()
+        .inNamespace(members.namespace())
+        .withField("reason", reason)
+        .list()
+        .getItems()
+        .stream()
+        .map(it -> it.getMessage())
+        .toList();
+  }
+
   /** A database on a router, or else on the primary. */
   MongoDatabase database(String name) {
     return members

@@ -124,7 +124,8 @@ class ChartLikeCreateIT {
         .keySet()
         .removeIf(
             it ->
-                !it.matches("(Certificate|Issuer) .*|Service .*-external|.*-users|.*-connection"));
+                !it.matches(
+                    "(Certificate|Issuer) .*|Service .*-external|.*-users|.*-connection|.*-active"));
     return parts;
   }
 }

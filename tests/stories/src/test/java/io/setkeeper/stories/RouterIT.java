@@ -14,6 +14,7 @@ import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterReconciler;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
@@ -60,6 +61,7 @@ class RouterIT {
       new Mongods(MongodAccess.OPEN, Timeouts.HERE, HostPort::host, () -> {});
   private final ClusterSnapshotReader reader =
       new ClusterSnapshotReader(
+          Router.Detail.SUMMARY,
           new PodTransport() {
             @Override
             public <T> Optional<T> send(
@@ -91,6 +93,16 @@ class RouterIT {
     set("collections", "noBalance", true);
     set("chunks", "jumbo", true);
     run("leaving", "stray", "{insert: 'direct', documents: [{}]}");
+
+    assertThat(router().changeStreams()).contains(NameList.EMPTY);
+    try (MongoClient client =
+            DirectClient.open(address("router"), MongodAccess.OPEN, "test", TIMEOUT);
+        var _ = client.getDatabase("shop").watch().cursor()) {
+      assertThat(router().changeStreams()).contains(NameList.of(List.of("shop.*")));
+    }
+    run("staying", "admin", "{setParameter: 1, orphanCleanupDelaySecs: 7}");
+    assertThat(mongods.shard(address("staying")).orphanCleanupDelay())
+        .contains(Duration.ofSeconds(7));
 
     passUntil("does not know: stray");
     run("leaving", "stray", "{dropDatabase: 1}");
@@ -153,7 +165,9 @@ class RouterIT {
         ClusterRole.ROUTER,
         mongod.resolveSibling("mongos").toString(),
         "--configdb=cfg/" + address("cfg"));
-    await().atMost(TIMEOUT).until(() -> router().catalog(), Catalog.Known.class::isInstance);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> router().catalog(Router.Detail.SUMMARY), Catalog.Known.class::isInstance);
     for (String shard : sets.subList(1, 3)) {
       await()
           .atMost(TIMEOUT)

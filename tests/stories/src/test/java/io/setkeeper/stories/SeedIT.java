@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SeedIT {
   private static final String SCRIPT =
       """
+      use shop;
       db.createCollection('items', {collation: {locale: 'de'}})
       db.items.insertMany([{name: 'Grüntee', price: NumberDecimal('1.5')}, {name: 'old'}])
       db.runCommand({collMod: 'items', validator: {price: {$exists: true}}})

@@ -13,6 +13,8 @@ import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
@@ -95,6 +97,33 @@ class UpShardsIT {
       insert(direct.replaceFirst("@[^/]*", "@127.0.0.1:26420"));
       insert(direct.replaceFirst("@[^/]*", "@127.0.0.1:26421"));
       assertThat(connection.words()).doesNotContain("primary", "replica set");
+    }
+  }
+
+  @Test
+  void testsCanWriteToADatabaseInWhichTheDeclaredUserHasNoRole() {
+    String files = folder.resolve("shop").toString();
+    setkeeper()
+        .bare()
+        .ok("create", "shop", "--shards=1", "--replicas=1", "--routers=1", "-o", files);
+    List<String> up =
+        new ArrayList<>(List.of("up", "-f", files, "--mongod", Cli.MONGOD, "--database=scratch"));
+    up.addAll(setkeeper().place());
+    setkeeper().up("-f", files);
+
+    String uri =
+        setkeeper()
+            .at("--", "printenv", "MONGODB_URI")
+            .run(up)
+            .succeeded()
+            .out()
+            .lines()
+            .toList()
+            .getLast();
+
+    assertThat(uri).startsWith("mongodb://setkeeper:").contains("/scratch?");
+    try (MongoClient client = MongoClients.create(uri)) {
+      client.getDatabase("scratch").getCollection("orders").insertOne(new Document());
     }
   }
 

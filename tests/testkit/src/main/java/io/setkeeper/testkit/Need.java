@@ -26,6 +26,8 @@ public enum Need {
   S3("weed on the PATH, which conda-forge's package seaweedfs has"),
   /** The program that tests Prometheus' rules. */
   PROMTOOL("promtool on the PATH, which Debian's package prometheus has"),
+  /** The Prometheus server. */
+  PROMETHEUS("prometheus on the PATH, which .ci/tools installs"),
   /** The program that renders kustomizations. */
   KUBECTL("kubectl on the PATH"),
   /** A real registry for container images. */
@@ -74,6 +76,7 @@ public enum Need {
       case RESTIC -> onPath("restic");
       case S3 -> onPath("weed");
       case PROMTOOL -> onPath("promtool");
+      case PROMETHEUS -> onPath("prometheus");
       case KUBECTL -> onPath("kubectl");
       case REGISTRY -> onPath("docker-registry");
       case HELM_3 -> onPath("helm3");

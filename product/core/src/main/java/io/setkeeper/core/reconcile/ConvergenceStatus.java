@@ -76,8 +76,7 @@ final class ConvergenceStatus {
     return switch (state) {
       case RECOVERING ->
           seen
-              + ", as after every start; if its log says that it is too stale to catch up, empty"
-              + " its volume, and it syncs again";
+              + "; this is normal after a start, but if it lasts, setkeeper status shows whether it is too stale to catch up";
       case DOWN ->
           seen
               + "; it stays a member, and catches up when its mongod runs again"

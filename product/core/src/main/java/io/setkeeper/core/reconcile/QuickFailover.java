@@ -3,6 +3,7 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,7 +49,6 @@ import java.util.Optional;
  */
 final class QuickFailover {
   private static final String RULE = "quick-failover";
-  private static final Duration DEFAULT = Duration.ofSeconds(4);
 
   private QuickFailover() {}
 
@@ -66,7 +66,7 @@ final class QuickFailover {
         ? Optional.empty()
         : change(
             view,
-            DEFAULT,
+            FailoverSettings.QUICK,
             ("the voters are on several nodes, and writes stall for this long when the primary's"
                     + " node fails; %s overrides the timeout")
                 .formatted(Annotations.ELECTION_TIMEOUT));

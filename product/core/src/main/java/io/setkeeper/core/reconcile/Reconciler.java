@@ -77,6 +77,13 @@ public final class Reconciler {
   private static Decision withoutOrder(
       Snapshot snapshot, StatefulSetView.Known wanted, Policy policy, Instant now) {
     return switch (snapshot.ownMongod()) {
+      case Mongod.Unknown _ when snapshot.pods().isEmpty() ->
+          wanted.replicas() == 0
+              ? waits(
+                  "own-mongod",
+                  "Changing nothing: the set is stopped",
+                  "its StatefulSet has 0 replicas")
+              : waits("own-mongod", "Waiting for the first pod", "the StatefulSet has none yet");
       case Mongod.Unknown(String why, boolean refused) ->
           waits("own-mongod", "Waiting for this pod's mongod to answer", why);
       case Mongod.Removed own -> SecondaryReconciler.removed(snapshot, wanted, own);

@@ -13,13 +13,26 @@ public sealed interface Catalog {
   record Unknown(String why) implements Catalog {}
 
   /**
+   * The shards that store a database's unsharded collections.
+   *
+   * @param primary its primary shard
+   * @param movedTo the shards to which collections of it were moved
+   */
+  record Home(String primary, Set<String> movedTo) {
+    public Home {
+      movedTo = Set.copyOf(movedTo);
+    }
+  }
+
+  /**
    * What a majority of the config servers has.
    *
    * @param configServers those that the router uses
    * @param features the cluster's FCV
    * @param zones those that have a range of a collection
    * @param moves the collections and databases that are being moved; read only while a shard drains
-   * @param homes for each database, the shards to which unsharded collections of it were moved
+   * @param homes by name, the databases that have a moved collection. The coordinator reads only
+   *     those that a drain moves next
    */
   record Known(
       String clusterId,
@@ -29,7 +42,7 @@ public sealed interface Catalog {
       Balancer balancer,
       Set<String> zones,
       List<String> moves,
-      Map<String, Set<String>> homes)
+      Map<String, Home> homes)
       implements Catalog {
     public Known {
       configServers = List.copyOf(configServers);

@@ -8,6 +8,9 @@ public final class ClusterAnnotations {
   /** {@code "true"} on a shard: move its data to the other shards, and remove it. */
   public static final String DRAIN = "setkeeper.io/drain";
 
+  /** {@code "true"} on a shard: a drain moves its data, but does not remove it yet. */
+  public static final String HOLD_REMOVAL = "drain.setkeeper.io/hold-removal";
+
   /** {@code "true"} on a converted set: clients still bypass the routers, so add no other shard. */
   public static final String DIRECT_CLIENTS = "setkeeper.io/direct-clients";
 

@@ -57,4 +57,9 @@ public record ClusterLayout(
   public List<HostPort> routers() {
     return parts(ClusterRole.ROUTER).stream().flatMap(part -> part.hosts().stream()).toList();
   }
+
+  /** Their addresses for clients outside Kubernetes, by the first pattern of each annotation. */
+  public List<HostPort> externalRouters() {
+    return parts(ClusterRole.ROUTER).stream().flatMap(ClusterPart::externalAddresses).toList();
+  }
 }

@@ -9,10 +9,15 @@ import java.util.Optional;
  *
  * @param drain whether the shard is to be drained and removed
  * @param staysOut whether it must not be added: any value for a drain but "false"
+ * @param holdsRemoval whether it remains a shard when the drain has emptied it
  * @param hold the operation that is in progress
  */
 public record ClusterOrders(
-    boolean drain, boolean staysOut, boolean directClients, Optional<String> hold) {
+    boolean drain,
+    boolean staysOut,
+    boolean holdsRemoval,
+    boolean directClients,
+    Optional<String> hold) {
   /** No annotations. */
   public static final ClusterOrders NONE = of(Map.of());
 
@@ -21,11 +26,13 @@ public record ClusterOrders(
     String drain = annotations.getOrDefault(ClusterAnnotations.DRAIN, "false").strip();
     return new ClusterOrders(
         drain.equals("true"),
-        !drain.equals("false"),
-        !annotations
-            .getOrDefault(ClusterAnnotations.DIRECT_CLIENTS, "false")
-            .strip()
-            .equals("false"),
+        isNotFalse(annotations, ClusterAnnotations.DRAIN),
+        isNotFalse(annotations, ClusterAnnotations.HOLD_REMOVAL),
+        isNotFalse(annotations, ClusterAnnotations.DIRECT_CLIENTS),
         Optional.ofNullable(annotations.get(ClusterAnnotations.HOLD)));
+  }
+
+  private static boolean isNotFalse(Map<String, String> annotations, String key) {
+    return !annotations.getOrDefault(key, "false").strip().equals("false");
   }
 }

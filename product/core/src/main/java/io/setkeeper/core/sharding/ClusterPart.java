@@ -1,9 +1,13 @@
 package io.setkeeper.core.sharding;
 
+import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A StatefulSet with the label of a cluster.
@@ -52,5 +56,14 @@ public record ClusterPart(
   /** Whether data may be moved to it. */
   boolean takesData() {
     return !orders.staysOut() && !statefulSet.paused() && !statefulSet.removesAllPods();
+  }
+
+  Stream<HostPort> externalAddresses() {
+    return statefulSet.annotations().external().flatMap(ExternalAccess::pattern).stream()
+        .flatMap(
+            pattern ->
+                IntStream.range(0, hosts.size())
+                    .mapToObj(i -> pattern.address(statefulSet.firstOrdinal() + i))
+                    .flatMap(Optional::stream));
   }
 }

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The shards that can take the data of one that leaves. */
@@ -36,10 +35,13 @@ record Recipients(Catalog.Known catalog, List<Shard> shards) {
 
   /** The database's primary shard, or else the shards with a part of it, or else all. */
   List<Shard> candidatesFor(String database) {
-    Set<String> homes = catalog.homes().getOrDefault(database, Set.of());
+    Catalog.Home home = catalog.homes().get(database);
+    if (home == null) {
+      return shards;
+    }
     return Stream.of(
-            shards.stream().filter(it -> it.databases().contains(database)).toList(),
-            shards.stream().filter(it -> homes.contains(it.name())).toList())
+            shards.stream().filter(it -> it.name().equals(home.primary())).toList(),
+            shards.stream().filter(it -> home.movedTo().contains(it.name())).toList())
         .filter(it -> !it.isEmpty())
         .findFirst()
         .orElse(shards);

@@ -23,29 +23,25 @@ public record Shard(
     Set<String> zones,
     long chunks,
     OptionalLong bytes,
-    List<String> databases,
-    List<String> strays,
+    NameList databases,
+    NameList strays,
     Optional<Remaining> remaining) {
   /**
    * What is left on a draining shard, beside its chunks and databases.
    *
    * @param collections the unsharded collections that {@code moveCollection} can move, as {@code
-   *     DATABASE.COLLECTION}; none before 8.0
+   *     DATABASE.COLLECTION}; none before 8.0. It may omit those of later databases, but never
+   *     those of the first one in {@link Shard#databases}, which moves next
    * @param jumboChunks those of its chunks that the balancer has found too large
    * @param unbalanced the collections with chunks here for which balancing is disabled
+   * @param isIndexing whether an index is being built on the first of the collections
    */
-  public record Remaining(List<String> collections, long jumboChunks, List<String> unbalanced) {
-    public Remaining {
-      collections = List.copyOf(collections);
-      unbalanced = List.copyOf(unbalanced);
-    }
-  }
+  public record Remaining(
+      NameList collections, long jumboChunks, NameList unbalanced, boolean isIndexing) {}
 
   public Shard {
     hosts = List.copyOf(hosts);
     zones = Set.copyOf(zones);
-    databases = List.copyOf(databases);
-    strays = List.copyOf(strays);
   }
 
   /** Whether one of its members is a pod of this part. */

@@ -22,12 +22,22 @@ import java.util.Optional;
  *   <li>MongoDB counts only what the catalog knows. A database that a direct client has written
  *       would be deleted with the shard, so it stops the drain, even its first step: a first {@code
  *       removeShard} that arrives twice is also the last.
+ *   <li>An index build can fail silently during {@code moveCollection} (manual: Move a Collection),
+ *       so a move waits for it.
+ *   <li>After a removal, a change stream can't resume from an earlier time. The servers know
+ *       nothing of a stopped consumer, so the user can hold the removal and choose its time.
  * </ul>
  */
 public record ShardDrain(
     ClusterLayout layout, Catalog.Known catalog, ClusterPart part, Shard shard) {
   /** The rule that waits for the balancer. */
   public static final String CHUNKS_RULE = "drain-chunks";
+
+  /** The rule that waits for an index build. */
+  public static final String INDEX_RULE = "index-build";
+
+  /** The rule that keeps an empty shard until the user allows its removal. */
+  public static final String HELD_RULE = "removal-held";
 
   private static final String RULE = "drain-shard";
 
@@ -69,7 +79,7 @@ public record ShardDrain(
     if (!shard.strays().isEmpty()) {
       return Optional.of(
           "it has databases that the cluster does not know: %s; copy what you need through a router, and drop them on the shard itself"
-              .formatted(String.join(", ", shard.strays())));
+              .formatted(shard.strays().summary()));
     }
     return recipients()
         .missingZone(shard)
@@ -124,12 +134,18 @@ public record ShardDrain(
     return new ClusterDecision.Wait(
         RULE,
         "wait to drain shard " + shard.name(),
-        "what is left on it can't be read: listing the databases and collections fails or takes too long; a shard may be down or busy, or have very many");
+        "what is left on it can't be read: listing the databases and collections fails or takes too long; a shard may be down or busy");
   }
 
   private ClusterDecision empty(Shard.Remaining left) {
     if (!left.collections().isEmpty()) {
-      String collection = left.collections().getFirst();
+      String collection = left.collections().first().getFirst();
+      if (left.isIndexing()) {
+        return new ClusterDecision.Wait(
+            INDEX_RULE,
+            "wait to move collection " + collection,
+            "an index is being built on it, which the move could lose");
+      }
       String to = recipients().forDatabase(Recipients.databaseOf(collection));
       return act(
           new ClusterAction.MoveCollection(collection, to),
@@ -137,13 +153,13 @@ public record ShardDrain(
           "move collection %s to %s".formatted(collection, to),
           "%s is draining, and has %s left"
               .formatted(
-                  shard.name(), Plural.of(left.collections().size(), "unsharded collection")));
+                  shard.name(), Plural.of(left.collections().count(), "unsharded collection")));
     }
     if (shard.chunks() > 0) {
       return chunks(left);
     }
     if (!shard.databases().isEmpty()) {
-      String database = shard.databases().getFirst();
+      String database = shard.databases().first().getFirst();
       String to = recipients().forDatabase(database);
       return act(
           new ClusterAction.MovePrimary(database, to),
@@ -157,6 +173,14 @@ public record ShardDrain(
                       : "; before 8.0, writes to its unsharded collections fail meanwhile"));
     }
 
+    if (part.orders().holdsRemoval()) {
+      return new ClusterDecision.Wait(
+          HELD_RULE,
+          "wait to remove shard " + shard.name(),
+          "it is empty, but has the annotation %s; to remove it, run setkeeper drain shard %s --remove -n %s"
+              .formatted(
+                  ClusterAnnotations.HOLD_REMOVAL, part.name(), part.statefulSet().namespace()));
+    }
     return act(
         new ClusterAction.RemoveShard(shard.name()),
         "remove-shard",
@@ -170,7 +194,7 @@ public record ShardDrain(
       return refuse(
           CHUNKS_RULE,
           "balancing is disabled for a collection with chunks on it; run on a router: sh.enableBalancing(\"%s\")"
-              .formatted(left.unbalanced().getFirst()));
+              .formatted(left.unbalanced().first().getFirst()));
     }
     if (left.jumboChunks() >= shard.chunks()) {
       return refuse(

@@ -25,6 +25,9 @@ public record FailoverSettings(
       new FailoverSettings(
           Duration.ofSeconds(10), Duration.ofSeconds(2), Duration.ofSeconds(10), Optional.empty());
 
+  /** The election timeout of a set on several nodes. */
+  public static final Duration QUICK = Duration.ofSeconds(4);
+
   /** The shortest election timeout with which a primary may still stand still for 2 s. */
   public static final Duration SHORTEST = Duration.ofSeconds(3);
 

@@ -50,14 +50,14 @@ public record SetAddress(
    * The address of a sharded cluster. A driver learns of no other routers, so all are listed. A
    * client that takes one host gets the first: a Service before several would break its cursors.
    */
-  public static SetAddress ofRouters(List<HostPort> routers, boolean tls) {
+  public static SetAddress ofRouters(List<HostPort> routers, List<HostPort> external, boolean tls) {
     HostPort first = routers.getFirst();
     return new SetAddress(
         "",
         routers.stream().map(HostPort::toString).toList(),
         first.host(),
         first.port(),
-        List.of(),
+        external.stream().filter(_ -> tls).map(HostPort::toString).toList(),
         tls);
   }
 

@@ -89,7 +89,11 @@ record UserRules(UsersView.Known view) {
     }
     return switch (wanted.binding()) {
       case Binding.Current(Optional<String> options) ->
-          is(wanted, State.READY, ready(wanted)).recommending(options);
+          is(
+                  wanted,
+                  State.READY,
+                  ready(wanted) + wanted.warning().map(it -> ". Warning: " + it).orElse(""))
+              .recommending(options);
       case Binding.Unwritable(String why) -> is(wanted, State.PROBLEM, why);
       case Binding.Outdated(boolean committed) when committed ->
           due(

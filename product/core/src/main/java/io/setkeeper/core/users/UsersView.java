@@ -56,6 +56,7 @@ public sealed interface UsersView {
    * @param missingRoles those of its roles that do not exist
    * @param differences the keys of the Secret in which the stored principal differs, such as {@code
    *     password}
+   * @param warning what in the Secret has no effect, with the remedy
    */
   record Declared(
       String secret,
@@ -63,11 +64,23 @@ public sealed interface UsersView {
       List<Principal> roles,
       List<Principal> missingRoles,
       List<String> differences,
-      Binding binding) {
+      Binding binding,
+      Optional<String> warning) {
     public Declared {
       roles = List.copyOf(roles);
       missingRoles = List.copyOf(missingRoles);
       differences = List.copyOf(differences);
+    }
+
+    /** A declaration without a warning. */
+    public Declared(
+        String secret,
+        Principal principal,
+        List<Principal> roles,
+        List<Principal> missingRoles,
+        List<String> differences,
+        Binding binding) {
+      this(secret, principal, roles, missingRoles, differences, binding, Optional.empty());
     }
   }
 

@@ -88,7 +88,7 @@ class ConvergenceStatusTest {
   void aMemberThatStaysRecoveringMayHaveToSyncAnew() {
     Expect.waits(
         Scene.wholeSetOf(3).sees(2, MemberState.RECOVERING, new OpTime(1, 900, 1)),
-        "empty its volume");
+        "setkeeper status shows whether it is too stale");
   }
 
   @Test

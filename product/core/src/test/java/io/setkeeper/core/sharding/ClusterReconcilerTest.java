@@ -38,7 +38,7 @@ class ClusterReconcilerTest {
               part(ClusterRole.ROUTER, "router", Map.of())));
   private final List<Shard> shards = new ArrayList<>();
   private HostPort configServer = host("cfg");
-  private Map<String, Set<String>> homes = Map.of();
+  private Map<String, Catalog.Home> homes = Map.of();
   private Candidate candidate = whole("new", List.of());
 
   @Test
@@ -49,7 +49,9 @@ class ClusterReconcilerTest {
     shard("small", Map.of(), false, 2);
     assertThat(decide().reason().what()).isEqualTo("move collection shop.orders to small");
 
-    homes = Map.of("shop", Set.of("large"));
+    homes = Map.of("shop", new Catalog.Home("a", Set.of("large")));
+    assertThat(decide().reason().what()).isEqualTo("move collection shop.orders to large");
+    homes = Map.of("shop", new Catalog.Home("large", Set.of("a", "small")));
     assertThat(decide().reason().what()).isEqualTo("move collection shop.orders to large");
   }
 
@@ -197,9 +199,11 @@ class ClusterReconcilerTest {
             Set.of(),
             0,
             OptionalLong.of(bytes),
-            List.of(),
-            List.of(),
-            Optional.of(new Shard.Remaining(List.of("shop.orders"), 0, List.of()))));
+            NameList.EMPTY,
+            NameList.EMPTY,
+            Optional.of(
+                new Shard.Remaining(
+                    NameList.of(List.of("shop.orders")), 0, NameList.EMPTY, false))));
   }
 
   private static Candidate whole(String setName, List<String> withoutRole) {

@@ -163,7 +163,7 @@ final class ClusterMetrics implements ClusterPass.Listener {
       shard.bytes().ifPresent(it -> all.add(new Sample(Figure.SHARD_DATA_BYTES, tags, it)));
       shard
           .remaining()
-          .map(it -> shard.chunks() + it.collections().size() + shard.databases().size())
+          .map(it -> shard.chunks() + it.collections().count() + shard.databases().count())
           .ifPresent(it -> all.add(new Sample(Figure.SHARD_DRAIN_REMAINING, tags, it)));
     }
   }

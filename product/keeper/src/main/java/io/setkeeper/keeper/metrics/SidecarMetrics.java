@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -40,6 +41,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private final PlacementMetrics placement;
   private volatile Instant lastStep;
   private volatile boolean loginRefused;
+  private volatile Optional<VitalsMonitor> vitals = Optional.empty();
   private volatile UsersView users = UsersView.NONE;
   private volatile SetMeasurements latest = SetMeasurements.UNKNOWN;
   private final AtomicReference<Instant> certificateExpiry = new AtomicReference<>(NEVER_READ);
@@ -164,6 +166,20 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   /** The listener that shows a sharded cluster while this sidecar coordinates it. */
   public ClusterPass.Listener ofCluster() {
     return new ClusterMetrics(registry);
+  }
+
+  /** Adds the vital signs, and returns their monitor. */
+  public VitalsMonitor ofVitals(VitalsMonitor.Access access, InstantSource timeOfDay) {
+    VitalsMonitor monitor = new VitalsMonitor(access, new VitalMetrics(registry), timeOfDay, clock);
+    vitals = Optional.of(monitor);
+    return monitor;
+  }
+
+  /** Updates the metrics that are read on demand. */
+  public void beforeScrape() throws InterruptedException {
+    if (vitals.isPresent()) {
+      vitals.get().awaitReading();
+    }
   }
 
   /** Shows the members whose nodes have failed. */

@@ -14,7 +14,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class RouterUsers implements ClusterPass.Listener {
   private final AtomicBoolean changed = new AtomicBoolean();
   private final Runnable onNews;
-  private volatile List<HostPort> hosts = List.of();
+  private volatile Hosts hosts = Hosts.UNKNOWN;
+
+  private record Hosts(List<HostPort> internal, List<HostPort> external) {
+    static final Hosts UNKNOWN = new Hosts(List.of(), List.of());
+  }
 
   /**
    * @param onNews called when the cluster has other routers
@@ -25,8 +29,10 @@ public final class RouterUsers implements ClusterPass.Listener {
 
   /** The task with the routers' address. Config servers never publish their own. */
   public UserTask route(UserTask task, boolean configServer) {
-    List<HostPort> known = hosts;
-    return configServer || !known.isEmpty() ? task.through(known) : task;
+    Hosts known = hosts;
+    return configServer || !known.internal().isEmpty()
+        ? task.through(known.internal(), known.external())
+        : task;
   }
 
   /** Notes that a user has changed. By itself, a router would keep the old password for 30 s. */
@@ -37,8 +43,9 @@ public final class RouterUsers implements ClusterPass.Listener {
   @Override
   public void taken(ClusterPass pass) {
     ClusterLayout layout = pass.snapshot().layout();
-    if (!layout.routers().isEmpty() && !layout.routers().equals(hosts)) {
-      hosts = layout.routers();
+    Hosts wanted = new Hosts(layout.routers(), layout.externalRouters());
+    if (!wanted.internal().isEmpty() && !wanted.equals(hosts)) {
+      hosts = wanted;
       onNews.run();
     }
     if (changed.getAndSet(false)) {
@@ -54,6 +61,6 @@ public final class RouterUsers implements ClusterPass.Listener {
 
   @Override
   public void resigned() {
-    hosts = List.of();
+    hosts = Hosts.UNKNOWN;
   }
 }

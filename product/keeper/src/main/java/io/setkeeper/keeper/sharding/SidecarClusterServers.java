@@ -12,6 +12,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.ClusterLayouts;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.Router;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.observe.AddressResolver;
 import io.setkeeper.observe.ClusterSnapshotReader;
@@ -31,7 +32,8 @@ public final class SidecarClusterServers implements ClusterServers {
       new Timeouts(Duration.ofSeconds(2), Duration.ofSeconds(10));
 
   private final Map<HostPort, String> names = new ConcurrentHashMap<>();
-  private final ClusterSnapshotReader reader = new ClusterSnapshotReader(this);
+  private final ClusterSnapshotReader reader =
+      new ClusterSnapshotReader(Router.Detail.SUMMARY, this);
   private final Supplier<ClusterLayout> layouts;
   private final HostPort ownMongod;
   private final Mongods mongods;

@@ -72,7 +72,7 @@ record ConnectionSecrets(
   Outcome write(Declaration.User user) {
     return secrets.write(
         UserAnnotations.connectionOf(user.secret()),
-        Map.of(UserObjects.LABEL, statefulSet),
+        Json.object().set("labels", Json.object().put(UserObjects.LABEL, statefulSet)),
         address.connection(user, ca),
         SetAddress.KEYS);
   }

@@ -21,10 +21,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The sidecar's access to the users from inside its pod. */
 public final class SidecarUserAccess implements UserAccess {
@@ -159,10 +162,14 @@ public final class SidecarUserAccess implements UserAccess {
     secrets.keepOnly(names(task));
     List<Declaration> declarations = new ArrayList<>();
     List<UsersView.Unusable> unusable = new ArrayList<>();
+    Map<String, String> warnings = new HashMap<>();
     for (Principal.Kind kind : Principal.Kind.values()) {
       for (String name : task.annotations().secrets(kind)) {
         try {
-          declarations.add(declaration(kind, name));
+          JsonNode secret = secret(kind, name);
+          declarations.add(declaration(kind, secret));
+          Declarations.unknownKeys(kind, secret)
+              .ifPresent(it -> warnings.put(name, it.what() + ". " + it.remedy()));
         } catch (UnusableManifest e) {
           unusable.add(new UsersView.Unusable(kind, name, e.what() + ". " + e.remedy()));
         } catch (IOException e) {
@@ -180,7 +187,9 @@ public final class SidecarUserAccess implements UserAccess {
                 () ->
                     new UsersView.Known(
                         task.annotations(),
-                        declarations.stream().map(it -> compared(it, stored, connections)).toList(),
+                        declarations.stream()
+                            .map(it -> compared(it, stored, connections, warnings))
+                            .toList(),
                         unusable,
                         stored.all(),
                         failures.resting(declarations)));
@@ -203,17 +212,19 @@ public final class SidecarUserAccess implements UserAccess {
                     + " or give the sidecar MONGODB_USERNAME and MONGODB_PASSWORD"));
   }
 
-  private Declaration declaration(Principal.Kind kind, String name) throws IOException {
-    Declaration declaration =
-        Declarations.read(
-            kind,
-            secrets
-                .get(name)
-                .orElseThrow(
-                    () ->
-                        new UnusableManifest(
-                            "Secret %s does not exist".formatted(name),
-                            "Create it, or take it out of the annotation " + kind.declaredBy())));
+  private JsonNode secret(Principal.Kind kind, String name) throws IOException {
+    return secrets
+        .get(name)
+        .orElseThrow(
+            () ->
+                new UnusableManifest(
+                    "Secret %s does not exist".formatted(name),
+                    "Create it, or take it out of the annotation " + kind.declaredBy()));
+  }
+
+  private Declaration declaration(Principal.Kind kind, JsonNode secret) {
+    Declaration declaration = Declarations.read(kind, secret);
+    String name = declaration.secret();
     if (declaration instanceof Declaration.User user && !PasswordCheck.isAllowed(user.password())) {
       throw new UnusableManifest(
           ("the password in Secret %s has characters that SCRAM authentication does not allow"
@@ -232,7 +243,10 @@ public final class SidecarUserAccess implements UserAccess {
   }
 
   private static UsersView.Declared compared(
-      Declaration wanted, StoredUsers stored, ConnectionSecrets connections) {
+      Declaration wanted,
+      StoredUsers stored,
+      ConnectionSecrets connections,
+      Map<String, String> warnings) {
     Binding binding =
         wanted instanceof Declaration.User user
             ? connections.state(user, () -> stored.isCommitted(user.principal()))
@@ -243,7 +257,8 @@ public final class SidecarUserAccess implements UserAccess {
         wanted.roles(),
         stored.missingRoles(wanted),
         stored.differences(wanted),
-        binding);
+        binding,
+        Optional.ofNullable(warnings.get(wanted.secret())));
   }
 
   private static List<String> names(UserTask task) {

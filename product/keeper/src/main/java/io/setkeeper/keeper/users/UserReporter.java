@@ -2,6 +2,7 @@ package io.setkeeper.keeper.users;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.core.users.UsersView;
 import io.setkeeper.kubernetes.UserReport;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,10 +37,16 @@ public final class UserReporter implements Consumer<UserReport> {
       return;
     }
     List<UserStatus> all = UserStatus.of(report.view());
+    Stream<String> warnings =
+        report.view() instanceof UsersView.Known known
+            ? known.declared().stream().flatMap(it -> it.warning().stream())
+            : Stream.empty();
     List<String> problems =
-        all.stream()
-            .filter(it -> it.state() == UserStatus.State.PROBLEM)
-            .map(UserStatus::text)
+        Stream.concat(
+                all.stream()
+                    .filter(it -> it.state() == UserStatus.State.PROBLEM)
+                    .map(UserStatus::text),
+                warnings)
             .toList();
     if (all.stream().noneMatch(it -> it.state() == UserStatus.State.PENDING)) {
       warned.retainAll(problems);

@@ -59,10 +59,12 @@ public record UserTask(UserAnnotations annotations, long term, SetAddress addres
    * The task of config servers, whose clients connect to these routers; none are known just after
    * an election.
    */
-  public UserTask through(List<HostPort> routers) {
+  public UserTask through(List<HostPort> routers, List<HostPort> external) {
     return new UserTask(
         annotations,
         term,
-        routers.isEmpty() ? address.withoutSeeds() : SetAddress.ofRouters(routers, address.tls()));
+        routers.isEmpty()
+            ? address.withoutSeeds()
+            : SetAddress.ofRouters(routers, external, address.tls()));
   }
 }

@@ -11,6 +11,7 @@ import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
@@ -31,7 +32,8 @@ class ClusterMetricsTest {
 
   /** Shard a drains without an order, and shard b has no StatefulSet. */
   static ClusterSnapshot troubled(long chunks) {
-    Shard.Remaining left = new Shard.Remaining(List.of("db.notes"), 0, List.of());
+    Shard.Remaining left =
+        new Shard.Remaining(NameList.of(List.of("db.notes")), 0, NameList.EMPTY, false);
     return new ClusterSnapshot(
         ClusterLayout.of(
             "shop",
@@ -52,8 +54,8 @@ class ClusterMetricsTest {
                     Set.of(),
                     chunks,
                     OptionalLong.of(4096),
-                    List.of("db"),
-                    List.of(),
+                    NameList.of(List.of("db")),
+                    NameList.EMPTY,
                     Optional.of(left)),
                 new Shard(
                     "b",
@@ -63,8 +65,8 @@ class ClusterMetricsTest {
                     Set.of(),
                     1,
                     OptionalLong.empty(),
-                    List.of(),
-                    List.of(),
+                    NameList.EMPTY,
+                    NameList.EMPTY,
                     Optional.empty())),
             new Balancer(true, false, Optional.empty()),
             Set.of(),

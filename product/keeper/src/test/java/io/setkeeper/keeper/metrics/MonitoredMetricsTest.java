@@ -26,12 +26,9 @@ class MonitoredMetricsTest {
    */
   private static final Map<String, String> OF_THE_EXPORTER =
       Map.of(
-          "mongodb_up", "exporter/general_collector.go",
           "mongodb_mongod_replset_my_state", "exporter/v1_compatibility.go",
           "mongodb_mongod_replset_oplog_head_timestamp", "exporter/v1_compatibility.go",
-          "mongodb_mongod_replset_oplog_tail_timestamp", "exporter/v1_compatibility.go",
-          "mongodb_ss_connections", "exporter/metrics.go",
-          "mongodb_ss_opcounters", "exporter/metrics.go");
+          "mongodb_mongod_replset_oplog_tail_timestamp", "exporter/v1_compatibility.go");
 
   private static Set<String> found(Pattern pattern, String text) {
     return pattern.matcher(text).results().map(it -> it.group(1)).collect(toSet());

@@ -46,6 +46,9 @@ final class Scrape {
     meters.certificateExpires(NOW);
     new BackupMetrics(registry).show(Optional.of(REPORT));
     new ClusterMetrics(registry).show(ClusterMetricsTest.troubled(1), (_, _) -> true);
+    VitalsMonitor vitals = meters.ofVitals(new FakeVitals(), () -> NOW);
+    vitals.taken(Sets.rests(snapshot), NOW);
+    vitals.readIfDue();
     return registry.scrape();
   }
 }

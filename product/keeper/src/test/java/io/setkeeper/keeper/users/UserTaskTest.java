@@ -72,7 +72,8 @@ class UserTaskTest {
             ConnectionOptions.FAILOVER);
     UserTask members = task(3, MemberState.PRIMARY).orElseThrow();
 
-    for (UserTask task : List.of(members, members.through(List.of(HostPort.parse("r-0"))))) {
+    for (UserTask task :
+        List.of(members, members.through(List.of(HostPort.parse("r-0")), List.of()))) {
       assertThat(task.address().connection(user, Optional.empty()).get("uri"))
           .endsWith("authSource=shop&connectTimeoutMS=3000&heartbeatFrequencyMS=2000&tls=true");
     }
@@ -85,13 +86,17 @@ class UserTaskTest {
     UserTask task = task(3, MemberState.PRIMARY).orElseThrow();
     Function<String, Map<String, String>> published =
         router ->
-            task.through(List.of(HostPort.parse(router)))
+            task.through(
+                    List.of(HostPort.parse(router)),
+                    List.of(HostPort.parse("db.example.org:30000")))
                 .address()
                 .connection(user, Optional.empty());
-    SetAddress unknown = task.through(List.of()).address();
+    SetAddress unknown = task.through(List.of(), List.of()).address();
 
     assertThat(published.apply("r-0"))
-        .containsEntry("uri", "mongodb://a:p@r-0:27017/shop?authSource=shop&tls=true");
+        .containsEntry("uri", "mongodb://a:p@r-0:27017/shop?authSource=shop&tls=true")
+        .containsEntry(
+            "uri-external", "mongodb://a:p@db.example.org:30000/shop?authSource=shop&tls=true");
     assertThat(unknown.isIn(published.apply("r-0.r.copy.svc.local"), user, Optional.empty()))
         .isTrue();
     assertThat(unknown.isIn(published.apply("r-0.r.original.svc.local"), user, Optional.empty()))

@@ -33,7 +33,7 @@ final class ExitCodes {
               Kind.MEMORY,
               "because it needs more memory than its limit "
                   + limit(end).map("of "::concat).orElse("allows"),
-              "Raise the container's memory limit, or lower --wiredTigerCacheSizeGB"));
+              KnownErrors.MEMORY));
     }
     return switch (end.exitCode()) {
       case ILLEGAL_INSTRUCTION ->

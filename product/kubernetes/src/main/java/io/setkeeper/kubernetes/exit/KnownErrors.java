@@ -13,15 +13,16 @@ import java.util.regex.Pattern;
  */
 final class KnownErrors {
   static final String OPTIONS = "Correct them in the StatefulSet, or in mongod's config file";
+  static final String MEMORY =
+      "Raise the container's memory limit, or lower --wiredTigerCacheSizeGB";
   static final String PORT =
       "Stop the other process, or give mongod another --port. With hostNetwork, the pods of a node share its ports";
   static final String DISK =
-      "Check the volume and its node. If the volume is lost and the other members are healthy, delete the pod and its PVC: the new member gets its data by initial sync";
+      "Check the volume and its node. If the volume is lost and the other members are healthy, give the member a new one (setkeeper replace)";
 
   private static final String KEY =
       "Mount the key where --keyFile says. It has 6 to 1024 characters of base64";
-  private static final String ANEW =
-      "If the other members are healthy, delete the pod and its PVC: the new member gets its data by initial sync";
+
   private static final String OWNER =
       "Let mongod's user own the volume: set fsGroup in the pod's securityContext, or change the"
           + " owner with chown";
@@ -35,7 +36,7 @@ final class KnownErrors {
               "(No space left on device|Disk quota exceeded)",
               Kind.DISK_FULL,
               "because its volume is full (%s)",
-              "Expand the pod's PVC, if its StorageClass allows that, or free space on the volume"),
+              "Expand the volumes (setkeeper resize), or free space on this one"),
           known(
               "(Input/output error|Read-only file system|Stale file handle"
                   + "|Transport endpoint is not connected)",
@@ -108,16 +109,21 @@ final class KnownErrors {
                   new ExitReason(
                       Kind.OTHER,
                       "because this build of MongoDB refuses the node's Linux kernel",
-                      "Use a kernel before 6.19, or one from 7.0.14 on with the latest patch version of MongoDB (docs/deploy/scheduling.md#linux-kernels)")),
+                      "Set GLIBC_TUNABLES=glibc.pthread.rseq=1 in its container, or use a kernel before 6.19, or one from 7.0.14 on with the latest patch version of MongoDB (docs/deploy/scheduling.md#linux-kernels)")),
           known(
               "Address already in use",
               found ->
                   new ExitReason(Kind.PORT, "because another process listens on its port", PORT)),
           known(
-              "read checksum error|database corruption detected|is corrupt", KnownErrors::damaged),
+              "(Cannot allocate memory|out of memory)",
+              Kind.MEMORY,
+              "because it can't get more memory (%s)",
+              MEMORY),
           known(
-              "metadata corruption detected|incomplete repair has been detected|run with --repair",
-              KnownErrors::damaged),
+              "(Too many open files)",
+              Kind.OTHER,
+              "because it has reached a limit of its node (%s)",
+              "Raise the container runtime's limit of open files (LimitNOFILE)"),
           known(
               "(?:Error during|Failed) global initialization|Error parsing |Unrecognized option: ",
               found -> options(found.line().text())));
@@ -138,11 +144,6 @@ final class KnownErrors {
         Kind.CERTIFICATE,
         "because it can't use its certificate: " + found.line().text(),
         "Mount the certificate where mongod's options say, in PEM, with its key");
-  }
-
-  private static ExitReason damaged(Found found) {
-    return new ExitReason(
-        Kind.DAMAGED_DATA, "because its data files are damaged: " + found.line().text(), ANEW);
   }
 
   private static ExitReason options(String why) {

@@ -41,7 +41,13 @@ public record LogLine(char severity, String component, String whole, String text
 
   /** The messages that follow every fatal error. */
   private static final Pattern FOLLOWS =
-      Pattern.compile("\\*\\*\\*aborting after .*|Fatal assertion|Writing fatal message.*");
+      Pattern.compile(
+          "\\*\\*\\*aborting after .*|Fatal assertion|Writing fatal message.*|.*the process must exit and restart.*");
+
+  /** A line of a stack trace, or of the hex dump of a corrupt block, which has users' data. */
+  private static final Pattern DUMP =
+      Pattern.compile(
+          "(?: [0-9a-f]{2}){16}|\\(chunk \\d+ of \\d+\\)|\"msg\":\" *(?:Frame|BACKTRACE)");
 
   /** The time and the thread at the beginning of WiredTiger's messages. */
   private static final Pattern WIREDTIGER = Pattern.compile("^\\[\\d+:\\d+]\\[[^]]*], ");
@@ -99,7 +105,12 @@ public record LogLine(char severity, String component, String whole, String text
 
   /** Whether it reports an error, and not only that mongod ends because of one. */
   public boolean isError() {
-    return (severity == 'E' || severity == 'F') && !FOLLOWS.matcher(text).matches();
+    return (severity == 'E' || severity == 'F') && !FOLLOWS.matcher(text).matches() && !isDump();
+  }
+
+  /** Whether it is part of a hex dump or a stack trace. */
+  public boolean isDump() {
+    return DUMP.matcher(whole).find();
   }
 
   /** Whether it is a whole line of standard error. */

@@ -76,13 +76,15 @@ public record MongodEnd(
         : new MongodEnd(container, id, exitCode, cause, whole, isRestarted);
   }
 
-  /** Why it has ended. */
+  /** Why it has ended. Its files count as damaged only if nothing else explains the exit. */
   public ExitReason why() {
     MongodLog lines = MongodLog.of(log);
+    ExitReason byCode = ExitCodes.likely(this, lines.lastError());
     return ExitCodes.certain(this)
         .or(() -> DataVersions.in(lines))
         .or(() -> KnownErrors.in(lines))
-        .orElseGet(() -> ExitCodes.likely(this, lines.lastError()));
+        .or(() -> DamagedFiles.in(lines).filter(_ -> byCode.kind() == Kind.OTHER))
+        .orElse(byCode);
   }
 
   /**

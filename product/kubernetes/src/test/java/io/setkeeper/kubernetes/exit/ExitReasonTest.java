@@ -187,10 +187,7 @@ class ExitReasonTest {
                     {"t":{"$date":"2026-12-20T23:21:04.192+00:00"},"s":"F",  "c":"-",        "id":23092,   "ctx":"initandlisten","msg":"\\n\\n***aborting after fassert() failure\\n\\n"}
                     """)
                 .how())
-        .isEqualTo(
-            "because its data files are damaged: WiredTiger error: file:WiredTiger.wt, connection:"
-                + " __desc_read, 403: WiredTiger.wt is corrupted: calculated block checksum doesn't"
-                + " match expected checksum");
+        .isEqualTo("because its data files are damaged: WiredTiger.wt is corrupt");
   }
 
   @Test

@@ -4,7 +4,9 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.live.ServerFields;
+import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.BackupContainer;
@@ -58,9 +60,12 @@ public final class KeptStatefulSet {
     Fields.strings(live, "metadata", "annotations").entrySet().stream()
         .filter(
             it ->
-                it.getKey().startsWith(OURS) || it.getKey().equals(ToolAnnotations.APPLIED_VALUES))
+                it.getKey().startsWith(OURS)
+                    || it.getKey().startsWith(MaintenanceAnnotations.PREFIX)
+                    || it.getKey().equals(ToolAnnotations.APPLIED_VALUES))
         .forEach(it -> Json.with(kept, "metadata", "annotations").put(it.getKey(), it.getValue()));
     kept.set("spec", ServerFields.without(live).path("spec").deepCopy());
+    ExpandedStorage.of(live).ifPresent(it -> it.annotate(kept));
     BackupContainer.removeRestore(kept);
     for (Container container : PodTemplate.of(kept).allContainers()) {
       hideIn(container.tree().asObject(), Json.name(live) + "-variables");

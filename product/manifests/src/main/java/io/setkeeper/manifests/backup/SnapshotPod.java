@@ -3,6 +3,7 @@ package io.setkeeper.manifests.backup;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.List;
@@ -23,8 +24,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param data the name of the volume with the member's data
  */
 record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
-
-  private static final String TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount";
 
   /** The priority is not among them: this pod must not displace another one. */
   private static final List<String> INHERITED =
@@ -66,7 +65,7 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
 
   ObjectNode spec(String claim, List<String> arguments) {
     ObjectNode spec = member.deepCopy().asObject().retain(INHERITED);
-    spec.put("restartPolicy", "Never").put("automountServiceAccountToken", false);
+    spec.put("restartPolicy", "Never").put(ServiceAccountToken.AUTOMOUNT, false);
     spec.putObject("affinity").set("nodeAffinity", nodeAffinity());
     ObjectNode container = container(arguments);
     PodEditor editor = PodEditor.of(PodTemplate.ofSpec(spec));
@@ -134,7 +133,7 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
 
   private static ObjectNode withoutToken(ObjectNode container) {
     ObjectNode copy = container.deepCopy();
-    PodEditor.mounts(copy).removeIf(mount -> Json.text(mount, "mountPath").equals(TOKEN));
+    PodEditor.mounts(copy).removeIf(ServiceAccountToken::isMount);
     return copy;
   }
 

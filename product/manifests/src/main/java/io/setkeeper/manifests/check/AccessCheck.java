@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.check;
 
 import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.pod.ExternalIssuer;
 import io.setkeeper.manifests.rule.SidecarCredentials;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
@@ -64,5 +65,14 @@ final class AccessCheck implements Check {
                   + " certificate authority"));
     }
     return findings;
+  }
+
+  /** The check that a set survives a new CA from its issuer. */
+  static final class OfCaChange implements Check {
+    @Override
+    public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+      return ExternalIssuer.ofUnprotected(set, scope.objects()).stream()
+          .map(it -> Finding.warning("ca-change", set.item(), it.risk(), it.remedy()));
+    }
   }
 }

@@ -13,8 +13,7 @@ final class ApiVersionCheck {
       Map.of(
           "Deployment", "apps/v1",
           "DaemonSet", "apps/v1",
-          "Job", "batch/v1",
-          "CronJob", "batch/v1");
+          "Job", "batch/v1");
 
   /** The kinds that began in the group {@code extensions}. */
   private static final Set<String> EXTENSIONS =

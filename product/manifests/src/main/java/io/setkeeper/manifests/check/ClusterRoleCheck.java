@@ -2,10 +2,15 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.users.Declaration;
+import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.rule.MissingPermissions;
+import io.setkeeper.manifests.users.Declarations;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,7 +25,7 @@ final class ClusterRoleCheck implements Check {
     if (set.cluster().isEmpty()) {
       return Stream.empty();
     }
-    return Stream.of(label(set), port(set), folder(set), users(set), rights(set, scope))
+    return Stream.of(label(set), port(set), folder(set), users(set, scope), rights(set, scope))
         .flatMap(Optional::stream);
   }
 
@@ -70,11 +75,26 @@ final class ClusterRoleCheck implements Check {
     return !set.member().has(flag) && set.member().gaps().isEmpty();
   }
 
-  /** A converted set keeps its users until its clients have moved. */
-  private static Optional<Finding> users(DeclaredSet set) {
+  /**
+   * A shard needs users of its own for tools such as an exporter, so only a Secret that shows
+   * access to application data is a finding. A converted set keeps its users until its clients have
+   * moved.
+   */
+  private static Optional<Finding> users(DeclaredSet set, Scope scope) {
+    UserAnnotations named =
+        UserAnnotations.of(Fields.strings(set.item().tree(), "metadata", "annotations"));
     List<String> secrets =
-        UserAnnotations.of(Fields.strings(set.item().tree(), "metadata", "annotations"))
-            .declarations();
+        set.is(ClusterRole.ROUTER)
+            ? named.declarations()
+            : Stream.of(Principal.Kind.values())
+                .flatMap(
+                    kind ->
+                        named.secrets(kind).stream()
+                            .flatMap(
+                                name -> scope.objects().find("Secret", name, set.item()).stream())
+                            .filter(secret -> isForApplications(kind, secret)))
+                .map(Item::name)
+                .toList();
     return !secrets.isEmpty()
             && (set.is(ClusterRole.ROUTER) || (set.is(ClusterRole.SHARD) && set.isBehindRouters()))
         ? Optional.of(
@@ -83,9 +103,23 @@ final class ClusterRoleCheck implements Check {
                 set.item(),
                 "it declares %s, but routers know only the users and roles of the config servers"
                     .formatted(String.join(", ", secrets)),
-                "Move the annotations %s and %s to the config servers' StatefulSet"
+                "Declare these on the config servers' StatefulSet instead, in %s or %s"
                     .formatted(UserAnnotations.USERS, UserAnnotations.ROLES)))
         : Optional.empty();
+  }
+
+  private static boolean isForApplications(Principal.Kind kind, Item secret) {
+    try {
+      Declaration declared = Declarations.read(kind, secret.tree());
+      return Stream.concat(
+              Stream.of(declared.principal()).filter(it -> !it.isUser()), declared.roles().stream())
+          .anyMatch(
+              role ->
+                  !List.of("admin", "config", "local").contains(role.database())
+                      || role.name().equals("readWriteAnyDatabase"));
+    } catch (UnusableManifest invalidOrEncrypted) {
+      return false;
+    }
   }
 
   /** In a running cluster, the sidecar reports a missing right itself. */

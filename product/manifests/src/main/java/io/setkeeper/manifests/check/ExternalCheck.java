@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.manifests.json.Json;
@@ -52,7 +53,9 @@ final class ExternalCheck implements Check {
                 Finding.error(
                     NAME,
                     set.item(),
-                    "it has %s, but mongod %s: the sidecar sets no horizons"
+                    (set.is(ClusterRole.ROUTER)
+                            ? "it has %s, but mongos %s"
+                            : "it has %s, but mongod %s: the sidecar sets no horizons")
                         .formatted(Annotations.EXTERNAL, lack.what()),
                     "Run %s. Until then, do not expose the pods outside the cluster"
                         .formatted(lack.remedy())));
@@ -91,9 +94,9 @@ final class ExternalCheck implements Check {
             Finding.warning(
                 "external-service",
                 set.item(),
-                ("no Service in %s exposes %s: external clients can't write while such a member"
-                        + " is primary")
-                    .formatted(scope.place("Service"), String.join(", ", missing)),
+                "no Service in %s exposes %s: %s"
+                    .formatted(
+                        scope.place("Service"), String.join(", ", missing), pods.effectOfMissing()),
                 "setkeeper modernize --external '%s' adds a Service for each pod"
                     .formatted(access.toString().replace("'", "'\\''"))));
   }

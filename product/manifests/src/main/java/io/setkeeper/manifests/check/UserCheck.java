@@ -49,7 +49,15 @@ final class UserCheck implements Check {
                   findings.add(
                       Finding.error(
                           NAME, set.item(), fault, "Use a comma-separated list of Secret names")));
-      for (Item secret : readable(named.secrets(kind), set, scope)) {
+      List<Item> secrets =
+          named.secrets(kind).stream()
+              .flatMap(name -> scope.objects().find("Secret", name, set.item()).stream())
+              .toList();
+      for (Item secret : secrets) {
+        Declarations.unknownKeys(kind, secret.tree())
+            .ifPresent(it -> findings.add(Finding.warning(NAME, secret, it.what(), it.remedy())));
+      }
+      for (Item secret : readable(secrets)) {
         try {
           Declaration declaration = Declarations.read(kind, secret.tree());
           declaration.roles().forEach(role -> granted.putIfAbsent(role, secret));
@@ -83,9 +91,8 @@ final class UserCheck implements Check {
   }
 
   /** The Secrets whose values no tool decrypts or replaces on the way to the cluster. */
-  private static List<Item> readable(List<String> names, DeclaredSet set, Scope scope) {
-    return names.stream()
-        .flatMap(name -> scope.objects().find("Secret", name, set.item()).stream())
+  private static List<Item> readable(List<Item> secrets) {
+    return secrets.stream()
         .filter(secret -> !secret.tree().has("sops"))
         .filter(
             secret ->

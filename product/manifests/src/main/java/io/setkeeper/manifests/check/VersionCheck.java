@@ -31,8 +31,8 @@ final class VersionCheck implements Check {
             set.item(),
             "image %s %s: a pod that moves may get another MongoDB than the others"
                 .formatted(image, fault),
-            "Write the version that runs, which setkeeper status shows; a new set can take"
-                + " mongo:8.0.23"));
+            "Write the version that runs, which setkeeper status shows; a new set can take "
+                + KnownImages.DEFAULT_MONGOD));
   }
 
   private static boolean lacksVersion(String image) {

@@ -7,6 +7,8 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.rule.MaintenanceCronJob;
+import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.users.UserObjects;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,8 +26,15 @@ public final class ObsoleteObjects {
             .filter(it -> !own.contains(it))
             .map(Item::tree)
             .toList();
+    Stream<Item> maintenance =
+        Stream.of("Role", "RoleBinding")
+            .flatMap(kind -> Drift.beside(files, kind, shard))
+            .filter(
+                it ->
+                    MaintenanceCronJob.owns(it.tree())
+                        && it.name().equals(MaintenanceCronJob.nameFor(Json.name(shard))));
     return Stream.concat(
-            own.stream(),
+            Stream.concat(own.stream(), maintenance),
             Stream.of(
                     "Service",
                     "PodDisruptionBudget",
@@ -51,7 +60,10 @@ public final class ObsoleteObjects {
         .orElseGet(() -> item.name().equals(Json.text(template, "spec", "serviceAccountName")));
   }
 
-  /** The connection Secrets of a converted set that the config servers' file declares now. */
+  /**
+   * The connection and active TLS Secrets of a converted set that the config servers' file declares
+   * now.
+   */
   public static List<Item> ofConverted(Bundle files, JsonNode shard) {
     List<String> moved =
         connections(files, shard, Json.name(shard) + "-config").map(Item::name).toList();
@@ -62,6 +74,9 @@ public final class ObsoleteObjects {
 
   private static Stream<Item> connections(Bundle files, JsonNode shard, String owner) {
     return Drift.beside(files, "Secret", shard)
-        .filter(it -> owner.equals(Meta.labels(it.tree()).get(UserObjects.LABEL)));
+        .filter(
+            it ->
+                Stream.of(UserObjects.LABEL, ActiveTlsSecret.LABEL)
+                    .anyMatch(label -> owner.equals(Meta.labels(it.tree()).get(label))));
   }
 }

@@ -1,6 +1,8 @@
 package io.setkeeper.manifests.live;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.text.Edit;
 import java.util.ArrayList;
@@ -72,6 +74,9 @@ public final class ServerFields {
     boolean chosen = hasChosenAddress();
     METADATA.forEach(field -> remove("metadata", field));
     ANNOTATIONS.forEach(name -> remove("metadata", "annotations", name));
+    Fields.strings(object, "metadata", "annotations").keySet().stream()
+        .filter(name -> name.startsWith(MaintenanceAnnotations.STATUS))
+        .forEach(name -> remove("metadata", "annotations", name));
     remove("status");
     remove(PodPaths.TEMPLATE.append(pointer("metadata", "creationTimestamp")));
     for (int i = 0; i < Json.at(object, "spec", "volumeClaimTemplates").size(); i++) {

@@ -7,6 +7,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.template.PodTemplate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,6 +104,13 @@ public record ExternalServices(StatefulSetObject statefulSet) {
         : ordinals().stream()
             .filter(o -> services.stream().noneMatch(it -> ordinalOf(it).equals(OptionalInt.of(o))))
             .toList();
+  }
+
+  /** What follows from a pod that has no Service. */
+  public String effectOfMissing() {
+    return PodTemplate.of(statefulSet.tree()).router().isPresent()
+        ? "external clients can't use such a router"
+        : "external clients can't write while such a member is primary";
   }
 
   /** Whether the StatefulSet has the annotation, with any value. */

@@ -23,6 +23,7 @@ public enum Kind {
   EVENT("v1", "Event", "events", "ev"),
   STATEFUL_SET("apps/v1", "StatefulSet", "statefulsets", "sts"),
   CONTROLLER_REVISION("apps/v1", "ControllerRevision", "controllerrevisions", ""),
+  CRON_JOB("batch/v1", "CronJob", "cronjobs", "cj"),
   STORAGE_CLASS("storage.k8s.io/v1", "StorageClass", "storageclasses", "sc"),
   LEASE("coordination.k8s.io/v1", "Lease", "leases", ""),
   ROLE("rbac.authorization.k8s.io/v1", "Role", "roles", ""),

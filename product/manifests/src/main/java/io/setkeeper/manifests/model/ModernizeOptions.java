@@ -29,8 +29,9 @@ public record ModernizeOptions(
     Optional<String> snapshotClass,
     Optional<String> backupImage,
     NetworkSettings network,
-    Optional<Quantity> backupWorkVolume) {
-  /** The options that leave the backups' work directory where it is. */
+    Optional<Quantity> backupWorkVolume,
+    MaintenanceOptions maintenance) {
+  /** The options that leave the backups' work directory and the maintenance as they are. */
   public ModernizeOptions(
       String image,
       boolean imageGiven,
@@ -51,7 +52,8 @@ public record ModernizeOptions(
         snapshotClass,
         backupImage,
         network,
-        Optional.empty());
+        Optional.empty(),
+        MaintenanceOptions.UNCHANGED);
   }
 
   /** The options without backups, and without network settings. */
@@ -81,5 +83,21 @@ public record ModernizeOptions(
   /** Whether the target version is known, and is older than that one. */
   public boolean isBefore(KubernetesVersion since) {
     return kubernetes.map(version -> !version.has(since)).orElse(false);
+  }
+
+  /** The same options with other network settings. */
+  public ModernizeOptions withNetwork(NetworkSettings other) {
+    return new ModernizeOptions(
+        image,
+        imageGiven,
+        kubernetes,
+        storageClass,
+        namespace,
+        backup,
+        snapshotClass,
+        backupImage,
+        other,
+        backupWorkVolume,
+        maintenance);
   }
 }

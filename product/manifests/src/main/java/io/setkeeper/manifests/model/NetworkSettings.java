@@ -37,4 +37,9 @@ public record NetworkSettings(
       Optional<ExternalAccess> access, Optional<ExternalServices.Type> type) {
     return new NetworkSettings(ipv6, ipv6Cluster, ports, access, type);
   }
+
+  /** The same settings without a request for external access. */
+  public NetworkSettings withoutExternal() {
+    return withExternal(Optional.empty(), Optional.empty());
+  }
 }

@@ -5,6 +5,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -145,5 +146,11 @@ public record PodObject(JsonNode tree) {
   /** The status of a container or an init container; empty until the node reports it. */
   public Optional<ObjectNode> status(String container) {
     return allStatuses().stream().filter(it -> Json.text(it, "name").equals(container)).findFirst();
+  }
+
+  /** Whether its sidecar has announced one of the {@link SidecarContract#CAPABILITIES}. */
+  public boolean hasCapability(String name) {
+    return List.of(Meta.annotation(tree, SidecarContract.CAPABILITIES).split(",", -1))
+        .contains(name);
   }
 }

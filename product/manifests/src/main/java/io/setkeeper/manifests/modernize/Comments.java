@@ -20,20 +20,24 @@ public record Comments(List<ObjectChange> changes, Map<String, String> fields) {
   /** For a replica set. */
   public static final Map<String, String> OF_SETS =
       Map.of(
-          "publishNotReadyAddresses", "A member must be reachable before its pod is ready.",
+          "publishNotReadyAddresses",
+          "A member must be reachable before its pod is ready.",
           "terminationGracePeriodSeconds",
-              "The time for a primary to step down, and for mongod to shut down.",
-          "affinity", "Spreads the members over nodes and zones, if there are enough.",
+          "The time for a primary to step down, and for mongod to shut down.",
+          "automountServiceAccountToken",
+          "Only the sidecar mounts the ServiceAccount's token.",
+          "affinity",
+          "Spreads the members over nodes and zones, if there are enough.",
           "\"--setParameter=oplogNetwork",
-              "These two parameters let a secondary detect sooner that the primary's node has"
-                  + " failed.",
+          "These two parameters let a secondary detect sooner that the primary's node has"
+              + " failed.",
           "lifecycle",
-              "mongod stops only when the sidecar allows it: after a step-down, or after its"
-                  + " removal.",
+          "mongod stops only when the sidecar allows it: after a step-down, or after its"
+              + " removal.",
           "terminationMessagePolicy",
-              "If mongod fails, the sidecar reads the reason from the pod's status.",
+          "If mongod fails, the sidecar reads the reason from the pod's status.",
           "name: backup",
-              "Takes backups and runs restore tests. It must use the same image as mongod.");
+          "Takes backups and runs restore tests. It must use the same image as mongod.");
 
   /** For config servers and shards. */
   public static final Map<String, String> OF_CLUSTER_SETS =
@@ -78,7 +82,7 @@ public record Comments(List<ObjectChange> changes, Map<String, String> fields) {
             .matcher(object.text().replaceFirst("^---\n", ""))
             .replaceAll(
                 field ->
-                    fields.containsKey(field.group(2))
+                    fields.containsKey(field.group(2)) && !object.kind().equals("CronJob")
                         ? "$1# " + fields.get(field.group(2)) + "\n$0"
                         : "$0");
   }

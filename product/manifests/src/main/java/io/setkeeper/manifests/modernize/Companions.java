@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,7 +28,8 @@ public final class Companions {
 
   /**
    * Generates the governing Service, the permissions, the primary Service, the PodDisruptionBudget,
-   * the NetworkPolicy and the empty connection Secrets, in the order of their creation.
+   * the NetworkPolicy, the empty connection Secrets and the maintenance CronJob, in the order of
+   * their creation.
    *
    * @param configMaps one of them may have mongod's port and role
    */
@@ -60,7 +62,10 @@ public final class Companions {
                 .map(it -> "---\n" + Yaml.block(it) + "\n")
                 .collect(Collectors.joining()));
     Result result =
-        Modernizer.applyOnly(Rule.COMPANIONS, source, options(set, Optional.empty(), List.of()));
+        Modernizer.applyOnly(
+            Stream.concat(Rule.COMPANIONS.stream(), Stream.of(Rule.CRON_JOB)).toList(),
+            source,
+            options(set, Optional.empty(), List.of()));
     return ParsedFile.of(set.name(), result.files().getFirst().text()).trees().stream()
         .filter(it -> !List.of("StatefulSet", "ConfigMap").contains(Meta.kind(it)))
         .map(it -> it.deepCopy().asObject())

@@ -10,6 +10,7 @@ import io.setkeeper.manifests.network.AddressFamilies;
 import io.setkeeper.manifests.network.Ipv6Options;
 import io.setkeeper.manifests.network.PolicyRule;
 import io.setkeeper.manifests.network.PolicyRule.Direction;
+import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.rule.ClientAccess;
 import io.setkeeper.manifests.rule.PreStopGate;
 import io.setkeeper.manifests.rule.RestrictedNamespace;
@@ -88,6 +89,7 @@ final class Notes {
   /** Whether a volume is one of ours, or a Secret whose files every user can read. */
   private static boolean isReadable(DeclaredSet set, String volume) {
     return volume.startsWith("setkeeper-")
+        || set.template().volume(volume).filter(ServiceAccountToken::isVolume).isPresent()
         || set.template().volume(volume).stream()
             .filter(it -> it.findValues("mode").isEmpty())
             .anyMatch(it -> (Fields.number(it, 0, "secret", "defaultMode") & OTHERS_READ) != 0);

@@ -127,6 +127,7 @@ public final class BackupContainer {
       put(container, "SETKEEPER_HTTP_PORT", Integer.toString(set.keeperPort()));
     }
     addAccess(container, set.keeper());
+    set.mongod().variable(Mongod.TUNABLES).ifPresent(it -> put(container, Mongod.TUNABLES, it));
   }
 
   /** The init container that copies the program from an image into a volume. */
@@ -239,6 +240,7 @@ public final class BackupContainer {
   private static List<ObjectNode> copies(Optional<Container> sidecar, String list) {
     return sidecar.stream()
         .flatMap(it -> Fields.objects(it.tree(), list).stream())
+        .filter(it -> !ServiceAccountToken.isMount(it))
         .map(ObjectNode::deepCopy)
         .toList();
   }

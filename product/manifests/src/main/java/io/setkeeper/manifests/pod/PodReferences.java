@@ -23,7 +23,10 @@ public record PodReferences(JsonNode part) {
    */
   public record Reference(Kind kind, String name, String key, boolean isOptional) {}
 
-  /** All references. A volume with {@code items} has one for each item. */
+  /**
+   * All references, except to the CA that every namespace has. A volume with {@code items} has one
+   * for each item.
+   */
   public Stream<Reference> all() {
     return Stream.of(
             in(Kind.SECRET, "secret", "secretRef", "secretKeyRef"),
@@ -31,7 +34,7 @@ public record PodReferences(JsonNode part) {
             in(Kind.CONFIG_MAP, "configMap", "configMapRef", "configMapKeyRef"),
             in(Kind.PERSISTENT_VOLUME_CLAIM, "persistentVolumeClaim"))
         .flatMap(it -> it)
-        .filter(it -> !it.name().isEmpty());
+        .filter(it -> !it.name().isEmpty() && !it.name().equals(ServiceAccountToken.ROOT_CA));
   }
 
   /** The references without which the pod can't start. */

@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -77,7 +78,38 @@ public record PodTls(TlsUse use, Optional<TlsSecret> secret, boolean anyClient) 
   /** The Secret of a volume that has each of its keys as a file of the same name. */
   private static Optional<String> wholeSecret(JsonNode volume) {
     return Fields.optional(volume, "secret", "secretName")
-        .filter(_ -> !Json.has(volume, "secret", "items"));
+        .filter(_ -> !Json.has(volume, "secret", "items"))
+        .or(() -> ActiveTlsSecret.ofVolume(volume).map(ActiveTlsSecret::issued));
+  }
+
+  /** Whether all containers mount the whole of a Secret, so that they see the same changes. */
+  public static boolean mountsWhole(PodTemplate pod, String secret) {
+    return pod.allContainers().stream()
+        .flatMap(it -> it.mounts().stream())
+        .allMatch(
+            mount ->
+                pod.volume(Json.text(mount, "name")).stream()
+                    .filter(volume -> new PodReferences(volume).contains("Secret", secret))
+                    .allMatch(
+                        volume -> wholeSecret(volume).isPresent() && !Json.has(mount, "subPath")));
+  }
+
+  /**
+   * Adds the {@link ActiveTlsSecret} to each volume with the server's Secret, if {@link
+   * #mountsWhole}.
+   */
+  public static void mountActiveSecret(PodEditor editor) {
+    PodTemplate pod = editor.pod();
+    ActiveTlsSecret active = new ActiveTlsSecret(of(pod).secret().orElseThrow().name());
+    for (ObjectNode volume : pod.volumes()) {
+      if (Json.text(volume, "secret", "secretName").equals(active.issued())) {
+        ObjectNode source = volume.remove("secret").asObject();
+        volume
+            .putObject("projected")
+            .set("sources", active.sources())
+            .setAll(source.retain("defaultMode"));
+      }
+    }
   }
 
   /** Whether the server's options can be written in the StatefulSet. */
@@ -114,7 +146,12 @@ public record PodTls(TlsUse use, Optional<TlsSecret> secret, boolean anyClient) 
       // mongod and the sidecar run as different users.
       ObjectNode volume =
           PodEditor.secretVolume(VOLUME, secret.orElseThrow().name(), Optional.of(0444));
-      if (!pod.volumes().contains(volume)) {
+      boolean hasActive =
+          pod.volume(VOLUME)
+              .flatMap(ActiveTlsSecret::ofVolume)
+              .map(ActiveTlsSecret::issued)
+              .equals(secret.map(TlsSecret::name));
+      if (!hasActive && !pod.volumes().contains(volume)) {
         editor.volumes().remove(VOLUME::equals).addBefore(BackupContainer.PROGRAM::equals, volume);
       }
     }

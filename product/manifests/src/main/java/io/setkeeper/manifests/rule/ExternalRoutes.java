@@ -33,7 +33,8 @@ import tools.jackson.databind.node.StringNode;
 /**
  * The rule for access from outside: the annotation, a Service for each pod, and a way through the
  * NetworkPolicy. Only {@code --external} opens a set. Without it, a pod gets a Service only if
- * another pod has one, because the routes may be in other files.
+ * another pod has one, because the routes may be in other files. Of a sharded cluster, only the
+ * routers are exposed.
  */
 public final class ExternalRoutes implements Rule.OfSet {
   private static final JsonPointer METADATA = JsonPointer.compile("/metadata");
@@ -42,14 +43,8 @@ public final class ExternalRoutes implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     NetworkSettings wish = options.network();
-    if (set.cluster().isPresent() && wish.external().flatMap(ExternalAccess::pattern).isPresent()) {
-      throw refusalFor(set.cluster().get());
-    }
-    if (set.is(ClusterRole.ROUTER)) {
-      return Stream.empty();
-    }
-    if (wish.external().isEmpty()) {
-      return lacks(set).isPresent() ? Stream.empty() : added(set, bundle, wish);
+    if (wish.external().isEmpty() || hasRouters(set, bundle)) {
+      return lacks(set).isPresent() ? Stream.empty() : added(set, bundle, wish.withoutExternal());
     }
     ExternalAccess access = wish.external().get();
     require(set, bundle, wish, access);
@@ -63,13 +58,11 @@ public final class ExternalRoutes implements Rule.OfSet {
         .flatMap(it -> it);
   }
 
-  /** The refusal of {@code --external} for a sharded cluster. */
-  public static UnusableManifest refusalFor(String cluster) {
-    return new UnusableManifest(
-        ("--external gives the members of a replica set external addresses, and %s is a sharded"
-                + " cluster")
-            .formatted(cluster),
-        "Omit it. For external clients, give each router a Service: docs/deploy/external-access.md#sharded-clusters");
+  /** Whether the files have routers that take the set's place for clients. */
+  private static boolean hasRouters(DeclaredSet set, Bundle bundle) {
+    return set.cluster().isPresent()
+        && !set.is(ClusterRole.ROUTER)
+        && bundle.clusterOf(set).anyMatch(it -> it.is(ClusterRole.ROUTER));
   }
 
   /** The annotation and the pods of a set. */
@@ -98,10 +91,16 @@ public final class ExternalRoutes implements Rule.OfSet {
 
   private static void require(
       DeclaredSet set, Bundle bundle, NetworkSettings wish, ExternalAccess access) {
-    if (bundle.sets().count() > 1) {
+    if (set.cluster().isPresent() && !set.is(ClusterRole.ROUTER) && access.pattern().isPresent()) {
+      throw new UnusableManifest(
+          "--external exposes the routers of the sharded cluster %s, and the files have none"
+              .formatted(set.cluster().get()),
+          "Specify the file with the routers' StatefulSet");
+    }
+    if (bundle.setsAndRouters().filter(it -> !hasRouters(it, bundle)).count() > 1) {
       throw new UnusableManifest(
           "--external is for one replica set, and the files have several",
-          "Name only the files of that set");
+          "Name only the files of that set, or of one StatefulSet of routers");
     }
     if (access.pattern().isEmpty()) {
       return;
@@ -160,7 +159,10 @@ public final class ExternalRoutes implements Rule.OfSet {
         set.item(),
         edits,
         entry,
-        "the sidecar sets the members' horizons from it; the Services expose the pods"
+        (set.is(ClusterRole.ROUTER)
+                ? "the connection Secrets list these addresses"
+                : "the sidecar sets the members' horizons from it")
+            + "; the Services expose the pods"
             + " immediately, so all running pods must already have TLS and authentication");
   }
 
@@ -216,7 +218,8 @@ public final class ExternalRoutes implements Rule.OfSet {
                   new Edit.AddObjects(List.of(Yaml.block(service) + "\n")),
                   "adds Service %s of type %s, for %s"
                       .formatted(Json.name(service), PodService.typeOf(service), it.address()),
-                  "a driver connects to each member; this address must route to this Service");
+                  "a driver connects to each %s; this address must route to this Service"
+                      .formatted(set.is(ClusterRole.ROUTER) ? "router" : "member"));
             });
   }
 

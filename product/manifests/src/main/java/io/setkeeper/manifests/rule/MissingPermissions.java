@@ -90,7 +90,8 @@ public final class MissingPermissions implements Rule.OfSet {
     return areIn(bound(set, bundle));
   }
 
-  private static Stream<JsonNode> bound(DeclaredSet set, Bundle bundle) {
+  /** The Roles and ClusterRoles of the pods' ServiceAccount. */
+  static Stream<JsonNode> bound(DeclaredSet set, Bundle bundle) {
     return Stream.concat(
             RelatedObjects.of("RoleBinding", set, bundle), bundle.items("ClusterRoleBinding"))
         .map(Item::tree)
@@ -116,7 +117,7 @@ public final class MissingPermissions implements Rule.OfSet {
     return Stream.of("list", "watch").allMatch(verb -> allow(rules, "apps", "statefulsets", verb));
   }
 
-  private static boolean allow(List<ObjectNode> rules, String group, String resource, String verb) {
+  static boolean allow(List<ObjectNode> rules, String group, String resource, String verb) {
     return rules.stream()
         .anyMatch(
             it ->

@@ -4,8 +4,13 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.core.JsonPointer;
 
 /**
  * The permissions that the sidecar needs at the API server. docs/security/rbac.md has the reasons.
@@ -40,10 +45,12 @@ final class Permissions {
           resources: [statefulsets]
           resourceNames: [SET]
           verbs: [get, list, watch]
-        # Reads the pods. Writes the role label and the newest decision on its own pod.
+        # Reads the pods.
         - apiGroups: [""]
           resources: [pods]
-          verbs: [get, list, watch, patch]
+          verbs: [get, list, watch]
+        # Writes the role label and the newest decision on its own pod. The names cover every size of the set.
+        OWN_PODS
         # Finds volumes that may hold a config. Until that is known, no set is initiated.
         - apiGroups: [""]
           resources: [persistentvolumeclaims]
@@ -70,6 +77,9 @@ final class Permissions {
           verbs: [get, create, patch]
         """
             .replace("SET", set.name())
+            .replace(
+                "OWN_PODS\n",
+                ResourceNames.item("", "pods", ResourceNames.pods(set.item().tree()), "patch"))
         + (set.is(ClusterRole.CONFIG)
             ? "# Finds the shards and the routers of the cluster.\n- "
                 + MissingPermissions.COORDINATOR_RULE.indent(2).stripLeading()
@@ -90,6 +100,11 @@ final class Permissions {
 
   /** The part of a RoleBinding after its metadata, which gives a Role to the pods' account. */
   static String grant(String role, DeclaredSet set, ModernizeOptions options) {
+    return grant(role, Names.account(set), set, options);
+  }
+
+  /** The same for another ServiceAccount in the set's namespace. */
+  static String grant(String role, String account, DeclaredSet set, ModernizeOptions options) {
     String namespace =
         set.item().namespace().isEmpty() ? options.namespace() : set.item().namespace();
     return """
@@ -102,6 +117,14 @@ final class Permissions {
           name: %s
           namespace: %s
         """
-        .formatted(role, Scalars.text(Names.account(set)), Scalars.text(namespace));
+        .formatted(role, Scalars.text(account), Scalars.text(namespace));
+  }
+
+  /** The edits that replace the entry {@code rules} of a Role. */
+  static List<Edit> replaceRules(Item role, String rules) {
+    Edit put = new Edit.Put(JsonPointer.empty(), rules.strip(), Optional.empty());
+    return role.tree().has("rules")
+        ? List.of(new Edit.Remove(JsonPointer.compile("/rules")), put)
+        : List.of(put);
   }
 }

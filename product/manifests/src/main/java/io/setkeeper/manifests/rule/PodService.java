@@ -8,7 +8,9 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.text.Edit;
+import io.setkeeper.manifests.text.Scalars;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
@@ -21,8 +23,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @param address the pod's address by the pattern
  */
 record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort address) {
-  /** The annotation from which ExternalDNS makes a DNS record. */
-  static final String HOSTNAME = "external-dns.alpha.kubernetes.io/hostname";
+  /** The annotations from which ExternalDNS makes a DNS record: before 0.22, and since. */
+  private static final List<String> HOSTNAMES =
+      List.of("external-dns.alpha.kubernetes.io/hostname", "external-dns.kubernetes.io/hostname");
+
+  private static final JsonPointer ANNOTATIONS = JsonPointer.compile("/metadata/annotations");
 
   /** The fields that decide who can reach a Service. */
   private static final List<String> SHARED =
@@ -45,7 +50,8 @@ record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort
   ObjectNode of(ExternalServices.Type type) {
     ObjectNode service = Meta.create("v1", "Service", set.item().namespace(), all().name(ordinal));
     if (type == ExternalServices.Type.LoadBalancer && !pattern.sharesHost()) {
-      Json.with(service, "metadata", "annotations").put(HOSTNAME, address.host());
+      HOSTNAMES.forEach(
+          key -> Json.with(service, "metadata", "annotations").put(key, address.host()));
     }
     ObjectNode spec =
         service.putObject("spec").put("type", type.name()).put(HeadlessService.FIELD, true);
@@ -89,9 +95,9 @@ record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort
                                           ? address.host()
                                           : all().pod(ordinal))));
     }
-    if (Json.has(metadata, "annotations", HOSTNAME)) {
-      Json.with(metadata, "annotations").put(HOSTNAME, address.host());
-    }
+    HOSTNAMES.stream()
+        .filter(key -> Json.has(metadata, "annotations", key))
+        .forEach(key -> Json.with(metadata, "annotations").put(key, address.host()));
     SHARED.stream()
         .filter(field -> Json.has(sibling, "spec", field))
         .forEach(field -> Json.with(service, "spec").set(field, Json.at(sibling, "spec", field)));
@@ -101,8 +107,15 @@ record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort
   /** The edits that give an existing Service the host and the port of the address. */
   List<Edit> corrections(JsonNode service) {
     ObjectNode wanted = of(typeOf(service));
+    JsonNode annotations = service.at(ANNOTATIONS);
+    if (annotations.has(HOSTNAMES.getFirst()) && !annotations.has(HOSTNAMES.getLast())) {
+      String host = Scalars.text(Json.text(annotations, HOSTNAMES.getFirst()));
+      return List.of(
+          new Edit.Put(ANNOTATIONS, HOSTNAMES.getLast() + ": " + host, Optional.empty()));
+    }
     return Stream.of(
-            JsonPointer.compile("/metadata/annotations").appendProperty(HOSTNAME),
+            ANNOTATIONS.appendProperty(HOSTNAMES.getFirst()),
+            ANNOTATIONS.appendProperty(HOSTNAMES.getLast()),
             JsonPointer.compile("/spec/ports/0")
                 .appendProperty(
                     typeOf(service) == ExternalServices.Type.LoadBalancer ? "port" : "nodePort"))

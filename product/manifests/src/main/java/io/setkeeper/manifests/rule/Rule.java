@@ -36,14 +36,21 @@ public interface Rule {
       List.of(
           withRouters(new CompanionObjects()),
           each(new UserPermissions()),
+          each(ActiveTls::objects),
           withRouters(new PolicyAdditions()),
-          each(new BackupSnapshots()));
+          each(new BackupSnapshots()),
+          each(new MaintenancePermissions()));
 
-  /** The rules that give a new part of a sharded cluster its objects. They change no container. */
+  /** The rule that adds the maintenance CronJob, of which a sharded cluster has only one. */
+  Rule CRON_JOB = each(new MaintenanceSchedule());
+
+  /** The rules that give a new part of a sharded cluster its objects. */
   List<Rule> AROUND_A_PART =
-      Stream.concat(
-              Stream.of(each(new ServiceAccountRule()), withRouters(new Spread())),
-              COMPANIONS.stream())
+      Stream.of(
+              List.of(each(new ServiceAccountRule()), withRouters(new Spread())),
+              COMPANIONS,
+              List.of(withRouters(new ExternalRoutes())))
+          .flatMap(List::stream)
           .toList();
 
   /** All rules, in the order in which they are applied. */
@@ -73,13 +80,19 @@ public interface Rule {
           withRouters(new CompanionObjects()),
           withRouters(new ClusterLabel()),
           each(new MissingPermissions()),
+          each(new OwnPodsOnly()),
           withRouters(new ExternalRoutes()),
           each(new UserPermissions()),
+          withRouters((set, bundle, _) -> ActiveTls.volume(set, bundle)),
+          each(ActiveTls::objects),
           withRouters(new PolicyAdditions()),
           each(new BackupProcess()),
           each(new BackupWorkVolume()),
           each(new BackupOnNode()),
           each(new BackupSnapshots()),
           withRouters(new RestrictedNamespace()),
-          each(new NativeSidecar()));
+          each(new NativeSidecar()),
+          each(new MaintenanceRequest()),
+          each(new MaintenancePermissions()),
+          CRON_JOB);
 }

@@ -5,17 +5,17 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.text.Edit;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.StringNode;
 
-/** The rule that gives the pods their own ServiceAccount, and its token. */
+/** The rule that gives the pods their own ServiceAccount, and the sidecar its token. */
 final class ServiceAccountRule implements Rule.OfSet {
   private static final String NAME = "serviceAccountName";
-  private static final String TOKEN = "automountServiceAccountToken";
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
@@ -41,13 +41,17 @@ final class ServiceAccountRule implements Rule.OfSet {
   }
 
   private static Optional<Step> token(DeclaredSet set) {
-    return Json.text(set.pod(), TOKEN).equals("false")
-        ? Optional.of(
-            Step.of(
-                set.item(),
-                new Edit.Replace(PodPaths.POD.appendProperty(TOKEN), BooleanNode.TRUE),
-                TOKEN + ": true",
-                "without the token, the sidecar can't use the API server"))
-        : Optional.empty();
+    boolean isMissing = ServiceAccountToken.isMissing(set.template());
+    if (!isMissing && !ServiceAccountToken.isInEveryContainer(set.template())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        PodEditor.step(
+            set,
+            ServiceAccountToken::restrict,
+            "the ServiceAccount's token in the sidecar, but not in mongod's container",
+            isMissing
+                ? "without the token, the sidecar can't use the API server"
+                : "mongod does not use the API server"));
   }
 }

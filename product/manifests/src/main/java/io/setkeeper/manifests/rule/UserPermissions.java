@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -84,12 +83,7 @@ final class UserPermissions implements Rule.OfSet {
     if (wanted.path("rules").equals(role.tree().path("rules"))) {
       return Optional.empty();
     }
-    List<Edit> edits = new ArrayList<>();
-    if (role.tree().has("rules")) {
-      edits.add(new Edit.Remove(JsonPointer.compile("/rules")));
-    }
-    edits.add(
-        new Edit.Put(JsonPointer.empty(), UserObjects.rules(declared).strip(), Optional.empty()));
+    List<Edit> edits = Permissions.replaceRules(role, UserObjects.rules(declared));
     return Optional.of(
         new Step(role, edits, "names the Secrets of the declared users and roles", WHY));
   }

@@ -4,6 +4,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.BackupContainer;
@@ -63,7 +64,12 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
         part,
         ToolAnnotations.STORAGE_CLASS,
         ToolAnnotations.SANDBOX_BACKUPS,
-        Annotations.ELECTION_TIMEOUT);
+        Annotations.ELECTION_TIMEOUT,
+        MaintenanceAnnotations.SCHEDULE,
+        MaintenanceAnnotations.MAX_STORAGE,
+        MaintenanceAnnotations.EXPANSION_INTERVAL,
+        MaintenanceAnnotations.REBUILD,
+        MaintenanceAnnotations.CERTIFICATE_LIFETIME);
     setVariables(new StatefulSetObject(part));
     return part;
   }

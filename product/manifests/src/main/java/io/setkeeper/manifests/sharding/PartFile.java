@@ -3,6 +3,7 @@ package io.setkeeper.manifests.sharding;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.modernize.Comments;
 import io.setkeeper.manifests.modernize.Companions;
@@ -30,19 +31,24 @@ import tools.jackson.databind.node.ObjectNode;
 public record PartFile(String name, String text) {
   /** The file for any version of Kubernetes from 1.21 on. */
   public static PartFile of(JsonNode statefulSet) {
-    return of(statefulSet, Optional.empty(), List.of());
+    return of(statefulSet, Optional.empty(), NetworkSettings.NONE);
   }
 
   /**
    * The file for a version of Kubernetes.
    *
-   * @param ports further ports that the NetworkPolicy allows
+   * @param network further ports that the NetworkPolicy allows, and the external access to routers
    */
   public static PartFile of(
-      JsonNode statefulSet, Optional<KubernetesVersion> kubernetes, List<Integer> ports) {
+      JsonNode statefulSet, Optional<KubernetesVersion> kubernetes, NetworkSettings network) {
     StatefulSetObject part = new StatefulSetObject(statefulSet);
     PodTemplate pod = part.template(ConfigMaps.NONE);
-    ModernizeOptions options = Companions.options(part, kubernetes, ports);
+    ModernizeOptions options = Companions.options(part, kubernetes, network.ports());
+    if (pod.router().isPresent()) {
+      options =
+          options.withNetwork(
+              options.network().withExternal(network.external(), network.externalType()));
+    }
     String name = part.name() + ".yaml";
     String base =
         "---\n# Gives each pod its stable name.\n%s\n---\n# %s\n%s\n"

@@ -3,6 +3,7 @@ package io.setkeeper.manifests.sharding;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.manifests.template.Mongod;
@@ -51,7 +52,7 @@ record RouterPod(ClusterParts parts, String configDb) {
     editor.containers().set(List.of(mongos));
     keepWhatIsMounted(editor, Container.of(mongos));
     pod.put("terminationGracePeriodSeconds", GRACE_SECONDS)
-        .put("automountServiceAccountToken", false)
+        .put(ServiceAccountToken.AUTOMOUNT, false)
         .remove("readinessGates");
     Json.with(part, "spec").put("podManagementPolicy", "Parallel");
     ObjectNode metadata = Json.with(editor.template(), "metadata");
@@ -97,6 +98,10 @@ record RouterPod(ClusterParts parts, String configDb) {
         model
             .deepCopy()
             .retain("imagePullPolicy", "securityContext", "resources", "terminationMessagePolicy"));
+    mongod
+        .container()
+        .variable(Mongod.TUNABLES)
+        .ifPresent(it -> PodEditor.env(mongos).put(PodEditor.variable(Mongod.TUNABLES, it)));
     // mongos ignores it. The verbs build the routers' names from it.
     String domain = new StatefulSetObject(parts.model()).domain();
     PodEditor.env(mongos).add(PodEditor.variable("KUBERNETES_CLUSTER_DOMAIN", domain));

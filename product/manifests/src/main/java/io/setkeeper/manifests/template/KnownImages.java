@@ -4,6 +4,12 @@ import java.util.Set;
 
 /** The container images that are known to run mongod or a sidecar, from any registry. */
 public final class KnownImages {
+  /** The official image with its registry, because CRI-O may reject a short name. */
+  public static final String OFFICIAL = "docker.io/library/mongo";
+
+  /** The image of a new set. DefaultImageTest copies its version to the chart and the docs. */
+  public static final String DEFAULT_MONGOD = OFFICIAL + ":8.0.32";
+
   private static final Set<String> MONGODS =
       Set.of(
           "mongo",

@@ -19,6 +19,9 @@ import tools.jackson.databind.JsonNode;
  * @param gaps what the manifests do not show, in words; empty if they show everything
  */
 public record Mongod(Container container, List<MongodOption> options, List<String> gaps) {
+  /** The variable that adapts MongoDB's allocator to the kernel. Backups and routers inherit it. */
+  public static final String TUNABLES = "GLIBC_TUNABLES";
+
   private static final int SHARD_PORT = 27018;
   private static final int CONFIG_SERVER_PORT = 27019;
   private static final String DATA = "/data/db";
@@ -201,7 +204,7 @@ public record Mongod(Container container, List<MongodOption> options, List<Strin
         template.initContainers().stream()
             .flatMap(Container::volumeNames)
             .flatMap(name -> template.volume(name).stream())
-            .anyMatch(it -> Json.has(it, "secret") || Json.has(it, "projected"));
+            .anyMatch(it -> !it.findValues("secret").isEmpty());
     return mount(pod, path)
         .filter(it -> mayBeCopied || !Json.has(it.volume(), "emptyDir"))
         .isPresent();

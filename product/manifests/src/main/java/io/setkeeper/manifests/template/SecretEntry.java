@@ -72,6 +72,10 @@ public record SecretEntry(String secret, String key) {
     if (Json.has(volume, "secret")) {
       return in(volume.path("secret"), "secretName", file);
     }
+    Optional<ActiveTlsSecret> active = ActiveTlsSecret.ofVolume(volume);
+    if (active.isPresent()) {
+      return Optional.of(new SecretEntry(active.get().issued(), file));
+    }
     List<JsonNode> sources =
         Fields.objects(volume, "projected", "sources").stream()
             .map(source -> source.path("secret"))

@@ -15,6 +15,9 @@ public final class SidecarContract {
   /** The capability to drain the writes before a hand-over between two login modes. */
   public static final String DRAINS_WRITES = "drain-writes";
 
+  /** The capability to keep a drained shard until the user allows its removal. */
+  public static final String HOLDS_REMOVAL = "hold-removal";
+
   /** The capability to add and drain shards, beside a config server. */
   public static final String COORDINATES_SHARDS = "shards";
 

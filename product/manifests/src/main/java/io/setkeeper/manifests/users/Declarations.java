@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.users;
 
+import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.Privilege;
@@ -31,6 +32,9 @@ public final class Declarations {
   private static final String ROLE = "[\\p{L}\\p{N}_.-]{1,64}";
   private static final Pattern GRANT = Pattern.compile("(%s)(?:@(%s))?".formatted(ROLE, DATABASE));
   private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
+  private static final List<String> USER_KEYS =
+      List.of("username", "password", "database", "roles", ConnectionOptions.KEY, "caFile");
+  private static final List<String> ROLE_KEYS = List.of("role", "database", "privileges", "roles");
 
   private final Principal.Kind kind;
   private final SecretData data;
@@ -55,6 +59,32 @@ public final class Declarations {
   /** The same for a user. */
   public static Declaration.User user(JsonNode secret) {
     return new Declarations(Principal.Kind.USER, secret).user();
+  }
+
+  /** A warning about a Secret. */
+  public record Warning(String what, String remedy) {}
+
+  /**
+   * The warning about keys that have no effect. They are not a fault, because another program may
+   * read them.
+   */
+  public static Optional<Warning> unknownKeys(Principal.Kind kind, JsonNode secret) {
+    SecretData data = new SecretData(secret);
+    List<String> known = kind == Principal.Kind.USER ? USER_KEYS : ROLE_KEYS;
+    List<String> unknown = data.keys().stream().filter(key -> !known.contains(key)).toList();
+    if (unknown.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isOne = unknown.size() == 1;
+    return Optional.of(
+        new Warning(
+            "the %s %s of Secret %s %s no effect"
+                .formatted(
+                    isOne ? "key" : "keys",
+                    String.join(", ", unknown),
+                    data.name(),
+                    isOne ? "has" : "have"),
+            "Use only the keys of a %s: %s".formatted(kind.word(), String.join(", ", known))));
   }
 
   private Declaration.User user() {

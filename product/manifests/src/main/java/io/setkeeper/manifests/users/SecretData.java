@@ -6,7 +6,9 @@ import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.text.Encoding;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The entries of a Secret, from a manifest or from the API server. */
@@ -19,6 +21,15 @@ public final class SecretData {
 
   public String name() {
     return Json.name(secret);
+  }
+
+  /** The keys of all entries, sorted. */
+  List<String> keys() {
+    return Stream.of("data", "stringData")
+        .flatMap(field -> secret.path(field).propertyNames().stream())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /**

@@ -155,7 +155,7 @@ class ExternalTest {
     assertThat(Fields.texts(service, "spec", "loadBalancerSourceRanges"))
         .containsExactly("10.0.0.0/8");
     assertThat(Fields.strings(service, "metadata", "annotations").values())
-        .containsExactly("db-2.example.org", "true", "lb-db-2");
+        .containsExactly("db-2.example.org", "true", "lb-db-2", "db-2.example.org");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.manifests.backup.BackupDisk;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.MaintenanceOptions;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
 import java.io.IOException;
@@ -27,7 +28,8 @@ class BackupWorkVolumeTest {
                 Optional.empty(),
                 Optional.empty(),
                 NetworkSettings.NONE,
-                Quantity.parse(size)))
+                Quantity.parse(size),
+                MaintenanceOptions.UNCHANGED))
         .files();
   }
 

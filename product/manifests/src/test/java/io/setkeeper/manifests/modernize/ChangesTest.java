@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.pod.ServiceAccountToken;
+import io.setkeeper.manifests.template.PodTemplate;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -161,7 +163,7 @@ class ChangesTest {
   void flagsThatMongodRefusesAreRemoved(String command) {
     assertThat(Runs.text(with("[mongod, --replSet, rs0]", command)))
         .containsPattern("mongod\"?, \"?--replSet\"?, \"?rs0\"?, \"--bind_ip_all\"")
-        .doesNotContain("33", "smallfiles", "noprealloc", "--rest", "--journal");
+        .doesNotContain("nssize", "'33'", "smallfiles", "noprealloc", "--rest", "--journal");
   }
 
   @Test
@@ -369,7 +371,7 @@ class ChangesTest {
     assertThat(Runs.text(set))
         .contains(
             "kind: ServiceAccount\n  name: mongo\n".replace("\n  name", "\nmetadata:\n  name"))
-        .contains("automountServiceAccountToken: true")
+        .contains("automountServiceAccountToken: false", "serviceAccountToken:")
         .contains("- kind: ServiceAccount\n  name: mongo\n  namespace: default");
   }
 
@@ -424,6 +426,24 @@ class ChangesTest {
                 .text()
                 .contains("initContainers:\n      - name: sidecar\n"))
         .isEqualTo(expected);
+  }
+
+  @Test
+  void anUnknownContainerKeepsTheToken() {
+    Result result = Runs.of(SET + "      - {name: agent, image: vault}\n");
+
+    assertThat(PodTemplate.of(Manifest.objects(result).getLast()).containers())
+        .filteredOn(it -> it.mounts().stream().anyMatch(ServiceAccountToken::isMount))
+        .extracting(it -> it.name())
+        .containsExactly("sidecar", "agent");
+  }
+
+  @Test
+  void aTokenThatTheUserGivesToAllContainersStays() {
+    String set =
+        with("      containers:", "      automountServiceAccountToken: true\n      containers:");
+
+    assertThat(Runs.text(set)).contains("Token: true").doesNotContain("keeper-token");
   }
 
   @Test

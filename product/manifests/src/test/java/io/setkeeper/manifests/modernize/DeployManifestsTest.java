@@ -63,8 +63,12 @@ class DeployManifestsTest {
   }
 
   @Test
-  void modernizeChangesNothingInThem() throws IOException {
-    assertThat(deployed().changes()).isEmpty();
+  void modernizeOnlyNarrowsTheirApiAccess() throws IOException {
+    assertThat(deployed().changes())
+        .map(Object::toString)
+        .satisfiesExactlyInAnyOrder(
+            it -> assertThat(it).contains("token"),
+            it -> assertThat(it).contains("may patch only the pods of mongo"));
   }
 
   @Test

@@ -108,7 +108,8 @@ class LiveObjectsTest {
 
     assertThat(result.files().getFirst().text())
         .doesNotContain("uid", "resourceVersion: \"9", "creationTimestamp", "managedFields")
-        .doesNotContain("10.96.12.7", "last-applied", "status", "generation", "db-0");
+        .doesNotContain("10.96.12.7", "last-applied", "status", "generation")
+        .doesNotContainPattern("name\"? ?: \"?(\\w+-)?db-0");
     assertThat(object(result, "Service").at("/metadata").toString()).isEqualTo("{\"name\":\"db\"}");
     assertThat(result.changes().stream().limit(3).map(c -> c.object() + ": " + c.what()))
         .containsExactly(

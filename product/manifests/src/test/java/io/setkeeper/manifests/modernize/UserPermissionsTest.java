@@ -74,7 +74,7 @@ class UserPermissionsTest {
     String roles = modernized(set("setkeeper.io/roles: 'auditor'"));
 
     assertThat(roles).containsOnlyOnce("resources: [secrets]");
-    assertThat(modernized(roles.replace("'auditor'", "''"))).doesNotContain("secrets");
+    assertThat(modernized(roles.replace("'auditor'", "''"))).doesNotContain("[secrets]");
     assertThat(modernized(set(""))).doesNotContain("shop-users");
   }
 
@@ -107,6 +107,40 @@ class UserPermissionsTest {
             "Secret a ends in a line break",
             "Write readWrite@shop",
             "Secret b declares user b@shop, too")
+        .doesNotContain("sesame");
+  }
+
+  @Test
+  void checkNamesTheKeysThatHaveNoEffectEvenIfTheValuesAreFilledInLater() {
+    String text =
+        modernized(set("setkeeper.io/users: 'a,b', setkeeper.io/roles: c"))
+            + """
+            ---
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: a}
+            stringData: {username: a, password: p, database: shop, roles: read, caFile: '',
+              connectionOptions: w=1, authenticationRestrictions: sesame}
+            ---
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: b}
+            data: {cafile: ''}
+            stringData: {username: b, password: '${P}', database: shop, roles: read, privileges: x}
+            ---
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: c}
+            stringData: {role: c, database: shop, roles: read, password: sesame}
+            """;
+
+    assertThat(findings(text))
+        .hasSize(3)
+        .asString()
+        .contains(
+            "the key authenticationRestrictions of Secret a has no effect",
+            "the keys cafile, privileges of Secret b have no effect",
+            "the key password of Secret c has no effect. Use only the keys of a role: role,")
         .doesNotContain("sesame");
   }
 }

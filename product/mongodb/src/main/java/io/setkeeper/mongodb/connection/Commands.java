@@ -2,6 +2,7 @@ package io.setkeeper.mongodb.connection;
 
 import com.mongodb.MongoException;
 import io.setkeeper.core.decision.Outcome;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
@@ -14,6 +15,23 @@ public interface Commands {
    * @throws MongoException if it is refused or not answered in time
    */
   BsonDocument ask(String database, BsonDocument command);
+
+  /** As {@link #ask}, for a large reply: only the fields that the caller reads are decoded. */
+  default BsonDocument askRaw(String database, BsonDocument command) {
+    return ask(database, command);
+  }
+
+  /**
+   * Passes on the name of each matching collection of a database. By default, all must fit into one
+   * reply.
+   *
+   * @throws MongoException if the list is refused or incomplete
+   */
+  default void forEachCollection(String database, BsonDocument filter, Consumer<String> action) {
+    new Queries(this)
+        .collections(database, filter)
+        .forEach(it -> action.accept(Queries.text(it, "name")));
+  }
 
   /** Sends such a command without arguments to the database admin. */
   default BsonDocument ask(String command) {

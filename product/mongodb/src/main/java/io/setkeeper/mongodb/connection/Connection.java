@@ -7,6 +7,7 @@ import com.mongodb.MongoSocketOpenException;
 import com.mongodb.MongoTimeoutException;
 import com.mongodb.ServerAddress;
 import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoCursor;
 import com.mongodb.connection.ServerDescription;
 import com.mongodb.connection.ServerType;
 import com.mongodb.event.ServerDescriptionChangedEvent;
@@ -20,8 +21,10 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.bson.BsonDocument;
+import org.bson.RawBsonDocument;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +89,16 @@ public final class Connection implements Commands, AutoCloseable {
 
   @Override
   public BsonDocument ask(String database, BsonDocument command) {
+    return askFor(BsonDocument.class, database, command);
+  }
+
+  @Override
+  public BsonDocument askRaw(String database, BsonDocument command) {
+    return askFor(RawBsonDocument.class, database, command);
+  }
+
+  private BsonDocument askFor(
+      Class<? extends BsonDocument> reply, String database, BsonDocument command) {
     if (!connected) {
       checkPort();
     }
@@ -93,7 +106,22 @@ public final class Connection implements Commands, AutoCloseable {
         to ->
             to.getDatabase(database)
                 .withTimeout(timeouts.answer().toMillis(), TimeUnit.MILLISECONDS)
-                .runCommand(command, BsonDocument.class));
+                .runCommand(command, reply));
+  }
+
+  /** Reads small batches, because each entry has its collection's options, such as a schema. */
+  @Override
+  public void forEachCollection(String database, BsonDocument filter, Consumer<String> action) {
+    try (MongoCursor<RawBsonDocument> entries =
+        run(
+            to ->
+                to.getDatabase(database)
+                    .listCollections(RawBsonDocument.class)
+                    .filter(filter)
+                    .batchSize(100)
+                    .cursor())) {
+      entries.forEachRemaining(it -> action.accept(Queries.text(it, "name")));
+    }
   }
 
   @Override
@@ -162,7 +190,7 @@ public final class Connection implements Commands, AutoCloseable {
     leaveAsPeer();
   }
 
-  private BsonDocument run(Function<MongoClient, BsonDocument> command) {
+  private <T> T run(Function<MongoClient, T> command) {
     try {
       if (userMayBeKnown) {
         userMayBeKnown = false;
@@ -194,9 +222,9 @@ public final class Connection implements Commands, AutoCloseable {
     }
   }
 
-  private BsonDocument asUser(Function<MongoClient, BsonDocument> command) {
+  private <T> T asUser(Function<MongoClient, T> command) {
     try {
-      BsonDocument reply = session.run(command);
+      T reply = session.run(command);
       refusedLogin.forget();
       return reply;
     } catch (MongoSecurityException e) {
@@ -218,10 +246,9 @@ public final class Connection implements Commands, AutoCloseable {
   }
 
   /** Runs a command with the login of the key file. */
-  private BsonDocument asPeer(
-      PeerAuthentication byKey, Function<MongoClient, BsonDocument> command) {
+  private <T> T asPeer(PeerAuthentication byKey, Function<MongoClient, T> command) {
     try {
-      BsonDocument reply = byKey.run(command);
+      T reply = byKey.run(command);
       refusedLogin.forget();
       return reply;
     } catch (MongoSecurityException e) {
@@ -261,7 +288,7 @@ public final class Connection implements Commands, AutoCloseable {
    * Runs a command under the localhost exception. A mongod that answers with code 13 has done
    * nothing, so the same command can be sent again with the login.
    */
-  private BsonDocument asGuest(Session without, Function<MongoClient, BsonDocument> command) {
+  private <T> T asGuest(Session without, Function<MongoClient, T> command) {
     try {
       return without.run(command);
     } catch (MongoCommandException refused) {
@@ -269,7 +296,7 @@ public final class Connection implements Commands, AutoCloseable {
         throw refused;
       }
       try {
-        BsonDocument reply = session.run(command);
+        T reply = session.run(command);
         leaveAsGuest();
         refusedLogin.forget();
         return reply;

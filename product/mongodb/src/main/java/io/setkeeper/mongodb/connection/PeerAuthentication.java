@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.bson.BsonDocument;
 
 /**
  * The login with the set's key file at one mongod. It tries each key in the file until the mongod
@@ -36,7 +35,7 @@ final class PeerAuthentication implements AutoCloseable {
    * @throws MongoException if it is refused or not answered in time, or if the mongod accepts no
    *     key
    */
-  BsonDocument run(Function<MongoClient, BsonDocument> command) {
+  <T> T run(Function<MongoClient, T> command) {
     while (true) {
       Session byKey = session();
       try {

@@ -1,28 +1,23 @@
 package io.setkeeper.mongodb.connection;
 
 import com.mongodb.MongoException;
+import com.mongodb.client.model.Filters;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
-import org.bson.BsonInt64;
 import org.bson.BsonString;
+import org.bson.conversions.Bson;
 
 /**
  * Queries whose whole result fits into one reply. Those of the catalog read what a majority has.
- *
- * @param most the documents that a pipeline may return. A sidecar ends when its small heap is full,
- *     and then does not keep its own set either.
  */
-public record Queries(Commands server, long most) {
-  /** A decoded document takes up to 1 KiB, and a probe holds several results. */
-  private static final int HEAP_PER_DOCUMENT = 8 * 1024;
-
-  public Queries(Commands server) {
-    this(server, Runtime.getRuntime().maxMemory() / HEAP_PER_DOCUMENT);
-  }
+public record Queries(Commands server) {
+  /** The documents in a page. They take about 1 MiB of the sidecar's small heap. */
+  public static final int PAGE = 1000;
 
   /** The documents of a collection that match a filter. */
   public List<BsonDocument> find(String database, String collection, BsonDocument filter) {
@@ -45,20 +40,37 @@ public record Queries(Commands server, long most) {
    * shard answers every pipeline with nothing, so the shards themselves need {@link #find}.
    */
   public List<BsonDocument> config(String collection, String pipeline) {
+    return config(collection, new BsonDocument(), pipeline);
+  }
+
+  /** The same for the documents that match a filter. */
+  public List<BsonDocument> config(String collection, Bson filter, String pipeline) {
     BsonArray stages = BsonArray.parse(pipeline);
-    stages.add(new BsonDocument("$limit", new BsonInt64(most + 1)));
-    List<BsonDocument> found =
-        committed(
-            "config",
-            new BsonDocument("aggregate", new BsonString(collection))
-                .append("pipeline", stages)
-                .append("cursor", oneBatch()));
-    if (found.size() > most) {
-      throw new MongoException(
-          "config.%s is too large for this heap; raise -Xmx in _JAVA_OPTIONS (docs/sharding/operate.md#memory-for-large-clusters)"
-              .formatted(collection));
+    stages.addFirst(new BsonDocument("$match", filter.toBsonDocument()));
+    return committed(
+        "config",
+        new BsonDocument("aggregate", new BsonString(collection))
+            .append("pipeline", stages)
+            .append("cursor", oneBatch()));
+  }
+
+  /**
+   * Reads matching documents of the database config page by page, in the order of their {@code
+   * _id}, which is a name. The last page has fewer than {@link #PAGE} documents, and may be empty.
+   */
+  public void forEachPage(
+      String collection, Bson filter, String projection, Consumer<List<BsonDocument>> action) {
+    String pipeline = "[{$sort: {_id: 1}}, {$limit: " + PAGE + "}, {$project: " + projection + "}]";
+    String after = "";
+    while (true) {
+      List<BsonDocument> page =
+          config(collection, Filters.and(Filters.gt("_id", after), filter), pipeline);
+      action.accept(page);
+      if (page.size() < PAGE) {
+        return;
+      }
+      after = text(page.getLast(), "_id");
     }
-    return found;
   }
 
   /** The result of a pipeline, with the server's default read concern. */
@@ -72,20 +84,17 @@ public record Queries(Commands server, long most) {
 
   /** The name and the type of each collection and view of a database. */
   public List<BsonDocument> collections(String database) {
-    return listed(database, "{listCollections: 1, nameOnly: true}");
+    return all(
+        database,
+        BsonDocument.parse("{listCollections: 1, nameOnly: true}").append("cursor", oneBatch()));
   }
 
-  /** The names of a database's collections with Queryable Encryption. */
-  public Set<String> encrypted(String database) {
-    return listed(
-            database, "{listCollections: 1, filter: {'options.encryptedFields': {$exists: true}}}")
-        .stream()
-        .map(it -> text(it, "name"))
-        .collect(Collectors.toSet());
-  }
-
-  private List<BsonDocument> listed(String database, String command) {
-    return all(database, BsonDocument.parse(command).append("cursor", oneBatch()));
+  List<BsonDocument> collections(String database, BsonDocument filter) {
+    return all(
+        database,
+        new BsonDocument("listCollections", new BsonInt32(1))
+            .append("filter", filter)
+            .append("cursor", oneBatch()));
   }
 
   /** The texts in an array of a document. */

@@ -43,7 +43,7 @@ final class Session implements AutoCloseable {
    *
    * @throws MongoException if it is refused or not answered in time
    */
-  BsonDocument run(Function<MongoClient, BsonDocument> command) {
+  <T> T run(Function<MongoClient, T> command) {
     Optional<CompletableFuture<BsonDocument>> awaited = opening();
     if (awaited.isPresent()) {
       await(awaited.get());

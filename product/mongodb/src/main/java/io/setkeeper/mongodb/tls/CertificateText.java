@@ -175,6 +175,11 @@ public record CertificateText(String name, String text) {
     return joined(blocks());
   }
 
+  /** Each certificate as a text of its own. */
+  public List<CertificateText> split() {
+    return blocks().map(block -> new CertificateText(name, block.text())).toList();
+  }
+
   private Stream<Pem> blocks() {
     return Pem.parse(name, text).stream().filter(pem -> pem.label().equals("CERTIFICATE"));
   }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.CRL;
 import java.security.cert.CertStore;
 import java.security.cert.Certificate;
@@ -53,6 +54,16 @@ public record TlsContext(SSLContext context, TlsSettings settings, List<Long> wr
     }
   }
 
+  /** A context for files that are not on disk. */
+  static SSLContext inMemory(TlsFiles files) throws GeneralSecurityException, IOException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(
+        keys(files.certificate().key(), files.certificate().certificates()),
+        trust(storeOf(files.ca().certificates())),
+        null);
+    return context;
+  }
+
   /** Reads the files again if they have been replaced, because certificates are renewed. */
   public TlsContext renewed() {
     if (written.equals(written(settings))) {
@@ -79,12 +90,14 @@ public record TlsContext(SSLContext context, TlsSettings settings, List<Long> wr
       return null;
     }
     Path file = settings.certificate().get();
+    return keys(
+        PrivateKeys.read(settings.key().orElse(file), settings.keyPassword()), certificates(file));
+  }
+
+  private static KeyManager[] keys(PrivateKey key, List<? extends Certificate> chain)
+      throws GeneralSecurityException, IOException {
     KeyStore store = emptyStore();
-    store.setKeyEntry(
-        "client",
-        PrivateKeys.read(settings.key().orElse(file), settings.keyPassword()),
-        NO_PASSWORD,
-        certificates(file).toArray(new Certificate[0]));
+    store.setKeyEntry("client", key, NO_PASSWORD, chain.toArray(new Certificate[0]));
     KeyManagerFactory factory =
         KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     factory.init(store, NO_PASSWORD);
@@ -98,20 +111,17 @@ public record TlsContext(SSLContext context, TlsSettings settings, List<Long> wr
     }
     Optional<KeyStore> store = Optional.empty();
     if (settings.ca().isPresent()) {
-      store = Optional.of(emptyStore());
-      int n = 0;
-      for (Certificate certificate : certificates(settings.ca().get())) {
-        store.get().setCertificateEntry("ca-" + n++, certificate);
-      }
+      store = Optional.of(storeOf(certificates(settings.ca().get())));
     }
     if (settings.crl().isPresent()) {
       return trustUnlessRevoked(store, settings.crl().get());
     }
-    if (store.isEmpty()) {
-      return null;
-    }
+    return store.isEmpty() ? null : trust(store.get());
+  }
+
+  private static TrustManager[] trust(KeyStore store) throws GeneralSecurityException {
     TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-    factory.init(store.get());
+    factory.init(store);
     return factory.getTrustManagers();
   }
 
@@ -129,6 +139,15 @@ public record TlsContext(SSLContext context, TlsSettings settings, List<Long> wr
     TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
     factory.init(new CertPathTrustManagerParameters(parameters));
     return factory.getTrustManagers();
+  }
+
+  private static KeyStore storeOf(List<? extends Certificate> trusted)
+      throws GeneralSecurityException, IOException {
+    KeyStore store = emptyStore();
+    for (Certificate certificate : trusted) {
+      store.setCertificateEntry("ca-" + store.size(), certificate);
+    }
+    return store;
   }
 
   private static KeyStore emptyStore() throws GeneralSecurityException, IOException {

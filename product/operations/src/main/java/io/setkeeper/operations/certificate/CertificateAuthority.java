@@ -1,5 +1,6 @@
 package io.setkeeper.operations.certificate;
 
+import io.setkeeper.core.maintenance.MaintenancePolicy;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.CertificateView;
 import java.io.IOException;
@@ -40,25 +41,35 @@ import org.bouncycastle.util.IPAddress;
  * A certificate authority for one replica set.
  *
  * @param text its certificate and its private key
+ * @param lifetime how long the certificates that it issues are valid
  */
-public record CertificateAuthority(CertificateText text) {
+public record CertificateAuthority(CertificateText text, Duration lifetime) {
   /** The beginning of the subject of a CA that Setkeeper or the chart has created. */
   public static final String NAME_PREFIX = "CN=setkeeper-ca-";
 
   /** How long a CA is valid. The chart has the same numbers. */
   public static final Duration LIFE = Duration.ofDays(3_650);
 
-  /** How long the certificates that it issues are valid. */
-  public static final Duration CERTIFICATE_LIFE = Duration.ofDays(730);
+  /** How long the certificates that it issues are valid by default. */
+  public static final Duration CERTIFICATE_LIFE = MaintenancePolicy.DEFAULT.certificateLifetime();
 
-  /** The clock of another machine may be behind. */
-  private static final Duration EARLIER = Duration.ofHours(1);
+  /** How far a certificate is backdated, because the clock of another machine may be behind. */
+  public static final Duration EARLIER = Duration.ofHours(1);
 
   /**
    * @throws IllegalArgumentException if the text lacks a certificate, or its key
    */
   public CertificateAuthority {
     text.checkKey();
+  }
+
+  public CertificateAuthority(CertificateText text) {
+    this(text, CERTIFICATE_LIFE);
+  }
+
+  /** The same CA, which issues certificates with another lifetime. */
+  public CertificateAuthority issuingFor(Duration other) {
+    return new CertificateAuthority(text, other);
   }
 
   /** Creates a CA. Its name is unique, because a file of trusted CAs may have two. */
@@ -86,7 +97,7 @@ public record CertificateAuthority(CertificateText text) {
     return text.certificates().getFirst().getNotAfter().toInstant();
   }
 
-  /** Whether the CA would expire before a certificate that it issues now. */
+  /** Whether the CA would expire before a new certificate with the default lifetime. */
   public boolean isNearItsEnd(Instant now) {
     return until().isBefore(now.plus(CERTIFICATE_LIFE));
   }
@@ -108,7 +119,7 @@ public record CertificateAuthority(CertificateText text) {
    * @param hosts names and IP addresses
    */
   public CertificateText issue(String subject, Collection<String> hosts, Instant now) {
-    return issue(new X500Principal(subject), hosts, now, now.plus(CERTIFICATE_LIFE));
+    return issue(new X500Principal(subject), hosts, now, now.plus(lifetime));
   }
 
   /**
@@ -119,8 +130,7 @@ public record CertificateAuthority(CertificateText text) {
     CertificateView view = former.view(text);
     Set<String> hosts = new TreeSet<>(view.names());
     hosts.addAll(moreHosts);
-    Instant until =
-        Collections.max(List.of(now.plus(CERTIFICATE_LIFE), view.until().plusSeconds(1)));
+    Instant until = Collections.max(List.of(now.plus(lifetime), view.until().plusSeconds(1)));
     return issue(former.certificates().getFirst().getSubjectX500Principal(), hosts, now, until);
   }
 

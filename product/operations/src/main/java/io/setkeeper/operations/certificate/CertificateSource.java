@@ -1,5 +1,7 @@
 package io.setkeeper.operations.certificate;
 
+import io.setkeeper.core.maintenance.MaintenancePolicy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,9 +26,14 @@ public sealed interface CertificateSource {
    * them. They are either Secrets with new keys, or objects of cert-manager, which have none.
    */
   default List<ObjectNode> objects(SetNames names, Instant now) {
+    return objects(names, now, MaintenancePolicy.DEFAULT.certificateLifetime());
+  }
+
+  /** The same with another lifetime for a certificate of Setkeeper's CA. */
+  default List<ObjectNode> objects(SetNames names, Instant now, Duration lifetime) {
     return switch (this) {
       case OwnCa _ -> {
-        CertificateAuthority ca = CertificateAuthority.create(now);
+        CertificateAuthority ca = CertificateAuthority.create(now).issuingFor(lifetime);
         yield List.of(
             CertificateSecrets.ofCa(names, ca), CertificateSecrets.ofMembers(names, ca, now));
       }

@@ -10,6 +10,7 @@ import io.setkeeper.remote.cluster.ShardedCluster;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -63,7 +64,15 @@ public record SetNames(
         .with(
             cluster.parts().stream()
                 .map(it -> wildcard(it.set().service(), cluster.namespace(), domain))
-                .toList());
+                .toList())
+        .with(externalNames(cluster.parts().stream().map(ShardedCluster.Part::statefulSet)));
+  }
+
+  /** The names that the external access to these StatefulSets needs. */
+  public static List<String> externalNames(Stream<? extends JsonNode> statefulSets) {
+    return statefulSets
+        .flatMap(it -> new ExternalServices(new StatefulSetObject(it)).certificateNames().stream())
+        .toList();
   }
 
   /** The name that covers all pods of a governing Service. */

@@ -16,6 +16,7 @@ import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.ObjectText;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Scalars;
+import io.setkeeper.operations.certificate.CertificateSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,11 +47,13 @@ record BaseManifest(NewSet set) {
           "\"--keyFile\"",
               "Members authenticate to each other with the key file, and clients must authenticate too.",
           "\"--tlsMode\"", "Every client needs TLS, but no certificate of its own.",
+          "name: tls\n +projected:", "The files of the second Secret hide those of the first.",
           "name: keeper-key\n +secret:",
               "292 is the mode 0444: mongod and the sidecar are different users.");
 
   private String securityContext() {
-    return """
+    return forPlatform(
+        """
     # Required by the Pod Security Standard "restricted".
     securityContext:
       runAsUser: %d
@@ -61,7 +64,14 @@ record BaseManifest(NewSet set) {
       seccompProfile:
         type: RuntimeDefault
     """
-        .formatted(uid());
+            .formatted(uid()));
+  }
+
+  /** Removes the lines with a user or group ID if the platform assigns them. */
+  private String forPlatform(String yaml) {
+    return set.members().platform().isOpenShift()
+        ? yaml.replaceAll("(?m)^ +(runAsUser|fsGroup): .*\\R", "")
+        : yaml;
   }
 
   /** The Service and the StatefulSet, for the rules. */
@@ -82,7 +92,7 @@ record BaseManifest(NewSet set) {
     values.put("uid", Integer.toString(uid()));
     String text =
         PLACEHOLDER
-            .matcher(template())
+            .matcher(forPlatform(template()))
             .replaceAll(
                 found ->
                     Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
@@ -96,6 +106,9 @@ record BaseManifest(NewSet set) {
     new PodAuthentication(set.authSecret(), KeyDelivery.COPY).applyTo(editor, LoginMode.REQUIRED);
     TlsSecret secret = new TlsSecret(set.names().secret(), TlsSecret.CERTIFICATE, TlsSecret.CA);
     new PodTls(TlsUse.of(TlsMode.REQUIRE), Optional.of(secret), true).applyTo(editor);
+    if (set.certificates() instanceof CertificateSource.Issuer) {
+      PodTls.mountActiveSecret(editor);
+    }
     return editor.edits();
   }
 
@@ -120,6 +133,16 @@ record BaseManifest(NewSet set) {
     for (Container container :
         List.of(pod.initContainers().getFirst(), pod.containers().getFirst())) {
       edits.add(PodEditor.addFields(container, securityContext()));
+    }
+    if (!set.members().platform().env().isEmpty()) {
+      String variables =
+          set.members().platform().env().entrySet().stream()
+              .map(
+                  it ->
+                      "\n- name: %s\n  value: %s"
+                          .formatted(Scalars.text(it.getKey()), Scalars.text(it.getValue())))
+              .collect(Collectors.joining());
+      edits.add(PodEditor.addFields(pod.containers().getFirst(), "env:" + variables));
     }
     if (!set.pullSecrets().isEmpty()) {
       String names =

@@ -3,6 +3,7 @@ package io.setkeeper.operations.create;
 import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.sharding.ClusterParts;
@@ -52,7 +53,11 @@ public record FurtherShard(
     PodTemplate pod = new StatefulSetObject(statefulSet).template(growing.configMaps());
     MongoSet set = MongoSet.of(statefulSet, pod).orElseThrow();
     Optional<List<Integer>> ports = growing.allowedPorts(model.set());
-    PartFile file = PartFile.of(statefulSet, Optional.empty(), ports.orElse(List.of()));
+    PartFile file =
+        PartFile.of(
+            statefulSet,
+            Optional.empty(),
+            new NetworkSettings(false, false, ports.orElse(List.of())));
     return new FurtherShard(
         set, model.name(), file, ShardCertificate.of(growing, set, pod), ports.isPresent());
   }

@@ -14,9 +14,11 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.ShardedCluster;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -91,17 +93,27 @@ public record LiveChecks(KubeContext context, Bundle files) {
     with(
         kube ->
             files
-                .sets()
+                .setsAndRouters()
                 .map(set -> Ref.to(Kind.STATEFUL_SET, files.namespace(set.item()), set.name()))
-                .flatMap(ref -> kube.find(ref).flatMap(live -> MongoSet.of(kube, live)).stream())
+                .flatMap(
+                    ref ->
+                        kube
+                            .find(ref)
+                            .flatMap(live -> MongoSet.of(kube, live).or(() -> routers(kube, live)))
+                            .stream())
                 .flatMap(set -> set.pods(kube).stream())
                 .forEach(pod -> requireProtected(kube, pod)));
+  }
+
+  private static Optional<MongoSet> routers(Kube kube, JsonNode statefulSet) {
+    return ShardedCluster.Part.of(statefulSet, MongoSet.template(kube, statefulSet))
+        .map(ShardedCluster.Part::set);
   }
 
   private void requireProtected(Kube kube, JsonNode pod) {
     new PodObject(pod)
         .template(name -> kube.find(Ref.to(Kind.CONFIG_MAP, Json.namespace(pod), name)))
-        .member()
+        .server()
         .flatMap(ExternalRoutes::lacks)
         .ifPresent(
             lack -> {

@@ -29,8 +29,6 @@ public record NewSet(
     List<String> pullSecrets,
     ModernizeOptions options,
     Optional<Sharding> sharding) {
-  /** The release of a new set. The chart and deploy/mongodb-8.0 have the same. */
-  public static final String DEFAULT_IMAGE = "mongo:8.0.23";
 
   public static final String DEFAULT_DOMAIN = "cluster.local";
 
@@ -42,7 +40,12 @@ public record NewSet(
    * @param memory its request and its limit
    */
   public record Members(
-      int replicas, String image, Quantity storage, String cpu, Quantity memory) {}
+      int replicas,
+      String image,
+      Quantity storage,
+      String cpu,
+      Quantity memory,
+      Platform platform) {}
 
   /**
    * The application's user.
@@ -93,18 +96,11 @@ public record NewSet(
 
   /** The names for its certificates. */
   public SetNames names() {
-    if (sharding.isPresent()) {
-      return SetNames.ofCluster(namespace(), name, domain, shards());
-    }
-    return new SetNames(
-        namespace(),
-        name,
-        name,
-        domain,
-        options
-            .network()
-            .external()
-            .map(it -> it.certificateNames(0, members.replicas()))
-            .orElseGet(List::of));
+    int exposed = sharding.map(Sharding::routers).orElse(members.replicas());
+    List<String> external =
+        options.network().external().map(it -> it.certificateNames(0, exposed)).orElseGet(List::of);
+    return sharding.isPresent()
+        ? SetNames.ofCluster(namespace(), name, domain, shards()).with(external)
+        : new SetNames(namespace(), name, name, domain, external);
   }
 }

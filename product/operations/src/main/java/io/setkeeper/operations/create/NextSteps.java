@@ -1,9 +1,11 @@
 package io.setkeeper.operations.create;
 
 import io.setkeeper.core.state.Plural;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.sharding.ClusterParts;
-import io.setkeeper.operations.certificate.CertificateAuthority;
+import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
@@ -118,16 +120,24 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
     ModernizeOptions options = set.options();
     String modernize = "setkeeper modernize --in-place " + ShellWord.of(folder.path().toString());
     List<String> notes = new ArrayList<>();
-    if (!options.imageGiven()) {
+    if (!options.imageGiven() && options.image().startsWith("setkeeper/")) {
       notes.add(
           "No registry has %s. Push it (docs/deploy/images.md#push-the-images), and name it:\n  %s --sidecar-image IMAGE"
               .formatted(options.image(), modernize));
     }
-    if (set.members().image().equals(NewSet.DEFAULT_IMAGE)) {
+    Platform platform = set.members().platform();
+    if (Platform.dependsOnKernel(set.members().image())) {
       notes.add(
-          NewSet.DEFAULT_IMAGE
-              + " may fail to start on nodes with Linux 6.19 or later:"
-              + " docs/deploy/scheduling.md#linux-kernels");
+          "For nodes with Linux 6.19 or later, mongod %s %s=%s: docs/deploy/scheduling.md#linux-kernels"
+              .formatted(
+                  Platform.KERNEL_WORKAROUND.equals(platform.env().get(Mongod.TUNABLES))
+                      ? "has"
+                      : "may need --mongod-env",
+                  Mongod.TUNABLES,
+                  Platform.KERNEL_WORKAROUND));
+    }
+    if (platform.isOpenShift()) {
+      notes.add("The pods have no user or group ID, because OpenShift assigns them.");
     }
     if (set.members().replicas() < 3) {
       notes.add("With fewer than three members, writes stop whenever a pod is unavailable.");
@@ -140,13 +150,20 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
                     "The cluster needs the StorageClass: kubectl get storageclass "
                         + name
                         + cluster));
+    boolean isMaintained = options.maintenance().cronJob().orElse(false);
+    if (isMaintained
+        && !options.maintenance().annotations().containsKey(MaintenanceAnnotations.MAX_STORAGE)) {
+      notes.add(
+          "To let the volumes grow before they fill: %s --max-storage SIZE".formatted(modernize));
+    }
     notes.add(
         switch (set.certificates()) {
           case CertificateSource.OwnCa _ ->
-              "The certificate is valid for %d days. To renew it:\n  %s"
-                  .formatted(
-                      CertificateAuthority.CERTIFICATE_LIFE.toDays(),
-                      onCluster("rotate certificates"));
+              isMaintained
+                  ? "The CronJob %s renews the certificate before it expires."
+                      .formatted(MaintenanceCronJob.nameFor(set.name()))
+                  : "Nothing renews the certificate. Before it expires, run:\n  "
+                      + onCluster("rotate certificates");
           case CertificateSource.ManagedCa _ -> "The cluster needs cert-manager.";
           case CertificateSource.Issuer(String kind, String name) ->
               "The cluster needs cert-manager, and a private CA as the %s %s."

@@ -5,11 +5,14 @@ import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Comments;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Result;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.pod.PodAuthentication;
+import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -19,6 +22,7 @@ import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.operations.rotate.NewKey;
 import io.setkeeper.operations.rotate.NewPassword;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -45,6 +50,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
   private static final String ADMINISTRATOR = "setkeeper";
 
   static final String CERTIFICATES = "certificates.yaml";
+  private static final String MAINTENANCE = "maintenance.yaml";
   private static final String DIVIDER = "---\n";
 
   private static final String SECRETS_HEAD =
@@ -96,9 +102,13 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
   private static SetFiles ofReplicaSet(NewSet set, Instant now) {
     BaseManifest base = new BaseManifest(set);
     Source logins = new Source("secrets.yaml", auth(set) + DIVIDER + user(set));
+    ModernizeOptions options = set.options();
     Result result =
         Modernizer.modernize(
-            List.of(new Source("statefulset.yaml", base.text()), logins), set.options());
+            List.of(new Source("statefulset.yaml", base.text()), logins),
+            set.sharding().isEmpty()
+                ? options
+                : options.withNetwork(options.network().withoutExternal()));
     Comments comments = new Comments(result.changes(), Comments.OF_SETS);
     Map<String, String> texts = new TreeMap<>(Map.of(logins.name(), SECRETS_HEAD + logins.text()));
     BiConsumer<JsonNode, String> add =
@@ -107,10 +117,13 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
                 isPrivate(object) ? logins.name() : fileOf(object),
                 text,
                 (before, next) -> before + DIVIDER + next);
-    for (ObjectText object : base.withResources(result.files().getFirst().text()).objects()) {
+    List<ObjectText> objects = base.withResources(result.files().getFirst().text()).objects();
+    for (ObjectText object : objects) {
       add.accept(object.tree(), comments.addTo(object));
     }
-    for (ObjectNode object : set.certificates().objects(set.names(), now)) {
+    Duration lifetime =
+        MaintenanceAnnotations.policy(objects.getLast().tree()).certificateLifetime();
+    for (ObjectNode object : set.certificates().objects(set.names(), now, lifetime)) {
       String purpose =
           Json.name(object).equals(set.names().secret())
               ? "The members' certificate."
@@ -131,6 +144,9 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
   }
 
   private static String fileOf(JsonNode object) {
+    if (MaintenanceCronJob.owns(object)) {
+      return MAINTENANCE;
+    }
     return switch (Json.text(object, "kind")) {
       case "ServiceAccount", "Role", "RoleBinding", "Secret" -> "access.yaml";
       case "Issuer", "Certificate" -> CERTIFICATES;
@@ -190,17 +206,14 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
       ObjectNode config = parts.configServersWithUsers(members);
       List<Source> files =
           Stream.concat(
-                  model.manifests().stream().filter(it -> it.name().equals(SetFiles.CERTIFICATES)),
+                  model.manifests().stream().flatMap(ClusterFiles::shared),
                   Stream.concat(
                           Stream.of(config, parts.routers(config, sharding.routers())),
                           IntStream.range(0, sharding.shards())
                               .mapToObj(number -> parts.shard(number, members)))
                       .map(
                           it ->
-                              PartFile.of(
-                                      it,
-                                      set.options().kubernetes(),
-                                      set.options().network().ports())
+                              PartFile.of(it, set.options().kubernetes(), set.options().network())
                                   .source()))
               .toList();
       Bundle all =
@@ -210,6 +223,27 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
                   files.stream(), Stream.of(new Source("secrets.yaml", model.secrets()))));
       return new SetFiles(
           files, model.secrets(), Checks.run(Scope.ofFiles(all, set.options().kubernetes())));
+    }
+
+    /**
+     * What all parts share: the certificate and the CronJob. Each has its own Role for the latter.
+     */
+    private static Stream<Source> shared(Source file) {
+      if (!file.name().equals(MAINTENANCE)) {
+        return Stream.of(file).filter(it -> it.name().equals(CERTIFICATES));
+      }
+      return Stream.of(
+          new Source(
+              MAINTENANCE,
+              Stream.of(file.text().split(DIVIDER, -1))
+                  .filter(
+                      text ->
+                          !ParsedFile.of(MAINTENANCE, text)
+                              .objects()
+                              .getFirst()
+                              .kind()
+                              .startsWith("Role"))
+                  .collect(Collectors.joining(DIVIDER))));
     }
 
     private static Bundle bundle(NewSet set, Stream<Source> files) {

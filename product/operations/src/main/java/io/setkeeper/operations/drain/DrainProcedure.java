@@ -3,15 +3,23 @@ package io.setkeeper.operations.drain;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.Drain;
+import io.setkeeper.core.plan.sharding.ShardPlanReason;
+import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.Shard;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.SidecarContract;
+import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
@@ -28,13 +36,16 @@ import io.setkeeper.status.ClusterStatusReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The drain of a shard, as {@link Drain} decides it. */
 public final class DrainProcedure implements SetProcedure {
@@ -101,23 +112,28 @@ public final class DrainProcedure implements SetProcedure {
           List.of(),
           next instanceof Next.Wait<Drain.Step>(StepReason why) ? List.of(why) : summary(set));
     }
+    requireHoldSupport();
     Shard shard = drain.shard();
+    DrainChecks.Findings findings =
+        next instanceof Next.Do ? check(drain) : DrainChecks.Findings.NONE;
     return new Plan(
         List.of(
             DrainReason.STATE.with(
                 cluster.toString(),
                 Plural.of(shard.chunks(), "chunk"),
-                Plural.of(shard.databases().size(), "database"))),
-        Stream.of(DrainReason.ORDER, DrainReason.MOVE, DrainReason.REMOVE)
+                Plural.of(shard.databases().count(), "database"))),
+        Stream.of(DrainReason.ORDER, DrainReason.MOVE, lastStep(drain))
             .skip(drain.isOrdered() ? 1 : 0)
             .map(it -> new Plan.Step(it.with()))
             .toList(),
         switch (next) {
-          case Next.Do<Drain.Step> _ -> obstacles(drain);
-          case Next.Halt<Drain.Step>(StepReason why) -> List.of(why);
+          case Next.Do<Drain.Step> _ -> findings.obstacles();
+          case Next.Halt<Drain.Step>(StepReason why)
+              when why.code() != ShardPlanReason.REMOVAL_HELD ->
+              List.of(why);
           default -> List.of();
         },
-        notes(drain),
+        notes(drain, findings),
         List.of(DrainReason.DELETES_NOTHING.with()));
   }
 
@@ -125,8 +141,15 @@ public final class DrainProcedure implements SetProcedure {
   public StepResult step(ObservedSet set) {
     Drain drain = drain();
     Next<Drain.Step> next = drain.next();
+    if (drain.isOrdered()
+        && !(next instanceof Next.Finished)
+        && !(next instanceof Next.Refuse)
+        && holdsRemoval(drain) != drain.holdsRemoval()) {
+      annotate(set, drain);
+      return new StepResult.Applied(lastStep(drain).with());
+    }
     return next instanceof Next.Wait<Drain.Step>(StepReason why)
-        ? new StepResult.Waiting(why, drain.explains(standstill(why)))
+        ? new StepResult.Waiting(why, drain.explains(standstill(why), this::cleanupDelay))
         : carryOut(next, set, target.patches(), _ -> order(set, drain), () -> summary(set));
   }
 
@@ -141,46 +164,100 @@ public final class DrainProcedure implements SetProcedure {
   }
 
   private StepResult order(ObservedSet set, Drain drain) {
-    List<StepReason> obstacles = obstacles(drain);
-    if (!obstacles.isEmpty()) {
-      return StepResult.Blocked.before(obstacles, UnaryOperator.identity());
+    DrainChecks.Findings findings = check(drain);
+    if (!findings.obstacles().isEmpty()) {
+      return StepResult.Blocked.before(findings.obstacles(), UnaryOperator.identity());
     }
-    target.patches().annotate(set, Map.of(ClusterAnnotations.DRAIN, Optional.of("true")));
-    return new StepResult.Applied(DrainReason.ORDERED.with(), notes(drain));
+    annotate(set, drain);
+    return new StepResult.Applied(DrainReason.ORDERED.with(), notes(drain, findings));
   }
 
-  private List<StepReason> obstacles(Drain drain) {
+  /** One patch has both annotations, so the coordinator never sees the request without its hold. */
+  private void annotate(ObservedSet set, Drain drain) {
+    requireHoldSupport();
+    target
+        .patches()
+        .annotate(
+            set,
+            Map.of(
+                ClusterAnnotations.DRAIN,
+                Optional.of("true"),
+                ClusterAnnotations.HOLD_REMOVAL,
+                Optional.of("true").filter(_ -> holdsRemoval(drain))));
+  }
+
+  /** Without an option, an earlier choice stands. */
+  private boolean holdsRemoval(Drain drain) {
+    return request.removes().map(it -> !it).orElseGet(drain::holdsRemoval);
+  }
+
+  private DrainReason lastStep(Drain drain) {
+    return holdsRemoval(drain) ? DrainReason.HOLD : DrainReason.REMOVE;
+  }
+
+  /** Any config server can become the coordinator, and an older one ignores the hold. */
+  private void requireHoldSupport() {
+    if (request.removes().orElse(true)) {
+      return;
+    }
+    for (JsonNode pod : cluster.config().map(it -> it.pods(target.kube())).orElse(List.of())) {
+      if (!new PodObject(pod).hasCapability(SidecarContract.HOLDS_REMOVAL)) {
+        throw new BlockedException(DrainReason.OLD_COORDINATOR.with(Json.name(pod)));
+      }
+    }
+  }
+
+  private Optional<Duration> cleanupDelay(ClusterPart shard) {
+    return shard.pods().stream()
+        .flatMap(
+            pod ->
+                send(shard.name(), pod, (mongods, at) -> mongods.shard(at).orphanCleanupDelay())
+                    .stream())
+        .max(Comparator.naturalOrder());
+  }
+
+  private DrainChecks.Findings check(Drain drain) {
     return new DrainChecks(
             request,
             shards -> reader.send((mongods, at) -> mongods.router(at).collectionsOn(shards)),
+            databases -> reader.send((mongods, at) -> mongods.router(at).immovableIn(databases)),
+            () -> reader.send((mongods, at) -> mongods.router(at).changeStreams()),
             this::freeBytes)
-        .obstacles(drain);
+        .run(drain);
   }
 
   /** An arbiter gets no data. */
   private Optional<Long> freeBytes(String statefulSet, Pod pod) {
-    return cluster
-        .part(statefulSet)
-        .flatMap(
-            it ->
-                reader
-                    .reader(it.set())
-                    .send(
-                        pod,
-                        (mongods, at) ->
-                            mongods
-                                .shard(at)
-                                .freeBytes()
-                                .or(
-                                    () ->
-                                        Optional.of(Long.MAX_VALUE)
-                                            .filter(_ -> mongods.isArbiter(at)))));
+    return send(
+        statefulSet,
+        pod,
+        (mongods, at) ->
+            mongods
+                .vitals(at)
+                .disk()
+                .map(DiskUse::freeBytes)
+                .or(() -> Optional.of(Long.MAX_VALUE).filter(_ -> mongods.isArbiter(at))));
   }
 
-  private static List<StepReason> notes(Drain drain) {
-    return drain.shard().chunks() == 0 || drain.cluster().known().orElseThrow().balancer().on()
-        ? List.of(DrainReason.NO_WAY_BACK.with())
-        : List.of(DrainReason.NO_WAY_BACK.with(), DrainReason.BALANCER_OFF.with());
+  private <T> Optional<T> send(
+      String statefulSet, Pod pod, BiFunction<Mongods, HostPort, Optional<T>> command) {
+    return cluster.part(statefulSet).flatMap(it -> reader.reader(it.set()).send(pod, command));
+  }
+
+  private List<StepReason> notes(Drain drain, DrainChecks.Findings findings) {
+    Catalog.Known catalog = drain.cluster().known().orElseThrow();
+    List<StepReason> notes = new ArrayList<>(List.of(DrainReason.NO_WAY_BACK.with()));
+    if (drain.shard().chunks() > 0 && !catalog.balancer().on()) {
+      notes.add(DrainReason.BALANCER_OFF.with());
+    }
+    if (catalog.features().isSince(8, 0)) {
+      notes.add(DrainReason.MOVES_BLOCK_DDL.with());
+    }
+    notes.addAll(findings.warnings());
+    if (!holdsRemoval(drain)) {
+      notes.add(DrainReason.STREAMS_END.with());
+    }
+    return notes;
   }
 
   private List<StepReason> summary(ObservedSet set) {

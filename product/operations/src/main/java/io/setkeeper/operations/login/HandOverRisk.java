@@ -7,7 +7,6 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
@@ -46,9 +45,8 @@ final class HandOverRisk {
 
   /** The sidecar of a pod that is not ready may not have written on it yet. */
   private static boolean hasOldSidecar(JsonNode pod) {
-    String capabilities = Meta.annotation(pod, SidecarContract.CAPABILITIES);
     return new PodObject(pod).isReady()
-        && !List.of(capabilities.split(",", -1)).contains(SidecarContract.DRAINS_WRITES);
+        && !new PodObject(pod).hasCapability(SidecarContract.DRAINS_WRITES);
   }
 
   /** The priorities of the electable members, by ordinal. */

@@ -34,6 +34,29 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> claims, boolea
   /** A kubelet that works has removed a pod this long after its grace period. */
   private static final Duration OVERDUE = Duration.ofSeconds(30);
 
+  /** Finds the member's claims among those of the namespace. Its node counts as working. */
+  static MemberObjects among(ObservedSet set, int ordinal, List<JsonNode> all) {
+    List<String> names =
+        set.view().claimTemplates().stream()
+            .map(it -> Json.name(it) + "-" + set.name() + "-" + ordinal)
+            .toList();
+    return new MemberObjects(
+        set, ordinal, all.stream().filter(it -> names.contains(Json.name(it))).toList(), false);
+  }
+
+  /** Whether none of the old claims was deleted yet. */
+  boolean hasOldData() {
+    return stage() != Stage.RENEWED
+        && claims.size() == set.view().claimTemplates().size()
+        && claims.stream().noneMatch(Json::terminating);
+  }
+
+  /** Whether the current pod has shown that the member can't rejoin with its data. */
+  boolean hasFault() {
+    return set.status().dataFaults().stream()
+        .anyMatch(fault -> pod().map(Json::uid).equals(Optional.of(fault.podUid())));
+  }
+
   /** The name of the member's pod. */
   String name() {
     return nameOf(ordinal);

@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.resize.ConfigOnlySettings;
 import io.setkeeper.operations.resize.InitialSync;
 import io.setkeeper.operations.resize.VolumeReason;
@@ -63,7 +64,10 @@ record ReplacePlan(
 
   /** Of several volumes, the largest is taken for that of the data. */
   private List<StepReason> obstacles(InitialSync copy) {
-    Quantity size = InitialSync.largest(member.set().view().claimTemplates());
+    Quantity size =
+        ExpandedStorage.of(member.set().statefulSet())
+            .map(ExpandedStorage::size)
+            .orElseGet(() -> InitialSync.largest(member.set().view().claimTemplates()));
     return copy.fits(size)
         ? copy.obstacles(size)
         : List.of(ReplaceReason.TEMPLATE_TOO_SMALL.with(Quantity.of(copy.data().bytes()), size));

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.replace;
 
+import io.setkeeper.core.maintenance.MaintenanceReason;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.Replace;
@@ -7,6 +8,7 @@ import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceState.Stage;
 import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
@@ -17,6 +19,7 @@ import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.resize.ClaimDeletion;
+import io.setkeeper.operations.resize.ClaimExpansion;
 import io.setkeeper.operations.resize.InitialSync;
 import io.setkeeper.operations.resize.VolumeReason;
 import io.setkeeper.operations.resize.VoteHold;
@@ -78,10 +81,14 @@ public final class ReplaceProcedure implements SetProcedure {
     return member;
   }
 
-  /** If the node of the new volume has died too, the next call begins again. */
+  /** If the node of the new volume has died too, the next call by a person begins again. */
   private ReplaceState state(MemberObjects member) {
     Stage stage = member.stage();
-    boolean again = reached == Stage.NOT_BEGUN && stage == Stage.RENEWED && member.isNodeSilent();
+    boolean again =
+        !request.isAutomatic()
+            && reached == Stage.NOT_BEGUN
+            && stage == Stage.RENEWED
+            && member.isNodeSilent();
     return member.forPlan(again ? Stage.NOT_BEGUN : stage, clock.instant());
   }
 
@@ -141,9 +148,18 @@ public final class ReplaceProcedure implements SetProcedure {
           : new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of());
     }
     reached = state.stage();
+    Optional<StepResult> expansion = reached == Stage.RENEWED ? expand(member) : Optional.empty();
+    if (expansion.isPresent()) {
+      return expansion.get();
+    }
     Next<ReplaceStep> next = Replace.next(set.forPlan(), Replace.left(state), state);
     StepResult result =
-        carryOut(next, set, patches, step -> apply(step, member), () -> summary(member));
+        carryOut(
+            next,
+            set,
+            patches,
+            step -> unattended(step, member).orElseGet(() -> apply(step, member)),
+            () -> summary(member));
     return switch (next) {
       case Next.Wait<ReplaceStep> _ when reached == Stage.RENEWED ->
           InitialSync.underWay(set, clock.instant()).orElse(result);
@@ -153,11 +169,54 @@ public final class ReplaceProcedure implements SetProcedure {
     };
   }
 
+  /** Gives the new PVC the size of the others as soon as it is bound, before the sync fills it. */
+  private Optional<StepResult> expand(MemberObjects member) {
+    Optional<ExpandedStorage> storage = ExpandedStorage.of(member.set().statefulSet());
+    for (JsonNode claim : member.claims()) {
+      ClaimExpansion expansion = new ClaimExpansion(claim);
+      if (storage.isPresent()
+          && storage.get().claimOf(member.name()).equals(Json.name(claim))
+          && storage.get().exceeds(claim)
+          && expansion.isPossible()) {
+        expansion.request(
+            patches.kube(),
+            patches.statefulSet().namespace(),
+            storage.get().size(),
+            clock.instant());
+        return Optional.of(
+            new StepResult.Applied(
+                ReplaceReason.EXPANDING.with(member.name(), storage.get().size())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Why an automatic rebuild must not take a step. The evidence has to be in the state on which the
+   * step is based, and only a person can make sure that a silent node is powered off.
+   */
+  private Optional<StepResult> unattended(ReplaceStep step, MemberObjects member) {
+    Optional<StepReason> why =
+        switch (step) {
+          case TAKE_VOTE, DELETE_VOLUME ->
+              Optional.of(MaintenanceReason.NO_EVIDENCE.with(member.name()))
+                  .filter(_ -> member.hasOldData() && !member.hasFault());
+          case FORCE_DELETE_POD -> Optional.of(ReplaceReason.NOT_FORCED.with(member.name()));
+          case RETURN_VOTE, END -> Optional.empty();
+        };
+    return why.filter(_ -> request.isAutomatic()).map(StepResult.Waiting::new);
+  }
+
   private StepResult apply(ReplaceStep step, MemberObjects member) {
     ObservedSet set = member.set();
+    RebuildRecord rebuild = new RebuildRecord(set, member.ordinal());
     return switch (step) {
       case TAKE_VOTE -> {
-        patches.annotate(set, member.begun());
+        patches.annotate(
+            set,
+            request.isAutomatic()
+                ? rebuild.marking(member.begun(), clock.instant())
+                : rebuild.unmarking(member.begun()));
         reached = Stage.BEGUN;
         yield new StepResult.Applied(VolumeReason.TAKING_VOTE.with(member.name()));
       }
@@ -172,7 +231,7 @@ public final class ReplaceProcedure implements SetProcedure {
         yield new StepResult.Applied(VolumeReason.RETURNING_VOTE.with(member.name()));
       }
       case END -> {
-        patches.annotate(set, member.ended());
+        patches.annotate(set, rebuild.unmarking(member.ended()));
         yield new StepResult.Done(summary(member));
       }
     };

@@ -13,6 +13,8 @@ public enum ReplaceReason implements StepReason.Code {
   DELETING("pod claims"),
   VOLUME_MAY_STAY("volume"),
   FORCE_DELETING("pod node"),
+  NOT_FORCED("pod"),
+  EXPANDING("pod size"),
   REPLACED("pod"),
   NOT_HEALTHY_YET("obstacle"),
   NOT_WANTED("pod"),

@@ -5,5 +5,10 @@ package io.setkeeper.operations.replace;
  *
  * @param ordinal that of the member's pod
  * @param discardsVolume whether to delete a volume that could follow its pod to another node
+ * @param isAutomatic whether it is a rebuild by {@code maintain}, which needs evidence of a fault
  */
-public record ReplaceRequest(int ordinal, boolean discardsVolume) {}
+public record ReplaceRequest(int ordinal, boolean discardsVolume, boolean isAutomatic) {
+  public ReplaceRequest(int ordinal, boolean discardsVolume) {
+    this(ordinal, discardsVolume, false);
+  }
+}

@@ -1,7 +1,6 @@
 package io.setkeeper.operations.replace;
 
 import io.setkeeper.core.plan.UnfinishedPlans;
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.progress.ProgressReason;
@@ -24,14 +23,7 @@ public final class ReplaceUnderWay {
 
   private static OperationProgress of(ObservedSet set, int ordinal, List<JsonNode> claims) {
     String pod = set.view().name() + "-" + ordinal;
-    List<String> names =
-        set.view().claimTemplates().stream().map(it -> Json.name(it) + "-" + pod).toList();
-    MemberObjects member =
-        new MemberObjects(
-            set,
-            ordinal,
-            claims.stream().filter(it -> names.contains(Json.name(it))).toList(),
-            false);
+    MemberObjects member = MemberObjects.among(set, ordinal, claims);
     int done =
         switch (member.stage()) {
           case NOT_BEGUN, BEGUN -> 0;

@@ -38,7 +38,11 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
    * deleted is still the old one.
    */
   List<Resize.Volume> renewing() {
-    return volumes(claim -> wanted.isAskedFor(claim) && !Json.terminating(claim));
+    return renewing(wanted::isAskedFor);
+  }
+
+  List<Resize.Volume> renewing(Predicate<JsonNode> isNew) {
+    return volumes(claim -> isNew.test(claim) && !Json.terminating(claim));
   }
 
   private List<Resize.Volume> volumes(Predicate<JsonNode> fits) {
@@ -93,7 +97,7 @@ record MemberVolumes(ObservedSet set, WantedVolume wanted, Map<String, JsonNode>
         Duration.between(withoutClaim.orElse(now), now));
   }
 
-  private static Optional<Instant> fileSystemPendingSince(JsonNode claim) {
+  static Optional<Instant> fileSystemPendingSince(JsonNode claim) {
     return Fields.objects(claim, "status", "conditions").stream()
         .filter(it -> Json.text(it, "type").equals("FileSystemResizePending"))
         .map(it -> Json.text(it, "lastTransitionTime"))

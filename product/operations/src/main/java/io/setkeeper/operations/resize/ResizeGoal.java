@@ -1,6 +1,11 @@
 package io.setkeeper.operations.resize;
 
+import io.setkeeper.core.plan.storage.Resize;
+import io.setkeeper.manifests.json.Json;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -10,6 +15,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class ResizeGoal {
   private final ResizeRequest request;
+  private final Set<String> newClaimUids = new HashSet<>();
   private Optional<WantedVolume> wanted = Optional.empty();
 
   ResizeGoal(ResizeRequest request) {
@@ -21,5 +27,17 @@ final class ResizeGoal {
       wanted = Optional.of(request.of(statefulSet));
     }
     return wanted.orElseThrow();
+  }
+
+  /**
+   * The volumes during a move. A PVC that has met the goal is kept when maintenance expands it.
+   * Otherwise it would be deleted and expanded in turn, without end.
+   */
+  List<Resize.Volume> renewing(MemberVolumes volumes) {
+    volumes.ofPods().stream()
+        .filter(volumes.wanted()::isAskedFor)
+        .map(Json::uid)
+        .forEach(newClaimUids::add);
+    return volumes.renewing(claim -> newClaimUids.contains(Json.uid(claim)));
   }
 }

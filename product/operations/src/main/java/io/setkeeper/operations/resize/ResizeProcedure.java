@@ -65,7 +65,7 @@ public final class ResizeProcedure implements SetProcedure {
   private List<ResizeStep> left(MemberVolumes volumes) {
     boolean fits = volumes.wanted().isIn(volumes.set().statefulSet());
     return request.anew()
-        ? Resize.renewing(fits, volumes.renewing())
+        ? Resize.renewing(fits, goal.renewing(volumes))
         : Resize.growing(fits, volumes.growing());
   }
 

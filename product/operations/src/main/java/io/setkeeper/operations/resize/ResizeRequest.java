@@ -3,6 +3,7 @@ package io.setkeeper.operations.resize;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.remote.Refusal;
@@ -30,10 +31,12 @@ public record ResizeRequest(
   /** The volumes that this means for a StatefulSet. */
   WantedVolume of(JsonNode statefulSet) {
     ObjectNode template = template(statefulSet);
-    return new WantedVolume(
-        Json.name(template),
-        storage.orElseGet(() -> WantedVolume.requested(template)),
-        storageClass);
+    Quantity current =
+        ExpandedStorage.of(statefulSet)
+            .filter(it -> it.claimTemplate().equals(Json.name(template)))
+            .map(ExpandedStorage::size)
+            .orElseGet(() -> WantedVolume.requested(template));
+    return new WantedVolume(Json.name(template), storage.orElse(current), storageClass);
   }
 
   private ObjectNode template(JsonNode statefulSet) {

@@ -2,7 +2,9 @@ package io.setkeeper.operations.resize;
 
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.ExternalServices;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
@@ -10,9 +12,9 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ObjectArgument;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.external.ExternalWarnings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A change of the number of a StatefulSet's members or routers. */
@@ -54,25 +56,38 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
   }
 
   public void apply() {
+    ExpandedStorage.of(current).ifPresent(this::createClaims);
     kube.scale(ref, replicas);
+  }
+
+  private void createClaims(ExpandedStorage storage) {
+    int existing = new StatefulSetObject(current).replicas();
+    for (ObjectNode claim : storage.claims(scaled()).skip(existing).toList()) {
+      Ref name = Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, ref.namespace(), Json.name(claim));
+      if (kube.find(name).isEmpty()) {
+        kube.create(name, claim);
+      }
+    }
   }
 
   /** What the user must do so that clients reach the new pods. */
   public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
     if (areRouters) {
-      return List.of(
+      warnings.add(
           "Drivers do not discover routers: give the clients the new connection string from"
               + " setkeeper uri");
     }
     String missingName =
         "External clients need the name %s in the members' certificate. To add it:"
             + " setkeeper rotate certificates";
-    return Stream.concat(
-            outsideNames(scaled()).stream()
-                .filter(name -> !outsideNames(current).contains(name))
-                .map(missingName::formatted),
-            ExternalWarnings.missingServices(kube, scaled()).map(it -> "Warning: " + it).stream())
-        .toList();
+    outsideNames(scaled()).stream()
+        .filter(name -> !outsideNames(current).contains(name))
+        .map(missingName::formatted)
+        .forEach(warnings::add);
+    ExternalWarnings.missingServices(kube, scaled())
+        .ifPresent(it -> warnings.add("Warning: " + it));
+    return warnings;
   }
 
   private static List<String> outsideNames(ObjectNode statefulSet) {

@@ -2,16 +2,10 @@ package io.setkeeper.operations.resize;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.remote.cluster.ApiRefusal;
-import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.ProblemReader;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The growth of a volume under its running member. The claim asks for more storage, the driver
@@ -25,7 +19,9 @@ record VolumeGrowth(OperationTarget target, MemberVolumes volumes, ResizeRequest
     String pod = volumes.pod(ordinal);
     Quantity size = volumes.wanted().size();
     if (WantedVolume.requested(claim).compareTo(size) < 0) {
-      ask(claim, size);
+      new ClaimExpansion(claim)
+          .request(
+              target.kube(), target.set().namespace(), size, target.clock().instant(), request);
       return new StepResult.Applied(
           VolumeReason.GROWING.with(pod, WantedVolume.requested(claim), size));
     }
@@ -34,19 +30,5 @@ record VolumeGrowth(OperationTarget target, MemberVolumes volumes, ResizeRequest
             .ofGrowth(target.set().name(), claim)
             .map(problem -> VolumeReason.GROWTH_PROBLEM.with(Json.name(claim), problem.cause()))
             .orElseGet(() -> VolumeReason.GROWTH_PENDING.with(pod)));
-  }
-
-  private void ask(JsonNode claim, Quantity size) {
-    ObjectNode patch = Kube.patchOf(claim);
-    Json.with(patch, "spec", "resources", "requests").put("storage", size.text());
-    Ref ref = Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, target.set().namespace(), Json.name(claim));
-    try {
-      target.kube().patch(ref, patch);
-    } catch (ApiRefusal e) {
-      if (String.valueOf(e.getMessage()).contains("must support resize")) {
-        throw new BlockedException(Requirements.cantGrow(claim, request.asFact()));
-      }
-      throw Quotas.refusal(e);
-    }
   }
 }

@@ -9,9 +9,12 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.modernize.Companions;
+import io.setkeeper.manifests.rule.MaintenanceCronJob;
+import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.remote.cluster.Manifest;
@@ -26,7 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a writable restored set has beyond the needs of its pods: declared users, a primary Service,
- * a PodDisruptionBudget, and access for the original's clients. Pure.
+ * a PodDisruptionBudget, and access for the original's clients. A permanent one also keeps its
+ * maintenance. Pure.
  *
  * <p>Only annotations that describe the set are copied. A request, such as one to drain or to
  * recover, was meant for the original. External addresses would take over its DNS records.
@@ -48,7 +52,7 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
     Map<Ref, Manifest> all = new LinkedHashMap<>();
     copies.of(from.around()).forEach(it -> all.put(it.ref(), it));
     Stream.concat(from.related().stream().filter(this::isWanted), generated(statefulSet))
-        .map(copies::of)
+        .map(it -> MaintenanceCronJob.owns(it.object()) ? it : copies.of(it))
         .forEach(it -> all.putIfAbsent(it.ref(), it));
     if (isElsewhere()) {
       all.values().stream()
@@ -77,6 +81,7 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
         .removeIf(
             key ->
                 !ANNOTATIONS.contains(key)
+                    && !(isPermanent && key.startsWith(MaintenanceAnnotations.PREFIX))
                     && !(hasSameMembers && key.startsWith(Annotations.MEMBER)));
     String values = Meta.annotation(from.statefulSet(), ToolAnnotations.APPLIED_VALUES);
     if (!values.isEmpty() && !isElsewhere()) {
@@ -100,7 +105,11 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
                   case SERVICE -> !RestoreManifests.needs(statefulSet, it.ref());
                   case POD_DISRUPTION_BUDGET -> !hasBudget;
                   default ->
-                      Stream.of(UserObjects.LABEL, SnapshotObjects.LABEL)
+                      Stream.of(
+                              UserObjects.LABEL,
+                              ActiveTlsSecret.LABEL,
+                              SnapshotObjects.LABEL,
+                              MaintenanceCronJob.LABEL)
                           .anyMatch(Meta.labels(it.object())::containsKey);
                 });
   }

@@ -4,6 +4,7 @@ import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodReferences;
+import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -91,6 +92,7 @@ public record DerivedParts(String cluster, Original model) {
     Stream<Manifest> own =
         objects.stream()
             .filter(it -> !Json.has(it, "metadata", "labels", SnapshotObjects.LABEL))
+            .filter(it -> !MaintenanceCronJob.owns(it))
             .flatMap(it -> Ref.of(it, namespace).map(ref -> new Manifest("", ref, it)).stream())
             .filter(
                 it ->

@@ -9,10 +9,12 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.restore.state.RestoreStore;
 import io.setkeeper.operations.restore.state.ResumeReason;
+import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Creation;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,7 +134,7 @@ final class Destination {
     RestoreState own = state.orElseThrow();
     List<String> report = new ArrayList<>();
     for (RestoredPart part : parts) {
-      RestoreManifests restored = part.requested();
+      RestoreManifests restored = part.requested().withoutMaintenance();
       if (request.into().isPresent()) {
         report.addAll(
             new PreparedNamespace(kube(), own.namespace(), part.original().set())
@@ -145,7 +147,29 @@ final class Destination {
                     .toList());
       }
     }
+    parts.forEach(part -> report.addAll(createMaintenance(part.manifests(), own)));
     new RestoreStore(kube()).markStarted(own);
+    return report;
+  }
+
+  /** A user who may not grant the CronJob's permissions must still get the data back. */
+  private List<String> createMaintenance(RestoreManifests restored, RestoreState own) {
+    List<String> report = new ArrayList<>();
+    for (Manifest object : restored.maintenance()) {
+      try {
+        boolean isOwn = new RestoreStore(kube()).create(own, object.ref(), object.object());
+        report.add(object.ref() + (isOwn ? " created" : " kept"));
+      } catch (ApiRefusal e) {
+        if (e.code() != HttpURLConnection.HTTP_FORBIDDEN
+            && e.code() != HttpURLConnection.HTTP_NOT_FOUND) {
+          throw e;
+        }
+        report.add(
+            object.ref()
+                + " was refused, so maintenance starts only after you apply the set's manifests");
+        break;
+      }
+    }
     return report;
   }
 

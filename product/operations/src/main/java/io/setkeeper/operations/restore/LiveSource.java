@@ -34,6 +34,15 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
   public Original read() {
     ObjectNode statefulSet = statefulSet();
     new VolumeSizes(statefulSet).growToClaims(claims());
+    return withObjects(statefulSet);
+  }
+
+  /** The same with unchanged claim templates, even if the PVCs are larger. */
+  public Original readAsDeclared() {
+    return withObjects(statefulSet());
+  }
+
+  private Original withObjects(ObjectNode statefulSet) {
     ReferencedObjects around = new ReferencedObjects(kube, set.namespace());
     around.namePullSecrets(statefulSet);
     BackupContainer.removeRestore(statefulSet);

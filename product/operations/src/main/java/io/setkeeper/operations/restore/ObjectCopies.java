@@ -4,9 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.rule.ExternalPolicy;
+import io.setkeeper.manifests.rule.OwnPodsOnly;
+import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.manifests.users.SecretData;
@@ -102,10 +106,18 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
         }
       }
       case SECRET -> {
+        if (Meta.labels(copy).containsKey(ActiveTlsSecret.LABEL)) {
+          copy.remove("data"); // it would hide the restored set's own certificate
+        }
         redirect(copy);
         keepCaMarks(object, copy);
       }
       case NAMESPACE -> keepPodSecurity(copy);
+      case ROLE -> {
+        if (Json.name(copy).equals(DeclaredSet.recordName(Json.name(original)))) {
+          copy.setAll(OwnPodsOnly.applyTo(copy, original));
+        }
+      }
       case ROLE_BINDING -> bindOnlyThePods(copy);
       default -> {}
     }

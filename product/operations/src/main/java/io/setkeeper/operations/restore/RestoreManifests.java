@@ -4,11 +4,14 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.PodReferences;
+import io.setkeeper.manifests.pod.ServiceAccountToken;
+import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -97,10 +100,25 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     if (new RestoredCertificate(from, namespace).needsAnyHostName(request)) {
       new ServerOptions(restored.statefulSet, restored.others).acceptCertificatesOf(from.set());
     }
+    Optional<ExpandedStorage> expanded =
+        ExpandedStorage.of(from.statefulSet()).filter(_ -> request.storage().isEmpty());
     if (request.isPermanent(from.set().namespace())) {
       recordAsApplied(restored.statefulSet);
+      return expanded.map(restored::withClaims).orElse(restored);
     }
+    expanded.ifPresent(it -> it.writeInto(restored.statefulSet));
     return restored;
+  }
+
+  /** The claim templates are immutable, so they keep the size that the user's manifests have. */
+  private RestoreManifests withClaims(ExpandedStorage storage) {
+    storage.annotate(statefulSet);
+    Stream<Manifest> claims =
+        storage
+            .claims(statefulSet)
+            .map(it -> ObjectCopies.manifest(Kind.PERSISTENT_VOLUME_CLAIM, it));
+    return new RestoreManifests(
+        namespace, statefulSet, Stream.concat(others.stream(), claims).toList());
   }
 
   /**
@@ -138,6 +156,19 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
         namespace, statefulSet, others.stream().filter(it -> it.ref().type() != kind).toList());
   }
 
+  /** The maintenance CronJob and its permissions. */
+  List<Manifest> maintenance() {
+    return others.stream().filter(it -> MaintenanceCronJob.owns(it.object())).toList();
+  }
+
+  /** The same without those. The StatefulSet keeps its schedule, so missing runs are reported. */
+  RestoreManifests withoutMaintenance() {
+    return new RestoreManifests(
+        namespace,
+        statefulSet,
+        others.stream().filter(it -> !MaintenanceCronJob.owns(it.object())).toList());
+  }
+
   /** The objects for another namespace, still without the restoring container. */
   static RestoreManifests copy(
       Original from, String namespace, RestoreRequest request, int replicas) {
@@ -147,6 +178,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     Json.with(statefulSet, "spec").put("replicas", replicas);
     String old = from.set().namespace();
     setBackupContainer(statefulSet, from.backup().filter(_ -> request.wantsBackups(old)));
+    ServiceAccountToken.restrict(PodEditor.of(statefulSet));
     return new RestoreManifests(
         namespace,
         statefulSet,

@@ -72,7 +72,7 @@ record RestorePlanner(
         withOneBudget(
             RestoreManifests.of(
                 withCertificate(original, namespace, List.of(original)), request, point, zone));
-    return List.of(new RestoredPart(original, objects, request));
+    return List.of(new RestoredPart(original, withAllowedMaintenance(objects), request));
   }
 
   private List<RestoredPart> clusterParts(Topology topology, RestorePoint point) {
@@ -103,7 +103,10 @@ record RestorePlanner(
             request.forParts(namespace, image),
             this::existing);
     List<RestoreManifests> objects =
-        cluster.at(point, zone).stream().map(this::withOneBudget).toList();
+        cluster.at(point, zone).stream()
+            .map(this::withOneBudget)
+            .map(this::withAllowedMaintenance)
+            .toList();
     List<Original> parts = cluster.parts();
     return IntStream.range(0, parts.size())
         .mapToObj(i -> new RestoredPart(parts.get(i), objects.get(i), cluster.request()))
@@ -145,6 +148,15 @@ record RestorePlanner(
                                 it -> PodSelector.matches(Json.at(it, "spec", "selector"), labels)))
             .isPresent();
     return isMissing ? part : part.without(Kind.POD_DISRUPTION_BUDGET);
+  }
+
+  /** A user who can't read CronJobs could neither plan nor abort a restore that has one. */
+  private RestoreManifests withAllowedMaintenance(RestoreManifests part) {
+    boolean isForbidden =
+        !part.maintenance().isEmpty()
+            && destination.isRunning()
+            && destination.kube().listIfAllowed(Kind.CRON_JOB, part.namespace()).isEmpty();
+    return isForbidden ? part.withoutMaintenance() : part;
   }
 
   /** A later shard of the original would take the restored config servers for its own. */

@@ -2,6 +2,7 @@ package io.setkeeper.operations.restore;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -14,9 +15,18 @@ import tools.jackson.databind.node.ObjectNode;
  * one.
  */
 public record VolumeSizes(ObjectNode statefulSet) {
-  /** Enlarges each template to the one of its name in a later state of the StatefulSet. */
+  /**
+   * Enlarges each template to the one of its name in a later state of the StatefulSet, and takes
+   * its {@link ExpandedStorage}.
+   */
   public void growTo(JsonNode later) {
     grow(new StatefulSetObject(later).claimTemplates(), String::equals);
+    ExpandedStorage.of(later)
+        .filter(
+            it ->
+                ExpandedStorage.of(statefulSet).stream()
+                    .allMatch(own -> own.size().compareTo(it.size()) < 0))
+        .ifPresent(it -> it.annotate(statefulSet));
   }
 
   /** Enlarges each template to the largest claim that was made from it. */

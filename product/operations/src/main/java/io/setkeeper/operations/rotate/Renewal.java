@@ -3,6 +3,7 @@ package io.setkeeper.operations.rotate;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.certificate.CertificateAuthority;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -33,7 +34,11 @@ record Renewal(
    * @throws BlockedException if the CA is lost, or has not issued the certificate
    */
   static Renewal of(
-      CertificateEntries.Read present, CaSecret stored, boolean wantsNewCa, Instant now) {
+      CertificateEntries.Read present,
+      CaSecret stored,
+      boolean wantsNewCa,
+      Duration lifetime,
+      Instant now) {
     CertificateText old = present.certificate();
     boolean isExpired = now.isAfter(new NewCertificate(old, present.ca()).view().until());
     boolean isCaNew =
@@ -47,7 +52,7 @@ record Renewal(
     if (former.isEmpty()
         || isExpired
         || (!wantsNewCa && stored.isAnnounced(ca) && !ca.hasIssued(old))) {
-      next = Optional.of(ca.renew(old, stored.names().hosts(), now));
+      next = Optional.of(ca.issuingFor(lifetime).renew(old, stored.names().hosts(), now));
     } else {
       // A call that was interrupted may have written the certificate already.
       next = Optional.of(old).filter(ca::hasIssued);
@@ -61,7 +66,7 @@ record Renewal(
     return isExpired ? now.isAfter(ca.until()) : ca.isNearItsEnd(now);
   }
 
-  private static CertificateAuthority issuer(CertificateEntries.Read present, CaSecret stored) {
+  static CertificateAuthority issuer(CertificateEntries.Read present, CaSecret stored) {
     CertificateAuthority ca = stored.authority();
     if (!ca.hasIssued(present.certificate())) {
       throw new BlockedException(

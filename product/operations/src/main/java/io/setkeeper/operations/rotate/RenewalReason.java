@@ -22,6 +22,7 @@ public enum RenewalReason implements StepReason.Code {
   CA_UNUSABLE("fault"),
   OTHER_CA("secret caSecret"),
   CA_OF_ANOTHER("secret"),
+  CA_CHANGING(""),
   CA_CHANGED("secret");
 
   private final String facts;

@@ -154,7 +154,13 @@ public final class Rotation {
     }
     CertificateEntries.Read present = files.read();
     CaSecret stored = CaSecret.of(present.certificateSecret(), SetNames.of(target));
-    Renewal renewal = Renewal.of(present, stored, wantsNewCa, target.clock().instant());
+    Renewal renewal =
+        Renewal.of(
+            present,
+            stored,
+            wantsNewCa,
+            target.policy().certificateLifetime(),
+            target.clock().instant());
     return new RenewalProcedure(
         renewal,
         stored,

@@ -66,7 +66,7 @@ record SecretRepair(
             it ->
                 it.secret().filter(ca -> CertificateSecrets.isCaOf(names, ca.object())).isPresent()
                     && it.former().isEmpty())
-        .map(CaSecret::authority)
+        .map(it -> it.authority().issuingFor(target.policy().certificateLifetime()))
         .filter(ca -> secret.filter(it -> isIntact(it, ca)).isEmpty())
         .flatMap(ca -> prepare(scope, names, secret, ca));
   }

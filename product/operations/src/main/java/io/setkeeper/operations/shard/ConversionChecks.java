@@ -129,8 +129,7 @@ record ConversionChecks(ObservedSet set, PodTemplate template) {
   /** The config servers get the same image, and their sidecar has to add the shard. */
   private static boolean hasOldSidecar(JsonNode pod) {
     return new PodObject(pod).isReady()
-        && !List.of(Meta.annotation(pod, SidecarContract.CAPABILITIES).split(",", -1))
-            .contains(SidecarContract.COORDINATES_SHARDS);
+        && !new PodObject(pod).hasCapability(SidecarContract.COORDINATES_SHARDS);
   }
 
   /** Who would take the role away again. Setkeeper's chart stops instead. */

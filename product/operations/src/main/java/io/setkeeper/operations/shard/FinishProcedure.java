@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The end of a conversion, as {@link ConversionEnd} decides it. */
 public final class FinishProcedure implements SetProcedure {
@@ -137,7 +138,7 @@ public final class FinishProcedure implements SetProcedure {
   }
 
   private ConversionEnd observe(ObservedSet set, ClusterStatus cluster) {
-    List<String> known = shard(cluster).databases();
+    Set<String> known = Set.copyOf(shard(cluster).databases().first());
     List<Member> members =
         set.primary().orElseThrow(() -> notHealthy(set.status().obstacle())).config().members();
     Map<String, String> pods = podsByAddress();

@@ -7,6 +7,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.pod.TlsSecret;
+import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.RollOutChecks;
@@ -100,6 +101,11 @@ record TlsChecks(TlsGoal goal, List<String> faults, boolean sparesClients) {
             .toList();
     return Fields.objects(template.spec(), "volumes").stream()
         .filter(volume -> Json.text(volume, "name").equals(PodTls.VOLUME))
-        .anyMatch(volume -> !ours.contains(Json.text(volume, "secret", "secretName")));
+        .anyMatch(
+            volume ->
+                !ours.contains(
+                    ActiveTlsSecret.ofVolume(volume)
+                        .map(ActiveTlsSecret::issued)
+                        .orElse(Json.text(volume, "secret", "secretName"))));
   }
 }

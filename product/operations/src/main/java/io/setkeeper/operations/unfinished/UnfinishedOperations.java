@@ -50,7 +50,7 @@ public final class UnfinishedOperations {
   }
 
   /** The operations that a set and the claims of its namespace show. Pure. */
-  static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims) {
+  public static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims) {
     TemplateChange change = new TemplateChange(set);
     // UnfinishedClusterOperations has the upgrade and the rotations of a sharded cluster.
     boolean isAlone = set.view().cluster().isEmpty();

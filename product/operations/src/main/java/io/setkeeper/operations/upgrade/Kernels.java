@@ -10,20 +10,21 @@ import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The Linux kernels of the nodes that run a set's pods.
  *
  * @param versions as the nodes report them; empty if they can't be read
  */
-record Kernels(List<String> versions) {
+public record Kernels(List<String> versions) {
   /** From 6.19, the last one of its major version, to 7.0.13. */
   private static final Pattern REFUSED = Pattern.compile("(6\\.19|7\\.0\\.(\\d|1[0-3]))(\\D.*)?");
 
   /** Those after them. They have the fix, but many builds refuse every kernel from 6.19 on. */
   private static final Pattern LATER = Pattern.compile("([7-9]|\\d{2,})\\.\\d.*");
 
-  Kernels {
+  public Kernels {
     versions = List.copyOf(versions);
   }
 
@@ -36,11 +37,35 @@ record Kernels(List<String> versions) {
               .filter(node -> !node.isEmpty())
               .distinct()
               .flatMap(node -> kube.find(Ref.to(Kind.NODE, "", node)).stream())
-              .map(node -> Json.text(node, "status", "nodeInfo", "kernelVersion"))
+              .map(Kernels::version)
               .toList());
     } catch (ApiRefusal forbidden) {
       return new Kernels(List.of());
     }
+  }
+
+  /** Reads those of all nodes, for a set that has no pods yet. */
+  public static Kernels ofAllNodes(Kube kube) {
+    try {
+      return new Kernels(
+          kube.list(Kind.NODE, "").stream()
+              .filter(
+                  node ->
+                      !Json.text(node, "status", "nodeInfo", "operatingSystem").equals("windows"))
+              .map(Kernels::version)
+              .toList());
+    } catch (ApiRefusal forbidden) {
+      return new Kernels(List.of());
+    }
+  }
+
+  private static String version(JsonNode node) {
+    return Json.text(node, "status", "nodeInfo", "kernelVersion");
+  }
+
+  /** Whether a build of MongoDB 8.0 or later may refuse to start on one of them. */
+  public boolean mayBeRefused() {
+    return first(REFUSED).or(() -> first(LATER)).isPresent();
   }
 
   /** What a person should know before these nodes run MongoDB 8.0 or later. */

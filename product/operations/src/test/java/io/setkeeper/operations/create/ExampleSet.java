@@ -5,11 +5,14 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.KubernetesVersion;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.MaintenanceOptions;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.operations.certificate.CertificateSource;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
@@ -21,7 +24,7 @@ public enum ExampleSet {
   REFERENCE,
   /** With external access, cert-manager, a native sidecar, and backups from snapshots. */
   EXTERNAL,
-  /** With one shard, and an existing issuer. */
+  /** With one shard, an existing issuer and variables for mongod, on OpenShift. */
   SHARDED;
 
   SetFiles files() {
@@ -31,7 +34,15 @@ public enum ExampleSet {
         new NewSet(
             "db",
             NewSet.DEFAULT_DOMAIN,
-            new NewSet.Members(3, "mongo:8.0", size, "2", size),
+            new NewSet.Members(
+                3,
+                "mongo:8.0",
+                size,
+                "2",
+                size,
+                this == SHARDED
+                    ? new Platform(Map.of("GLIBC_TUNABLES", "a", "TZ", "UTC"), true)
+                    : Platform.DEFAULT),
             new NewSet.User("app", "shop", "readWrite"),
             switch (this) {
               case REFERENCE -> new CertificateSource.OwnCa();
@@ -52,7 +63,17 @@ public enum ExampleSet {
                 extra,
                 NetworkSettings.NONE.withExternal(
                     extra.map(_ -> ExternalAccess.parse("db-{ordinal}.example.org:443")),
-                    Optional.empty())),
+                    Optional.empty()),
+                Optional.empty(),
+                new MaintenanceOptions(
+                    Optional.of(true),
+                    this == SHARDED
+                        ? Map.of(
+                            MaintenanceAnnotations.REBUILD,
+                            "true",
+                            MaintenanceAnnotations.MAX_STORAGE,
+                            "1Ti")
+                        : Map.of())),
             Optional.of(new NewSet.Sharding(1, 2)).filter(_ -> this == SHARDED)),
         Instant.EPOCH);
   }

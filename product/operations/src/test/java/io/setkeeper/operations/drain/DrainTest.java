@@ -15,6 +15,7 @@ import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.CollectionSize;
+import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 /** The drain of the shard {@code a}, which has 300 bytes. */
 class DrainTest {
   private static final long GB = 1L << 30;
-  private static final DrainRequest CHECKED = new DrainRequest(false, false);
+  private static final DrainRequest CHECKED = new DrainRequest(false, false, Optional.empty());
 
   private final Map<String, Map<String, String>> annotations = new HashMap<>();
   private final Map<String, Long> sizes =
@@ -46,7 +47,12 @@ class DrainTest {
   private MongoVersion features = new MongoVersion(8, 0);
   private Optional<List<CollectionSize>> collections =
       Optional.of(List.of(unsharded("orders", 100)));
-  private Map<String, Set<String>> homes = Map.of();
+  private Map<String, Catalog.Home> homes = Map.of();
+  private NameList databases = NameList.of(List.of("orders"));
+  private NameList indexed = NameList.EMPTY;
+  private Optional<NameList> immovable = Optional.of(NameList.EMPTY);
+  private Optional<NameList> streams = Optional.of(NameList.EMPTY);
+  private Optional<Duration> cleanupDelay = Optional.of(Duration.ofMinutes(15));
   private long jumboChunks;
   private long chunks = 2;
   private boolean hasSizes = true;
@@ -84,9 +90,9 @@ class DrainTest {
         Set.of(),
         chunks,
         hasSizes ? OptionalLong.of(bytes) : OptionalLong.empty(),
-        List.of("orders"),
-        List.of(),
-        Optional.of(new Shard.Remaining(List.of(), jumboChunks, List.of())));
+        databases,
+        NameList.EMPTY,
+        Optional.of(new Shard.Remaining(indexed, jumboChunks, NameList.EMPTY, !indexed.isEmpty())));
   }
 
   private Drain drain() {
@@ -112,9 +118,16 @@ class DrainTest {
     annotations.put(shard, Map.of(ClusterAnnotations.DRAIN, "true"));
   }
 
+  private DrainChecks.Findings check(DrainRequest request, Optional<Long> free) {
+    return new DrainChecks(request, _ -> collections, _ -> immovable, () -> streams, (_, _) -> free)
+        .run(drain());
+  }
+
   private List<String> obstacles(DrainRequest request, Optional<Long> free) {
-    return new DrainChecks(request, _ -> collections, (_, _) -> free)
-        .obstacles(drain()).stream().map(it -> it.code().name()).distinct().toList();
+    return check(request, free).obstacles().stream()
+        .map(it -> it.code().name())
+        .distinct()
+        .toList();
   }
 
   private static CollectionSize unsharded(String database, long bytes) {
@@ -177,7 +190,7 @@ class DrainTest {
 
   @Test
   void aCollectionFollowsItsDatabaseEvenToTheFullestShard() {
-    homes = Map.of("logs", Set.of("d"));
+    homes = Map.of("logs", new Catalog.Home("a", Set.of("d")));
 
     assertThat(needed(1, unsharded("logs", 100))).isEqualTo(Map.of("b", 0L, "c", 0L, "d", 240L));
   }
@@ -194,7 +207,8 @@ class DrainTest {
     assertThat(obstacles(CHECKED, Optional.of(240L))).isEmpty();
     assertThat(obstacles(CHECKED, Optional.of(239L))).containsExactly("NO_ROOM");
     assertThat(obstacles(CHECKED, Optional.empty())).containsExactly("ROOM_UNKNOWN");
-    assertThat(obstacles(new DrainRequest(true, false), Optional.empty())).isEmpty();
+    assertThat(obstacles(new DrainRequest(true, false, Optional.empty()), Optional.empty()))
+        .isEmpty();
   }
 
   @Test
@@ -202,7 +216,8 @@ class DrainTest {
     features = new MongoVersion(7, 0);
 
     assertThat(obstacles(CHECKED, Optional.of(999L))).containsExactly("BLOCKS_WRITES");
-    assertThat(obstacles(new DrainRequest(false, true), Optional.of(999L))).isEmpty();
+    assertThat(obstacles(new DrainRequest(false, true, Optional.empty()), Optional.of(999L)))
+        .isEmpty();
   }
 
   @Test
@@ -239,18 +254,18 @@ class DrainTest {
   void theBalancerMayWaitForTheCleanupOfARangeButNotForEver() {
     order("a");
 
-    assertThat(drain().explains(Duration.ofMinutes(16))).isTrue();
-    assertThat(drain().explains(Duration.ofMinutes(31))).isFalse();
+    assertThat(explains(Duration.ofMinutes(16))).isTrue();
+    assertThat(explains(Duration.ofMinutes(31))).isFalse();
   }
 
   @Test
   void theMoveOfADatabaseMayTakeHoursOnceItHasBegun() {
     order("a");
     chunks = 0;
-    assertThat(drain().explains(Duration.ofMinutes(11))).isFalse();
+    assertThat(explains(Duration.ofMinutes(11))).isFalse();
 
     moves = List.of("orders");
-    assertThat(drain().explains(Duration.ofHours(5))).isTrue();
+    assertThat(explains(Duration.ofHours(5))).isTrue();
   }
 
   @Test
@@ -259,6 +274,69 @@ class DrainTest {
     hasSizes = false;
 
     assertThat(drain().next()).isInstanceOf(Next.Wait.class).asString().contains("takes too long");
-    assertThat(drain().explains(Duration.ofMinutes(11))).isFalse();
+    assertThat(explains(Duration.ofMinutes(11))).isFalse();
+  }
+
+  @Test
+  void theWaitForTheBalancerFollowsTheCleanupDelayOfTheOtherShards() {
+    order("a");
+    cleanupDelay = Optional.of(Duration.ofHours(2));
+    assertThat(explains(Duration.ofMinutes(134))).isTrue();
+    assertThat(explains(Duration.ofMinutes(136))).isFalse();
+    cleanupDelay = Optional.empty();
+    assertThat(explains(Duration.ofMinutes(74))).isTrue();
+    assertThat(explains(Duration.ofMinutes(76))).isFalse();
+  }
+
+  @Test
+  void aCollectionWaitsForItsIndexBuildWithoutATimeout() {
+    order("a");
+    indexed = NameList.of(List.of("orders.items"));
+    assertThat(drain().next()).asString().contains("wait to move collection orders.items");
+    assertThat(explains(Duration.ofHours(5))).isTrue();
+  }
+
+  @Test
+  void theUserMustAcceptFailedWritesToCollectionsThatMoveWithTheirDatabase() {
+    immovable = Optional.of(NameList.of(List.of("orders.cards")));
+    assertThat(obstacles(CHECKED, Optional.of(GB))).containsExactly("IMMOVABLE");
+    assertThat(obstacles(new DrainRequest(false, true, Optional.empty()), Optional.of(GB)))
+        .isEmpty();
+  }
+
+  @Test
+  void streamsAndCollectionsThatCannotBeListedOnlyCauseWarnings() {
+    streams = Optional.empty();
+    immovable = Optional.empty();
+    assertThat(obstacles(CHECKED, Optional.of(GB))).isEmpty();
+    assertThat(check(CHECKED, Optional.of(GB)).warnings())
+        .containsExactly(
+            DrainReason.COLLECTIONS_UNKNOWN.with(), DrainReason.STREAMS_UNKNOWN.with());
+  }
+
+  @Test
+  void withOpenChangeStreamsTheUserMustDecideAboutTheRemoval() {
+    streams = Optional.of(NameList.of(List.of("orders.items")));
+    assertThat(obstacles(CHECKED, Optional.of(GB))).containsExactly("OPEN_STREAMS");
+    for (boolean removes : List.of(true, false)) {
+      assertThat(obstacles(new DrainRequest(false, false, Optional.of(removes)), Optional.of(GB)))
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void aHoldLetsTheDataMoveAndKeepsTheEmptyShard() {
+    annotations.put(
+        "a", Map.of(ClusterAnnotations.DRAIN, "true", ClusterAnnotations.HOLD_REMOVAL, "true"));
+    chunks = 0;
+    assertThat(drain().next()).asString().contains("move database orders");
+    databases = NameList.EMPTY;
+    assertThat(drain().next()).isEqualTo(new Next.Halt<>(ShardPlanReason.REMOVAL_HELD.with()));
+    order("a");
+    assertThat(drain().next()).asString().contains("DRAIN_STEP", "remove shard a");
+  }
+
+  private boolean explains(Duration standstill) {
+    return drain().explains(standstill, _ -> cleanupDelay);
   }
 }

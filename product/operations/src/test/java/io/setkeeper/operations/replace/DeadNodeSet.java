@@ -19,6 +19,7 @@ import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.problem.Problem;
 import io.setkeeper.testkit.FakeApi;
 import java.time.Duration;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ final class DeadNodeSet implements ReplaceClient {
   final List<ObjectNode> pods = List.of(pod(0, "a"), pod(1, "b"), pod(2, "c"));
   String storageClass = "local";
   long bytes = 1L << 30;
+  List<Problem> problems = List.of();
   private final FakeApi api;
   private final ObjectNode claim =
       Json.parse(
@@ -108,7 +110,7 @@ final class DeadNodeSet implements ReplaceClient {
             unknown.keeper(),
             List.of(),
             unknown.mongodb(),
-            List.of(),
+            problems,
             Optional.empty());
     return new ObservedSet(
         statefulSet,
@@ -129,12 +131,16 @@ final class DeadNodeSet implements ReplaceClient {
           annotations.set(it.getKey(), it.getValue());
         }
       }
+    } else if (request.startsWith("PATCH " + CLAIM)) {
+      claim.set("spec", Json.parse(request.substring(request.indexOf('{'))).path("spec"));
     } else if (request.startsWith("DELETE " + CLAIM)) {
       Json.with(claim, "metadata").put("deletionTimestamp", DEADLINE);
     } else if (request.startsWith("DELETE " + POD) && request.contains("gracePeriodSeconds")) {
       Json.with(claim, "metadata").put("uid", "new-claim").remove("deletionTimestamp");
       pod.put("uid", "new-pod").remove("deletionTimestamp");
       Json.with(pods.get(2), "spec").put("nodeName", "a");
+      Json.with(claim, "spec", "resources", "requests").put("storage", "10Gi");
+      Json.with(claim, "status", "capacity").put("storage", "10Gi");
       runs = true;
     } else if (request.startsWith("DELETE " + POD)) {
       pod.put("deletionTimestamp", DEADLINE);

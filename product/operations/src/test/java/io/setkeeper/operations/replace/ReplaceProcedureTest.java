@@ -2,9 +2,13 @@ package io.setkeeper.operations.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.maintenance.MaintenanceReason;
+import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplacePlanReason;
+import io.setkeeper.core.state.DataFault;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
@@ -12,10 +16,12 @@ import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.resize.VolumeReason;
+import io.setkeeper.status.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -184,6 +190,71 @@ class ReplaceProcedureTest {
     assertThat(run(false)).endsWith(DONE);
     set.read();
     assertThat(set.annotations).isEmpty();
+  }
+
+  @Test
+  void theNewVolumeGetsTheSizeToWhichMaintenanceHasExpandedTheOthers() {
+    set.bytes = 20L << 30;
+    set.annotations.put(ExpandedStorage.KEY, "data=35Gi");
+    trial.api().with("PATCH " + DeadNodeSet.CLAIM, "{}");
+
+    assertThat(run(false)).endsWith(DONE);
+
+    assertThat(trial.api().requests())
+        .filteredOn(it -> it.startsWith("PATCH " + DeadNodeSet.CLAIM))
+        .singleElement()
+        .asString()
+        .contains("35Gi");
+  }
+
+  @Test
+  void anAutomaticRebuildChangesNothingWithTheEvidenceOfAnEarlierPod() {
+    assertThat(Trial.results(rebuild("earlier")))
+        .endsWith(new StepResult.Waiting(MaintenanceReason.NO_EVIDENCE.with("db-2")));
+    assertThat(trial.api().requests()).noneMatch(it -> it.matches("(PATCH|DELETE) .*"));
+  }
+
+  @Test
+  void anAutomaticRebuildLeavesThePodOfASilentNodeToAPerson() {
+    assertThat(Trial.results(rebuild("pod-2")))
+        .endsWith(new StepResult.Waiting(ReplaceReason.NOT_FORCED.with("db-2")));
+    assertThat(new RebuildRecord(set.read(), 2).stage(List.of()))
+        .isEqualTo(RebuildStage.VOLUME_DELETED);
+
+    assertThat(run(false)).endsWith(DONE);
+
+    assertThat(new RebuildRecord(set.read(), 2).begunAt()).contains(now);
+    assertThat(set.annotations).hasSize(1);
+  }
+
+  @Test
+  void aCancelledRebuildLeavesOnlyTheMembersOwnSettings() {
+    set.annotations.put(MEMBER, "{\"priority\":2}");
+    try (Operation operation = new Operation(() -> rebuild("pod-2"))) {
+      operation.step();
+      assertThat(operation.step()).isInstanceOf(StepResult.Applied.class);
+    }
+
+    patches.annotate(set.read(), new RebuildRecord(set.read(), 2).cancelled());
+
+    set.read();
+    assertThat(set.annotations).isEqualTo(Json.object().put(MEMBER, "{\"priority\":2}"));
+  }
+
+  private ReplaceProcedure rebuild(String faultyPod) {
+    DataFault fault = new DataFault("db-2", faultyPod, DataFault.Kind.DAMAGED, "it is damaged");
+    set.problems =
+        List.of(
+            new Problem(
+                "pod/db-2",
+                Optional.empty(),
+                "",
+                "",
+                List.of(),
+                true,
+                Problem.Topic.OTHER,
+                Optional.of(fault)));
+    return new ReplaceProcedure(set, patches, () -> now, new ReplaceRequest(2, false, true));
   }
 
   private void isRefused(StepReason.Code code) {

@@ -13,8 +13,13 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.manifests.modernize.Companions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.PodTls;
+import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -45,6 +50,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +61,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -96,6 +103,70 @@ class CompleteSetTest {
     ObjectNode statefulSet = find(restored, "StatefulSet/shop");
     BackupContainer.removeRestore(statefulSet);
     assertThat(statefulSet.path("spec")).isEqualTo(find(CREATED, "StatefulSet/shop").path("spec"));
+  }
+
+  @Test
+  void theActiveTlsSecretOfARestoredSetIsEmptyAndItsSidecarsMayFillIt() {
+    original = new ArrayList<>(CREATED.stream().map(ObjectNode::deepCopy).toList());
+    ObjectNode statefulSet = find(original, "StatefulSet/shop");
+    PodTls.mountActiveSecret(PodEditor.of(statefulSet));
+    Companions.of(statefulSet, ConfigMaps.NONE).stream()
+        .filter(it -> id(it).endsWith("-active"))
+        .forEach(original::add);
+    find(original, "Secret/shop-tls-active").putObject("data").put("ca.crt", "b2xk");
+
+    for (List<ObjectNode> restored : List.of(live(BackupMode.AUTO), lost(BackupMode.ON))) {
+      assertThat(find(restored, "Secret/shop-tls-active").has("data")).isFalse();
+      assertThat(pem(restored, "ca.crt").trusts(pem(restored, "tls-combined.pem"))).isTrue();
+      assertThat(restored)
+          .map(CompleteSetTest::id)
+          .contains("Role/shop-tls-active", "RoleBinding/shop-tls-active");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLostSetWithExpandedVolumesKeepsItsClaimTemplateAndGetsLargerPvcs(boolean hasFiles) {
+    given = hasFiles ? CREATED : List.of();
+    expandTo("3Ti");
+
+    List<ObjectNode> restored = lost(BackupMode.ON);
+
+    ObjectNode statefulSet = find(restored, "StatefulSet/shop");
+    assertThat(statefulSet.at("/spec/volumeClaimTemplates"))
+        .isEqualTo(find(CREATED, "StatefulSet/shop").at("/spec/volumeClaimTemplates"));
+    assertThat(Meta.annotation(statefulSet, ExpandedStorage.KEY)).isEqualTo("data=3Ti");
+    assertThat(restored)
+        .filteredOn(it -> Meta.kind(it).equals("PersistentVolumeClaim"))
+        .map(it -> Json.name(it) + " " + VolumeSizes.size(it))
+        .containsExactly("data-shop-0 3Ti", "data-shop-1 3Ti", "data-shop-2 3Ti");
+    ShardedRestoreTest.serve(api, restored);
+    assertThat(RestoredFiles.of(kube, List.of(MongoSet.of(statefulSet).orElseThrow())).manifests())
+        .noneMatch(it -> it.text().contains("3Ti"));
+  }
+
+  @Test
+  void aTemporarySetHasTheExpandedSizeInItsClaimTemplate() {
+    expandTo("3Ti");
+
+    assertThat(find(live(BackupMode.AUTO), "StatefulSet/shop").path("spec").toString())
+        .contains("3Ti");
+  }
+
+  @Test
+  void theLargerExpansionOfTwoDescriptionsApplies() {
+    expandTo("2Ti");
+    String small = description();
+    expandTo("3Ti");
+
+    assertThat(LostSet.withVolumesOf(description(), small)).contains("data=3Ti");
+    assertThat(LostSet.withVolumesOf(small, description())).contains("data=3Ti");
+  }
+
+  private void expandTo(String size) {
+    original = CREATED.stream().map(ObjectNode::deepCopy).toList();
+    Json.with(find(original, "StatefulSet/shop"), "metadata", "annotations")
+        .put(ExpandedStorage.KEY, "data=" + size);
   }
 
   @Test
@@ -191,10 +262,12 @@ class CompleteSetTest {
 
   @ParameterizedTest
   @CsvSource({"AUTO, false", "ON, true"})
-  void onlyAPermanentSetGetsBackupsAndTheCasKey(BackupMode mode, boolean isPermanent) {
+  void onlyAPermanentSetGetsBackupsMaintenanceAndTheCasKey(BackupMode mode, boolean isPermanent) {
     List<ObjectNode> restored = live(mode);
 
     assertThat(BackupContainer.in(find(restored, "StatefulSet/shop")).isPresent())
+        .isEqualTo(isPermanent);
+    assertThat(restored.stream().anyMatch(it -> id(it).equals("CronJob/shop-maintain")))
         .isEqualTo(isPermanent);
     assertThat(restored.stream().anyMatch(it -> id(it).equals("Secret/shop-ca")))
         .isEqualTo(isPermanent);

@@ -7,6 +7,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.restore.state.Invocation;
@@ -134,6 +135,18 @@ class DestinationTest {
     assertThat(paths("POST")).containsExactly(POLICIES, SETS);
     assertThat(api.requests())
         .anyMatch(it -> it.contains("\"podSelector\":{\"matchLabels\":{\"role\":\"mongo\"}}"));
+  }
+
+  @Test
+  void aRefusedCronJobIsReportedAndDoesNotStopTheRestore() {
+    Manifest cronJob = copy(Kind.CRON_JOB, "mongo-maintain");
+    Json.with(cronJob.object(), "metadata", "labels").put(MaintenanceCronJob.LABEL, "mongo");
+    var _ = api.forbidding("POST /apis/batch/v1/namespaces/mine/cronjobs", "forbidden");
+
+    assertThat(
+            destination.create(parts(new RestoreManifests("mine", statefulSet, List.of(cronJob)))))
+        .contains("statefulset.apps/mongo created")
+        .anyMatch(it -> it.contains("mongo-maintain was refused"));
   }
 
   @Test

@@ -7,8 +7,13 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.pod.PodAuthentication;
+import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.KeyFileAccess;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.StepResult;
@@ -46,6 +51,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,6 +117,28 @@ class RestoredObjectsTest {
               .distinct()
               .map(it -> stable(Json.parse(it.substring(it.indexOf('{')))))
               .collect(Collectors.joining("\n", "", "\n")));
+    }
+  }
+
+  @Test
+  void aShardThatIsAddedAfterARestoreIntoASandboxCanReadItsKeyFile(@TempDir Path directory)
+      throws IOException {
+    List<ObjectNode> objects = CREATED.getOrDefault("sharded", List.of());
+    try (FakeApi api = new FakeApi();
+        Kube kube = Kube.open(api.kubeconfig(directory))) {
+      ShardedRestoreTest.serve(api, objects);
+      Original restored =
+          source(kube, objects, "from-sandbox", "back")
+              .shards(List.of(new Topology.Shard("shop-shard-0", "shop-shard-0", 0)))
+              .getFirst();
+
+      PodTemplate added =
+          PodTemplate.of(
+              new ClusterParts("back", "shop", restored.statefulSet(), ConfigMaps.NONE)
+                  .shard(1, 1));
+
+      assertThat(PodAuthentication.keyOf(added)).isPresent();
+      assertThat(new KeyFileAccess(added.spec(), added.member().orElseThrow()).fault()).isEmpty();
     }
   }
 

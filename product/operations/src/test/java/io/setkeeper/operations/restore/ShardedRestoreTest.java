@@ -11,6 +11,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.MaintenanceOptions;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.pod.PodEditor;
@@ -29,6 +30,7 @@ import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.create.NewSet;
+import io.setkeeper.operations.create.Platform;
 import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.operations.restore.repository.LostSet;
 import io.setkeeper.operations.restore.repository.Overrides;
@@ -452,13 +454,15 @@ public class ShardedRestoreTest {
             Optional.of(new BackupOptions("rest:http://127.0.0.1/shop", "sesame", "1")),
             Optional.empty(),
             Optional.empty(),
-            NetworkSettings.NONE);
+            NetworkSettings.NONE,
+            Optional.empty(),
+            new MaintenanceOptions(Optional.of(true), Map.of()));
     SetFiles files =
         SetFiles.of(
             new NewSet(
                 "shop",
                 NewSet.DEFAULT_DOMAIN,
-                new NewSet.Members(3, NewSet.DEFAULT_IMAGE, size, "1", size),
+                new NewSet.Members(3, "mongo:8.0.23", size, "1", size, Platform.DEFAULT),
                 new NewSet.User("app", "shop", "readWrite"),
                 new CertificateSource.OwnCa(),
                 List.of(),

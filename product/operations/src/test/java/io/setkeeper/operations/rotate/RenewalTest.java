@@ -109,7 +109,8 @@ class RenewalTest {
 
   private SetProcedure call(ObedientObjects objects, boolean newCa) {
     objects.read();
-    Renewal renewal = Renewal.of(files.read(), stored(), newCa, now);
+    Renewal renewal =
+        Renewal.of(files.read(), stored(), newCa, CertificateAuthority.CERTIFICATE_LIFE, now);
     RotationProcedure<?, ?> rotation =
         new RotationProcedure<>(
             target,

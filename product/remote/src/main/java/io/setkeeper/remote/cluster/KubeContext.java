@@ -1,12 +1,14 @@
 package io.setkeeper.remote.cluster;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.kubeconfig.ApiConnection;
 import io.setkeeper.remote.kubeconfig.Kubeconfig;
 import io.setkeeper.remote.kubeconfig.KubeconfigContext;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,6 +39,34 @@ public record KubeContext(Optional<Path> file, KubeconfigContext context, Enviro
         kubeconfig, Kubeconfig.read(kubeconfig, environment).context(context), environment);
   }
 
+  /**
+   * The context of the pod in which this process runs.
+   *
+   * @throws Refusal if it runs in none, or if the pod has no ServiceAccount token
+   */
+  public static KubeContext ofPod(Environment environment) {
+    Path serviceAccount = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+    String host =
+        environment
+            .get("KUBERNETES_SERVICE_HOST")
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        "KUBERNETES_SERVICE_HOST is not set",
+                        "Outside a pod, use the setkeeper CLI"));
+    int port = Integer.parseInt(environment.get("KUBERNETES_SERVICE_PORT").orElse("443"));
+    try {
+      return new KubeContext(
+          Optional.empty(),
+          KubeconfigContext.ofPod(serviceAccount, new HostPort(host, port)),
+          environment);
+    } catch (IOException e) {
+      throw new Refusal(
+          "The ServiceAccount's files in %s can't be read: %s".formatted(serviceAccount, e),
+          "Set automountServiceAccountToken: true in the pod");
+    }
+  }
+
   /** The context's name. */
   public String name() {
     return context.name();
@@ -44,6 +74,9 @@ public record KubeContext(Optional<Path> file, KubeconfigContext context, Enviro
 
   /** The options that name this context in a command, with a space before each. */
   public String options() {
+    if (context.isOfPod()) {
+      return "";
+    }
     return file.map(path -> " --kubeconfig " + ShellWord.of(path.toString())).orElse("")
         + " --context "
         + ShellWord.of(name());

@@ -3,7 +3,10 @@ package io.setkeeper.remote.cluster;
 import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.pod.ExternalIssuer;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,6 +53,14 @@ public final class NamespaceObjects {
         // The checks say what is missing in words that allow for this.
       }
     }
+    ContainerVariables.Sources readable = SidecarSecrets.readable(kube, namespace);
+    statefulSets.stream()
+        .flatMap(it -> ExternalIssuer.unprotectedSecret(PodTemplate.of(it)).stream())
+        .distinct()
+        .flatMap(name -> readable.find(Kind.SECRET, name).stream())
+        .filter(it -> ExternalIssuer.ofSecret(it).isPresent())
+        .forEach(
+            it -> objects.add(described(it.deepCopy().asObject().retain("metadata"), Kind.SECRET)));
     return new Scope(
         new Bundle(List.of(ParsedFile.ofLive("namespace " + namespace, objects)), namespace),
         complete,

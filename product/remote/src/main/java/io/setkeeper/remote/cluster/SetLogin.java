@@ -3,6 +3,7 @@ package io.setkeeper.remote.cluster;
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -66,10 +67,19 @@ public record SetLogin(Optional<Credentials> user, Optional<Credentials> key) {
     return mongod
         .value(flags)
         .flatMap(path -> SecretEntry.ofFile(template.spec(), mongod.container(), path))
-        .flatMap(
+        .map(
             entry ->
-                ContainerVariables.data(
-                        new ContainerVariables.Source(Kind.SECRET, entry.secret(), false), sources)
-                    .map(data -> data.getOrDefault(entry.key(), "")));
+                ActiveTlsSecret.of(template)
+                    .map(
+                        active ->
+                            active.resolve(entry, it -> !text(it, sources).orElse("").isEmpty()))
+                    .orElse(entry))
+        .flatMap(entry -> text(entry, sources));
+  }
+
+  private static Optional<String> text(SecretEntry entry, ContainerVariables.Sources sources) {
+    return ContainerVariables.data(
+            new ContainerVariables.Source(Kind.SECRET, entry.secret(), false), sources)
+        .map(data -> data.getOrDefault(entry.key(), ""));
   }
 }

@@ -20,9 +20,21 @@ import java.util.Set;
 
 /** The login in the connection strings that the command gives to clients. */
 public final class ClientCredentials {
-  /** The built-in roles that end at their database. Any other role may reach further. */
-  private static final Set<String> DATABASE_ROLES =
-      Set.of("read", "readWrite", "dbAdmin", "dbOwner", "userAdmin");
+  /** The built-in roles that give no access to documents outside their own database. */
+  private static final Set<String> LIMITED_ROLES =
+      Set.of(
+          "read",
+          "readWrite",
+          "dbAdmin",
+          "dbOwner",
+          "userAdmin",
+          "enableSharding",
+          "clusterAdmin",
+          "clusterManager",
+          "clusterMonitor",
+          "hostManager",
+          "dbAdminAnyDatabase",
+          "userAdminAnyDatabase");
 
   private ClientCredentials() {}
 
@@ -80,9 +92,13 @@ public final class ClientCredentials {
                     Optional.empty()));
   }
 
+  /** Only a role of the database admin can have privileges in another database. */
   private static boolean mayReach(List<Principal> roles, String database) {
     return roles.stream()
-        .anyMatch(it -> it.database().equals(database) || !DATABASE_ROLES.contains(it.name()));
+        .anyMatch(
+            it ->
+                it.database().equals(database)
+                    || (it.database().equals("admin") && !LIMITED_ROLES.contains(it.name())));
   }
 
   /** The Secret of the set's first declared user. */

@@ -45,6 +45,11 @@ public final class ApiOutage {
     notices = Optional.of(out);
   }
 
+  /** Waits for the first answer too, because the address is known to be right. */
+  public synchronized void assumeReachable() {
+    hasAnswered = true;
+  }
+
   public synchronized boolean isRiddenOut() {
     return notices.isPresent();
   }

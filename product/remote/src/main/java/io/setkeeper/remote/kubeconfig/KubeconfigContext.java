@@ -1,11 +1,15 @@
 package io.setkeeper.remote.kubeconfig;
 
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.http.EnvironmentProxies;
 import io.setkeeper.remote.http.ProxyAddress;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,6 +23,26 @@ import java.util.stream.Stream;
  */
 public record KubeconfigContext(
     String name, String namespace, Section cluster, String userName, Section user) {
+
+  private static final String IN_CLUSTER = "(in-cluster)";
+
+  /** The context of a pod, given the directory with its ServiceAccount's files. */
+  public static KubeconfigContext ofPod(Path serviceAccount, HostPort server) throws IOException {
+    Path token = serviceAccount.resolve("token");
+    return new KubeconfigContext(
+        IN_CLUSTER,
+        Files.readString(serviceAccount.resolve("namespace")).strip(),
+        new Section(
+            Json.object().put("server", "https://" + server).put("certificate-authority", "ca.crt"),
+            token),
+        "",
+        new Section(Json.object().put("tokenFile", "token"), token));
+  }
+
+  /** Whether it is the context of a pod, which no kubeconfig has. */
+  public boolean isOfPod() {
+    return name.equals(IN_CLUSTER);
+  }
 
   /** The API server's URL. */
   public URI server() {

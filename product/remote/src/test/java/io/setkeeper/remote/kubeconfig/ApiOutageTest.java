@@ -3,6 +3,7 @@ package io.setkeeper.remote.kubeconfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,14 @@ class ApiOutageTest {
     assertThat(repeats(120, "GET /pods", code)).isFalse();
     assertThat(outage.repeats("GET /pods", code, now)).as("the next request").isFalse();
     assertThat(notices).hasSize(1);
+  }
+
+  @Test
+  void theFirstRequestIsRepeatedIfTheAddressIsKnownToBeRight() {
+    ApiOutage inPod = new ApiOutage(InstantSource.fixed(Instant.EPOCH));
+    inPod.assumeReachable();
+
+    assertThat(inPod.repeats("GET /version", ApiOutage.NO_RESPONSE, Instant.EPOCH)).isTrue();
   }
 
   @Test

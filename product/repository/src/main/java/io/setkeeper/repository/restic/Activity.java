@@ -104,6 +104,7 @@ final class Activity {
       }
     }
     return idle().compareTo(patience.idle()) >= 0
+        || cause.contains(Restic.NO_BUCKET)
         || lastFailure - firstFailure >= patience.failing().toNanos();
   }
 

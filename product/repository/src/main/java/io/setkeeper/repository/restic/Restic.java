@@ -55,7 +55,7 @@ record Restic(
   private static final String NOT_OPENED = "unable to open config file";
 
   /** restic 0.18 repeats the request then, until it is ended. Its init creates the bucket. */
-  private static final String NO_BUCKET = "bucket does not exist";
+  static final String NO_BUCKET = "bucket does not exist";
 
   /** What {@code init} says if there is a repository. */
   private static final Pattern EXISTS = Pattern.compile("already (exists|initialized)");

@@ -83,6 +83,18 @@ class ResticRunTest {
     assertThat(delays).containsExactly("503");
   }
 
+  @Test
+  void aMissingBucketEndsTheRunAtItsFirstRetry() {
+    String script =
+        """
+        echo 'Stat(<config/>) returned error, retrying after 1s: The specified bucket does not exist' >&2
+        exec sleep 60
+        """;
+
+    assertThatThrownBy(() -> run(new Patience(NEVER, NEVER, NEVER), script))
+        .hasMessageContaining("bucket does not exist");
+  }
+
   /** restic 0.14 repeats even a request that was denied, for longer than a question may take. */
   @Test
   void aReadWhoseLockIsDeniedAgainAndAgainIsRepeatedWithoutOne() throws Exception {

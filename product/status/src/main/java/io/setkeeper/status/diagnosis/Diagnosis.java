@@ -6,10 +6,13 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.AccessFailure;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.vitals.CertificateStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The problems with TLS, credentials and missing objects. Most of them leave a running replica set
@@ -38,6 +41,17 @@ record Diagnosis(
     return Stream.concat(
             causes.stream(), servers.stream().flatMap(it -> unqueried(it, causes).stream()))
         .toList();
+  }
+
+  /** When the certificates expire, given the StatefulSet that has the maintenance policy. */
+  CertificateStatus certificate(JsonNode statefulSet, Instant now) {
+    Optional<TlsProblems> tls = TlsProblems.of(subject, objects, templates.getFirst(), servers);
+    CertificateStatus status =
+        new CertificateExpiry(subject, statefulSet, tls, servers).status(now);
+    Optional<ProblemText> issuer =
+        new IssuerWarning(subject.commands(), objects, templates.getFirst()).at(now);
+    return new CertificateStatus(
+        status.expiry(), Stream.concat(issuer.stream(), status.warnings().stream()).toList());
   }
 
   /** A sandbox starts pods without their ServiceAccount. */

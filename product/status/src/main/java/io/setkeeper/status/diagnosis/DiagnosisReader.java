@@ -11,6 +11,7 @@ import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.system.Parallel;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,7 @@ public final class DiagnosisReader {
   private final Commands commands;
   private List<PodState> checked = List.of();
   private List<Problem> problems = List.of();
+  private CertificateStatus certificate = CertificateStatus.UNKNOWN;
   private Instant expiry = Instant.MIN;
 
   /** A reader for one replica set or sharded cluster. It sends no request yet. */
@@ -56,6 +58,11 @@ public final class DiagnosisReader {
     return problems;
   }
 
+  /** The certificates as of the last {@link #read}. */
+  public CertificateStatus certificate() {
+    return certificate;
+  }
+
   private List<Problem> diagnose(List<MongoSet> sets, List<Target> targets, Instant now) {
     ObjectLookup objects =
         new ObjectLookup((kind, name) -> kube.find(Ref.to(kind, commands.namespace(), name)));
@@ -77,13 +84,15 @@ public final class DiagnosisReader {
             .stream()
             .flatMap(Optional::stream)
             .toList();
-    return new Diagnosis(
+    Diagnosis diagnosis =
+        new Diagnosis(
             Subject.of(statefulSets.getFirst(), commands),
             objects,
             statefulSets.stream()
                 .map(it -> new StatefulSetObject(it).template(configMaps))
                 .toList(),
-            servers)
-        .problems(now);
+            servers);
+    certificate = diagnosis.certificate(statefulSets.getFirst(), now);
+    return diagnosis.problems(now);
   }
 }

@@ -2,6 +2,7 @@ package io.setkeeper.status.diagnosis;
 
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.tls.CertificateText;
@@ -21,6 +22,7 @@ record TlsProblems(
     ObjectLookup objects,
     SecretEntry certificate,
     SecretEntry ca,
+    Optional<ActiveTlsSecret> active,
     List<Server> servers) {
   private static final String[] CERTIFICATE = {"--tlsCertificateKeyFile", "--sslPEMKeyFile"};
   private static final String[] CA = {"--tlsCAFile", "--sslCAFile"};
@@ -45,7 +47,9 @@ record TlsProblems(
         all.stream()
             .filter(it -> it.certificate().isPresent() && it.spec().serverFile(CA).equals(ca))
             .toList();
-    return Optional.of(new TlsProblems(subject, objects, certificate.get(), ca.get(), servers));
+    return Optional.of(
+        new TlsProblems(
+            subject, objects, certificate.get(), ca.get(), ActiveTlsSecret.of(template), servers));
   }
 
   Optional<Problem> problem(Instant now) {
@@ -155,7 +159,7 @@ record TlsProblems(
   }
 
   /** The CA that {@code create}, {@code tls on} or the chart has generated for this Secret. */
-  private Optional<CertificateText> ownCa() {
+  Optional<CertificateText> ownCa() {
     String name = subject.name() + "-ca";
     return Optional.of(name)
         .filter(
@@ -171,11 +175,18 @@ record TlsProblems(
     return servers.stream().filter(it -> !it.isSignedBy(authority)).toList();
   }
 
-  private Optional<CertificateText> read(SecretEntry entry) {
-    return objects.text(entry).map(text -> new CertificateText(entry.key(), text));
+  Optional<CertificateText> read(SecretEntry entry) {
+    return objects.text(mounted(entry)).map(text -> new CertificateText(entry.key(), text));
   }
 
-  private static Problem problem(SecretEntry entry, String cause, String remedy) {
-    return Problem.of("secret/" + entry.secret(), cause, remedy);
+  private SecretEntry mounted(SecretEntry entry) {
+    return active
+        .map(it -> it.resolve(entry, copy -> objects.text(copy).isPresent()))
+        .orElse(entry);
+  }
+
+  private Problem problem(SecretEntry entry, String cause, String remedy) {
+    return Problem.of("secret/" + mounted(entry).secret(), cause, remedy)
+        .about(Problem.Topic.CERTIFICATE);
   }
 }

@@ -24,6 +24,7 @@ import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.problem.RootCauses;
 import io.setkeeper.status.view.ClusterTable;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,20 +68,23 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
 
   /** Unlike a status, this also explains a set whose members the caller may not reach. */
   private static DeploymentExplanation ofSet(MongoDeployment.ReplicaSet opened) {
-    MongoSet set = opened.set();
     MongodAccess access = opened.access();
-    Snapshot snapshot;
-    List<Problem> problems = new ArrayList<>();
-    try (SetReader reader = SetReader.open(opened.kube(), opened.place(), set, access)) {
-      snapshot = reader.snapshot();
-      problems.addAll(
-          new DiagnosisReader(opened.kube(), opened.place(), set.namespace())
-              .read(List.of(set), Target.of(snapshot, reader::send), Instant.now()));
-      if (reader.lacksLogin()) {
-        problems.add(CredentialsProblem.of(set));
-      }
+    try (SetReader reader = SetReader.open(opened.kube(), opened.place(), opened.set(), access)) {
+      return ofSet(opened, reader);
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
+    }
+  }
+
+  private static DeploymentExplanation ofSet(MongoDeployment.ReplicaSet opened, SetReader reader) {
+    MongoSet set = opened.set();
+    Snapshot snapshot = reader.snapshot();
+    List<Problem> problems =
+        new ArrayList<>(
+            new DiagnosisReader(opened.kube(), opened.place(), set.namespace())
+                .read(List.of(set), Target.of(snapshot, reader::send), Instant.now()));
+    if (reader.lacksLogin()) {
+      problems.add(CredentialsProblem.of(set));
     }
     if (snapshot.statefulSet() instanceof StatefulSetView.Unknown(String why)) {
       throw new Refusal(
@@ -94,12 +98,16 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
             set.name(),
             set.setName(),
             snapshot);
-    problems.addAll(problems(opened, explanation));
-    return of(opened, ExplainJson.of(explanation), ExplainText.lines(explanation), problems);
+    problems.addAll(problems(opened, reader, explanation));
+    return of(
+        opened,
+        ExplainJson.of(explanation),
+        ExplainText.lines(explanation),
+        RootCauses.of(problems.stream()));
   }
 
   private static List<Problem> problems(
-      MongoDeployment.ReplicaSet opened, SetExplanation explanation) {
+      MongoDeployment.ReplicaSet opened, SetReader reader, SetExplanation explanation) {
     if (explanation.explanation().decision() instanceof Decision.Converged
         && NodeFailure.of(explanation.snapshot(), explanation.at()).isEmpty()) {
       return List.of();
@@ -111,6 +119,7 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
               explanation.reason().what(),
               explanation.config().isPresent(),
               explanation.snapshot(),
+              reader,
               explanation.at());
     } catch (ApiRefusal notAllowed) {
       return List.of();

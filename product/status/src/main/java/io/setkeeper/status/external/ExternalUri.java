@@ -22,21 +22,32 @@ import java.util.stream.Gatherers;
 
 /** The connection string for clients outside the cluster, and the check of its addresses. */
 public record ExternalUri(
-    MongoDeployment.ReplicaSet opened, String setName, List<OutsideAddress> addresses) {
+    MongoDeployment opened, Optional<String> setName, List<OutsideAddress> addresses) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Reads the members' addresses.
+   * Reads the addresses of the members or routers.
    *
    * @throws Refusal if they have none
    */
-  public static ExternalUri read(MongoDeployment.ReplicaSet opened, Optional<String> horizon) {
+  public static ExternalUri read(MongoDeployment opened, Optional<String> horizon) {
+    return opened.select(
+        set -> ofMembers(opened.open(set), horizon),
+        cluster ->
+            new ExternalUri(opened, Optional.empty(), OutsideAddress.ofRouters(cluster, horizon)));
+  }
+
+  private static ExternalUri ofMembers(
+      MongoDeployment.ReplicaSet opened, Optional<String> horizon) {
     MongoSet set = opened.set();
     try (SetReader reader = SetReader.open(opened.kube(), opened.place(), set, opened.access())) {
       Snapshot snapshot = reader.snapshot();
       return new ExternalUri(
           opened,
-          snapshot.ownMongod() instanceof Mongod.InSet in ? in.config().setName() : set.setName(),
+          Optional.of(
+              snapshot.ownMongod() instanceof Mongod.InSet in
+                  ? in.config().setName()
+                  : set.setName()),
           OutsideAddress.all(set, snapshot, horizon));
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
@@ -45,12 +56,13 @@ public record ExternalUri(
 
   /** It always asks for TLS: without it, mongod answers with the inside addresses. */
   public String text() {
-    return ConnectionString.inside(
-            setName,
-            addresses.stream()
-                .flatMap(it -> MemberAddress.parse(it.address().toString()).stream())
-                .toList())
-        + "&tls=true";
+    List<MemberAddress> seeds =
+        addresses.stream()
+            .flatMap(it -> MemberAddress.parse(it.address().toString()).stream())
+            .toList();
+    return setName
+        .map(it -> ConnectionString.inside(it, seeds) + "&tls=true")
+        .orElseGet(() -> ConnectionString.ofRouters(seeds) + "?tls=true");
   }
 
   /**
@@ -59,7 +71,7 @@ public record ExternalUri(
    */
   public boolean check(PrintWriter err) {
     TlsSettings tls =
-        Access.at(opened.place(), opened.set().demandingTls(), Environment.ofProcess())
+        Access.at(opened.place(), opened.users().demandingTls(), Environment.ofProcess())
             .tls()
             .orElse(TlsSettings.DEFAULT);
     RouteProbe probe = Access.using(() -> new RouteProbe(tls, TIMEOUT));
@@ -74,7 +86,7 @@ public record ExternalUri(
               OutsideAddress own = answer.getKey();
               Optional<RouteFault> fault =
                   RouteFault.of(
-                      opened.set(),
+                      opened.servers(),
                       own,
                       answer.getValue(),
                       addresses,

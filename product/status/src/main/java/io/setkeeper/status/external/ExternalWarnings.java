@@ -144,8 +144,7 @@ public final class ExternalWarnings {
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            ("No Service exposes %s externally, so external clients can't write while such a"
-                    + " member is primary. %s")
-                .formatted(String.join(", ", missing), remedy));
+            "No Service exposes %s externally, so %s. %s"
+                .formatted(String.join(", ", missing), pods.effectOfMissing(), remedy));
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.status.external;
 
 import io.setkeeper.core.reconcile.Horizons;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
@@ -11,8 +12,12 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.manifests.model.ExternalServices;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.ShardedCluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,11 +27,44 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The address at which clients outside the cluster reach a member.
+ * The address at which clients outside the cluster reach a member or a router.
  *
  * @param member the name of its pod, or else its host
  */
-public record OutsideAddress(String member, HostPort address) {
+public record OutsideAddress(String member, HostPort address, boolean isRouter) {
+  private static final String ENABLE =
+      "Enable external access: setkeeper modernize --external PATTERN"
+          + " (docs/deploy/external-access.md). To connect only from this machine:"
+          + " setkeeper connect";
+
+  /**
+   * The addresses of a sharded cluster's routers, by their annotation.
+   *
+   * @param horizon the name of a pattern; empty for the first one
+   * @throws Refusal if there are none
+   */
+  static List<OutsideAddress> ofRouters(ShardedCluster cluster, Optional<String> horizon) {
+    List<OutsideAddress> all = new ArrayList<>();
+    for (ShardedCluster.Part routers : cluster.parts(ClusterRole.ROUTER)) {
+      ExternalServices pods = new ExternalServices(new StatefulSetObject(routers.statefulSet()));
+      Optional<AddressPattern> pattern =
+          horizon.isEmpty()
+              ? pods.pattern()
+              : pods.access().map(it -> it.patterns(Set.of()).get(horizon.get()));
+      for (int ordinal : pods.ordinals()) {
+        pattern
+            .flatMap(it -> it.address(ordinal))
+            .ifPresent(it -> all.add(new OutsideAddress(pods.pod(ordinal), it, true)));
+      }
+    }
+    if (all.isEmpty()) {
+      throw new Refusal(
+          "The routers of %s have no external addresses%s"
+              .formatted(cluster, horizon.map(" with the name '%s'"::formatted).orElse("")),
+          ENABLE);
+    }
+    return all;
+  }
 
   /**
    * The addresses of the members that serve clients. They are the config's, or the annotation's if
@@ -88,7 +126,8 @@ public record OutsideAddress(String member, HostPort address) {
                                     .pod(member.host())
                                     .map(Pod::name)
                                     .orElse(member.host().toString()),
-                                it)))
+                                it,
+                                false)))
         .toList();
   }
 
@@ -104,7 +143,7 @@ public record OutsideAddress(String member, HostPort address) {
         .flatMap(
             ordinal ->
                 pattern.address(ordinal).stream()
-                    .map(it -> new OutsideAddress(set.name() + "-" + ordinal, it)))
+                    .map(it -> new OutsideAddress(set.name() + "-" + ordinal, it, false)))
         .toList();
   }
 
@@ -119,9 +158,7 @@ public record OutsideAddress(String member, HostPort address) {
     String remedy =
         annotations.external().flatMap(ExternalAccess::pattern).isPresent()
             ? "The sidecar has not set them yet. To see why: setkeeper explain"
-            : "Enable external access: setkeeper modernize --external PATTERN"
-                + " (docs/deploy/external-access.md). To connect only from this machine:"
-                + " setkeeper connect";
+            : ENABLE;
     return new Refusal(
         "statefulset/%s has no external addresses%s"
             .formatted(

@@ -62,7 +62,11 @@ public record RouteFault(String cause, String remedy) {
               "If mongod requires a client certificate, set MONGO_TLS_CERT. Otherwise check that"
                   + " the route leads to port "
                   + set.port());
-      case ANSWERED -> answered(set, own, result, all, services);
+      case ANSWERED ->
+          own.isRouter()
+              ? misrouted("a mongod instead of a router", services)
+              : answered(set, own, result, all, services);
+      case ROUTER -> own.isRouter() ? Optional.empty() : misrouted("a router", services);
     };
   }
 
@@ -94,6 +98,10 @@ public record RouteFault(String cause, String remedy) {
             .map(OutsideAddress::member)
             .findFirst()
             .orElse("%s of the set %s".formatted(me, result.setName()));
+    return misrouted(other, services);
+  }
+
+  private static Optional<RouteFault> misrouted(String other, String services) {
     return fault(
         "it leads to " + other,
         "Route each address to exactly one pod. Compare the DNS records with the Services'"

@@ -3,8 +3,11 @@ package io.setkeeper.status.overview;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.ClusterSet;
+import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.Routing;
 import io.setkeeper.status.overview.SetSummary.Health;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,6 +41,9 @@ public record ClusterSummary(
 
   /** What keeps the caller from a set, such as a missing login, also keeps it from the routers. */
   private Verdict verdict() {
+    if (replicas() == 0) {
+      return new Verdict(Health.UNHEALTHY, "it is stopped");
+    }
     return ofSets(Health.UNHEALTHY)
         .or(() -> ofSets(Health.UNKNOWN))
         .or(() -> failure.map(it -> new Verdict(Health.UNKNOWN, it.what())))
@@ -55,6 +61,20 @@ public record ClusterSummary(
         .filter(it -> needs(it) && it.health() == health)
         .findFirst()
         .map(it -> new Verdict(health, it.reason().isEmpty() ? "" : it.set().name() + words));
+  }
+
+  /** The status that its routers and sets show together; empty if its health is not known. */
+  Optional<ClusterStatus> status(Instant now) {
+    List<ClusterSet> read = sets.stream().flatMap(it -> asPart(it).stream()).toList();
+    return routing
+        .filter(_ -> health() != Health.UNKNOWN)
+        .map(it -> new ClusterStatus(now, it, read, Optional.empty(), Optional.empty(), List.of()));
+  }
+
+  private Optional<ClusterSet> asPart(SetSummary summary) {
+    return cluster
+        .part(summary.set().name())
+        .flatMap(part -> summary.state().map(it -> new ClusterSet(summary.set(), part.role(), it)));
   }
 
   boolean needs(SetSummary set) {

@@ -12,9 +12,11 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.ClusterStatusReader;
+import io.setkeeper.status.DeploymentStatus;
 import io.setkeeper.status.Routing;
 import io.setkeeper.status.StatusReader;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -47,6 +49,25 @@ public record Overview(
               sets.stream().filter(it -> clusterOf(it).isEmpty()).map(SetSummary::health),
               clusters.stream().map(ClusterSummary::health))
           .allMatch(SetSummary.Health.HEALTHY::equals);
+    }
+
+    /** A line for each warning. A cluster answers for its sets. */
+    public List<String> warnings(Instant now) {
+      return Stream.concat(
+              sets.stream()
+                  .filter(it -> clusterOf(it).isEmpty())
+                  .flatMap(it -> lines(it.set().namespace(), it.set().name(), it.state())),
+              clusters.stream()
+                  .flatMap(
+                      it -> lines(it.cluster().namespace(), it.cluster().name(), it.status(now))))
+          .toList();
+    }
+
+    private static Stream<String> lines(
+        String namespace, String name, Optional<? extends DeploymentStatus> status) {
+      return status.stream()
+          .flatMap(it -> it.warnings().stream())
+          .map(it -> "Warning: %s/%s: %s".formatted(namespace, name, it));
     }
 
     /** What lets the caller read those whose health is unknown. */

@@ -23,6 +23,7 @@ public final class OverviewJson {
     for (SetSummary set : all.sets()) {
       ObjectNode entry = list.addObject();
       put(entry, set);
+      set.vitalWarnings().forEach(it -> Json.list(entry, "warnings").add(it.json()));
       all.clusterOf(set).ifPresent(it -> entry.put("cluster", it.name()));
     }
     all.clusters().forEach(it -> Json.list(json, "clusters").add(of(it)));

@@ -36,7 +36,7 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
   /** How a set is, with what needs a person most at the top. */
   public enum Condition {
     UNHEALTHY,
-    /** The members are healthy, but a node or a declared user has a problem. */
+    /** The members are healthy, but a node, a declared user or a vital sign has a problem. */
     PROBLEM,
     /** The members are healthy, but the backups have a fault. */
     BACKUPS,
@@ -93,7 +93,8 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
                     status.users().stream()
                         .filter(it -> it.state() == UserStatus.State.PROBLEM)
                         .map(UserStatus::text)))
-        .findFirst();
+        .findFirst()
+        .or(() -> summary.vitalWarnings().stream().map(ProblemText::cause).findFirst());
   }
 
   /** The lag of a member beyond its intended delay. */

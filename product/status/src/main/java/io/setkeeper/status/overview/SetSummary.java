@@ -5,7 +5,9 @@ import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.SetStatus;
+import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.problem.ProblemText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import tools.jackson.databind.JsonNode;
  * @param versions the versions of its mongods; none if they are not known
  * @param reason why it is not healthy, or why that is not known; empty if it is healthy
  * @param remedy what lets the caller read the set; empty if it was read
+ * @param state empty if its health is not known
  */
 public record SetSummary(
     MongoSet set,
@@ -29,7 +32,8 @@ public record SetSummary(
     List<String> versions,
     Health health,
     String reason,
-    String remedy) {
+    String remedy,
+    Optional<StatusSnapshot> state) {
   /** The health of a set. One that can't be read is not taken for unhealthy. */
   public enum Health {
     HEALTHY,
@@ -46,6 +50,11 @@ public record SetSummary(
     versions = List.copyOf(versions);
   }
 
+  /** The warnings about its vital signs. */
+  public List<ProblemText> vitalWarnings() {
+    return state.map(it -> it.vitals().warnings()).orElse(List.of());
+  }
+
   /** What the StatefulSet alone shows. */
   static SetSummary of(MongoSet set, JsonNode statefulSet) {
     return new SetSummary(
@@ -56,17 +65,19 @@ public record SetSummary(
         List.of(),
         Health.UNKNOWN,
         "",
-        "");
+        "",
+        Optional.empty());
   }
 
   /** The same summary with the report of the pods. */
   SetSummary with(BackupReport report) {
     return new SetSummary(
-        set, ready, hasBackups, Optional.of(report), versions, health, reason, remedy);
+        set, ready, hasBackups, Optional.of(report), versions, health, reason, remedy, state);
   }
 
   /** The same summary with the versions and the health of a status. */
-  SetSummary with(SetStatus status) {
+  SetSummary with(StatusSnapshot read) {
+    SetStatus status = read.status();
     String why =
         status.problems().stream().findFirst().map(SetSummary::text).orElseGet(status::obstacle);
     return new SetSummary(
@@ -77,7 +88,8 @@ public record SetSummary(
         status.mongodb().versions(),
         status.healthy() ? Health.HEALTHY : Health.UNHEALTHY,
         status.healthy() ? "" : why,
-        "");
+        "",
+        Optional.of(read));
   }
 
   private static String text(Problem problem) {
@@ -86,6 +98,7 @@ public record SetSummary(
 
   /** The same summary for a set whose health can't be read. */
   SetSummary unknown(String why, String help) {
-    return new SetSummary(set, ready, hasBackups, backups, versions, Health.UNKNOWN, why, help);
+    return new SetSummary(
+        set, ready, hasBackups, backups, versions, Health.UNKNOWN, why, help, Optional.empty());
   }
 }

@@ -84,7 +84,7 @@ final class SummaryReader implements Runnable {
     StatusSnapshot state = reader.diagnose();
     answers = Optional.of(new SetRow.Answers(Instant.now(), state, reader.snapshot()));
     SetStatus status = state.status();
-    SetSummary read = summary.with(status);
+    SetSummary read = summary.with(state);
     Problem login = CredentialsProblem.of(set);
     if (status.problems().contains(login)) {
       return unknown(

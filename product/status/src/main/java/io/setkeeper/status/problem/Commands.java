@@ -34,12 +34,6 @@ public record Commands(Place place, String namespace) {
         .formatted(String.join(" ", pods), namespace, place.kubectlOptions());
   }
 
-  /** Gives a StatefulSet three pods. */
-  String scale(String statefulSet) {
-    return "setkeeper scale statefulset/%s --replicas=3%s"
-        .formatted(statefulSet, place.options(namespace));
-  }
-
   /** What a person can do about the failure of a pod's node, a sentence in each line. */
   String remedy(NodeFailure failure, NodeFailure.Volume volume) {
     return String.join(

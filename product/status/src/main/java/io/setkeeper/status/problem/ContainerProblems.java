@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.state.DataFault;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.kubernetes.exit.LogLine;
 import io.setkeeper.kubernetes.exit.MongodEnd;
@@ -28,12 +29,21 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
   /** The usual exit codes after SIGTERM or SIGKILL. */
   private static final Set<Integer> AFTER_A_SIGNAL = Set.of(0, 137, 143);
 
+  /** The causes to which the last lines of the log would add only their effects. */
+  private static final Set<ExitReason.Kind> EXPLAINED =
+      Set.of(
+          ExitReason.Kind.DAMAGED_DATA,
+          ExitReason.Kind.DISK_FULL,
+          ExitReason.Kind.CERTIFICATE,
+          ExitReason.Kind.KEY_FILE,
+          ExitReason.Kind.MEMORY);
+
   /**
    * A run of a container that has ended.
    *
    * @param restarts the number of runs before it
    */
-  record Run(String pod, String container, int restarts) {}
+  record Run(String pod, String podUid, String container, int restarts) {}
 
   Stream<Problem> of(JsonNode pod) {
     return new PodObject(pod).allStatuses().stream().flatMap(status -> of(pod, status).stream());
@@ -79,7 +89,8 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
   }
 
   private Problem crash(JsonNode pod, JsonNode status, String container) {
-    Run run = new Run(Json.name(pod), container, Fields.number(status, 0, "restartCount"));
+    Run run =
+        new Run(Json.name(pod), Json.uid(pod), container, Fields.number(status, 0, "restartCount"));
     JsonNode ended =
         Json.at(
             status, Json.has(status, "state", "terminated") ? "state" : "lastState", "terminated");
@@ -88,13 +99,35 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
         killingProbe(pod, container, ended)
             .or(() -> mongod(pod, container, log))
             .orElseGet(() -> other(ended));
+    boolean isDamaged = why.kind() == ExitReason.Kind.DAMAGED_DATA;
     Problem problem =
         Problem.of(
                 SetObjects.name(pod),
                 "the container %s keeps crashing, %s".formatted(container, why.how()),
-                "%s. Full log: %s".formatted(why.remedy(), commands.logs(run.pod(), container)))
+                "%s\nFull log: %s"
+                    .formatted(
+                        new MongodRemedies(set, commands).of(new PodObject(pod), why),
+                        commands.logs(run.pod(), container)))
             .in(container)
-            .with(LastLines.of(log.isBlank() ? Json.text(ended, "message") : log));
+            .about(
+                switch (why.kind()) {
+                  case CERTIFICATE -> Problem.Topic.CERTIFICATE;
+                  case DISK_FULL -> Problem.Topic.DISK_FULL;
+                  default -> Problem.Topic.OTHER;
+                });
+    if (!EXPLAINED.contains(why.kind())) {
+      problem = problem.with(LastLines.of(log.isBlank() ? Json.text(ended, "message") : log));
+    }
+    // A single bad read may be a fault of the node's memory, which a restart gets past.
+    if (isDamaged && run.restarts() > 0 && !Json.terminating(pod)) {
+      problem =
+          problem.with(
+              new DataFault(
+                  run.pod(),
+                  run.podUid(),
+                  DataFault.Kind.DAMAGED,
+                  why.how().replaceFirst("^because ", "")));
+    }
     return run.restarts() >= TRIES ? problem.untilSolved() : problem;
   }
 
@@ -153,7 +186,8 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
     private LastLines() {}
 
     static List<String> of(String log) {
-      List<String> all = log.lines().filter(line -> !line.isBlank()).toList();
+      List<String> all =
+          log.lines().filter(line -> !line.isBlank() && !LogLine.of(line).isDump()).toList();
       List<String> errors = all.stream().flatMap(line -> error(line).stream()).distinct().toList();
       List<String> relevant = errors.isEmpty() ? all : errors;
       return relevant.subList(Math.max(0, relevant.size() - LINES), relevant.size()).stream()

@@ -13,15 +13,8 @@ final class PodProblems {
 
   private PodProblems() {}
 
-  /** The problem of a StatefulSet without pods, or with too few. */
-  static Optional<Problem> missing(SetObjects set, Commands commands) {
-    if (set.replicas() == 0) {
-      return Optional.of(
-          Problem.of(
-              set.name(),
-              "it has 0 replicas, so no member runs",
-              "Scale it up: " + commands.scale(Json.name(set.statefulSet()))));
-    }
+  /** The problem of a StatefulSet with too few pods. */
+  static Optional<Problem> missing(SetObjects set) {
     // A later success means that the failure is over.
     return ObjectEvent.latest(
             set.events(),

@@ -74,7 +74,8 @@ record ProbeProblems(SetObjects set, Commands commands, Instant now) {
                         "the container %s is not ready, because its %s"
                             .formatted(container, failure),
                         remedy(pod, container, failure))
-                    .in(container));
+                    .in(container)
+                    .about(Problem.Topic.PROBE));
   }
 
   /** A mongod may replay its journal for long, and a new member copies all data. */

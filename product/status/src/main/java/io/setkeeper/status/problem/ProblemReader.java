@@ -1,14 +1,23 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.history.History;
 import io.setkeeper.core.quorum.NodeFailure;
+import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.kubernetes.history.HistoryAnnotation;
+import io.setkeeper.kubernetes.history.StoredHistory;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.SetReader;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +47,9 @@ public final class ProblemReader {
 
   /** The problems of a StatefulSet's own objects: claims, pods and containers. */
   public List<Problem> of(SetObjects set, Instant now) {
-    return ofObjects(set, List.of(), now).toList();
+    return set.replicas() == 0
+        ? stopped(set, List.of())
+        : RootCauses.of(ofObjects(set, List.of(), now));
   }
 
   /**
@@ -47,16 +58,31 @@ public final class ProblemReader {
    * @param decision what the sidecar does now
    * @param formed whether the set is initiated
    * @param snapshot what the members reported
+   * @param members asks them for more
    */
   public List<Problem> of(
-      MongoSet mongo, String decision, boolean formed, Snapshot snapshot, Instant now) {
+      MongoSet mongo,
+      String decision,
+      boolean formed,
+      Snapshot snapshot,
+      SetReader members,
+      Instant now) {
+    Stream<Problem> stale =
+        StaleMembers.of(
+            snapshot,
+            pod -> members.send(pod, Mongods::isTooStale).orElse(false),
+            new Commands(place, namespace));
     return SetObjects.read(kube, namespace, mongo.name())
         .map(
             set ->
-                Stream.concat(
-                        ofObjects(set, ofNodes(set, snapshot, now), now),
-                        refusal(set, mongo, decision, formed))
-                    .toList())
+                set.replicas() == 0
+                    ? stopped(set, snapshot.claims())
+                    : RootCauses.of(
+                        Stream.of(
+                                stale,
+                                ofObjects(set, ofNodes(set, snapshot, now), now),
+                                refusal(set, mongo, decision, formed))
+                            .flatMap(it -> it)))
         .orElseGet(List::of);
   }
 
@@ -64,6 +90,24 @@ public final class ProblemReader {
   public Optional<Problem> ofGrowth(String statefulSet, JsonNode claim) {
     return SetObjects.read(kube, namespace, statefulSet)
         .flatMap(set -> ClaimProblems.ofGrowth(set, claim));
+  }
+
+  private List<Problem> stopped(SetObjects set, List<Claim> claims) {
+    return List.of(
+        StoppedSets.of(set.statefulSet(), history(set), claims, new Commands(place, namespace)));
+  }
+
+  private History history(SetObjects set) {
+    Ref lease = Ref.to(Kind.LEASE, namespace, DeclaredSet.recordName(Json.name(set.statefulSet())));
+    try {
+      String stored =
+          kube.find(lease).map(it -> Meta.annotation(it, HistoryAnnotation.KEY)).orElse("");
+      return HistoryAnnotation.read(stored) instanceof StoredHistory.Valid(History it)
+          ? it
+          : History.EMPTY;
+    } catch (ApiRefusal notAllowed) {
+      return History.EMPTY;
+    }
   }
 
   private Stream<Problem> refusal(SetObjects set, MongoSet mongo, String decision, boolean formed) {
@@ -98,7 +142,7 @@ public final class ProblemReader {
     return Stream.of(
             ofNodes.stream(),
             ClaimProblems.of(set),
-            PodProblems.missing(set, commands).stream(),
+            PodProblems.missing(set).stream(),
             pods.stream().flatMap(pod -> PodProblems.unscheduled(set, pod, commands).stream()),
             pods.stream().flatMap(containers::of),
             pods.stream()

@@ -41,7 +41,11 @@ public record ProblemText(String cause, List<String> log, String remedy) {
   private static ProblemText ofOne(List<Problem> alike) {
     String objects = alike.stream().map(Problem::object).collect(Collectors.joining(", "));
     Problem first = alike.getFirst();
-    return new ProblemText(objects + ": " + first.cause(), first.log(), first.remedy());
+    String remedy =
+        first.topic() == Problem.Topic.STOPPED
+            ? alike.stream().map(Problem::remedy).collect(Collectors.joining("\n"))
+            : first.remedy();
+    return new ProblemText(objects + ": " + first.cause(), first.log(), remedy);
   }
 
   /** The cause with the lines of the log below it. */

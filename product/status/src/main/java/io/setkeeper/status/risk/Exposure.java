@@ -4,6 +4,7 @@ import io.setkeeper.manifests.json.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -35,6 +36,11 @@ public record Exposure(Protection what, State state, String text, Optional<Strin
         all.stream().map(it -> it.text + it.remedy.map(" (%s)"::formatted).orElse("")).toList();
     String start = all.stream().allMatch(it -> it.state == State.UNKNOWN) ? "Note: " : "Warning: ";
     return parts.isEmpty() ? Optional.empty() : Optional.of(start + String.join(", ", parts));
+  }
+
+  /** The texts of the protections that are known to be missing. */
+  public static Stream<String> warnings(List<Exposure> all) {
+    return all.stream().filter(it -> it.state != State.UNKNOWN).map(Exposure::text);
   }
 
   /** The entry in the JSON output of {@code status}. */

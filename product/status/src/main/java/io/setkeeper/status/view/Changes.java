@@ -4,10 +4,12 @@ import io.setkeeper.core.state.Plural;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.Symptoms;
 import io.setkeeper.status.problem.ProblemText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The changes between two snapshots, one line each, for logs and pipes. Pure. */
@@ -36,7 +38,15 @@ public final class Changes {
     }
     lines.addAll(health(before, now));
     lines.addAll(problems(before, now));
+    lines.addAll(SetTable.warnings(newWarnings(before, now), Colours.NONE));
     return List.copyOf(lines);
+  }
+
+  /** The figures in a warning change all the time, so it is reported once. */
+  private static List<ProblemText> newWarnings(StatusSnapshot before, StatusSnapshot now) {
+    Function<ProblemText, String> topic = it -> it.cause().replaceFirst("(?s) [0-9].*", "");
+    List<String> known = before.vitals().warnings().stream().map(topic).toList();
+    return now.vitals().warnings().stream().filter(it -> !known.contains(topic.apply(it))).toList();
   }
 
   /** The texts for problems that are new. */
@@ -116,7 +126,8 @@ public final class Changes {
   static String health(StatusSnapshot snapshot) {
     SetStatus status = snapshot.status();
     if (!status.healthy()) {
-      String issues = status.issues().isEmpty() ? "" : ": " + String.join("; ", status.issues());
+      List<String> left = new Symptoms(snapshot).issues();
+      String issues = left.isEmpty() ? "" : ": " + String.join("; ", left);
       return "%s is not healthy%s".formatted(status.set(), issues);
     }
     return "%s is healthy: %s, %s, primary %s, config version %d"

@@ -3,6 +3,7 @@ package io.setkeeper.status.view;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.sharding.ClusterDecision;
 import io.setkeeper.core.state.Plural;
+import io.setkeeper.core.state.SizeText;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.ClusterSet;
@@ -11,15 +12,17 @@ import io.setkeeper.status.ClusterWarnings;
 import io.setkeeper.status.RouterStatus;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.ShardStatus;
-import io.setkeeper.status.SizeText;
 import io.setkeeper.status.UserOutput;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.system.Columns;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The tables for the status of a sharded cluster: its sets, routers and shards. Pure. */
@@ -30,6 +33,9 @@ public final class ClusterTable {
 
   /** The lines, with advice below the users. */
   public static List<String> render(ClusterStatus status, Colours colours, List<String> advice) {
+    if (status.isStopped()) {
+      return ProblemText.of(status.problems()).stream().flatMap(it -> it.lines().stream()).toList();
+    }
     List<String> lines = new ArrayList<>(tables(status, colours));
     lines.addAll(health(status, colours));
     ProblemText.of(status.problems()).forEach(text -> lines.addAll(text.lines()));
@@ -44,12 +50,14 @@ public final class ClusterTable {
         .ifPresent(
             it -> lines.add("No shard is added or drained until this operation finishes: " + it));
     ClusterWarnings warnings = new ClusterWarnings(status);
+    lines.addAll(SetTable.warnings(status.vitalWarnings(), colours));
     lines.addAll(SetTable.warnings(status.backupWarnings(), colours));
     lines.addAll(SetTable.warnings(warnings.risks(), colours));
     Exposure.line(warnings.open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(status.users()));
     lines.addAll(advice);
     status.restorable(ZoneId.systemDefault()).ifPresent(lines::add);
+    status.certificate().line().ifPresent(lines::add);
     status
         .snapshot()
         .known()
@@ -66,7 +74,15 @@ public final class ClusterTable {
   private static List<String> tables(ClusterStatus status, Colours colours) {
     return Stream.of(
             table(
-                List.of("SET", "ROLE", "READY", "HEALTH", "PRIMARY", "VERSION"),
+                List.of(
+                    "SET",
+                    "ROLE",
+                    "READY",
+                    "HEALTH",
+                    "PRIMARY",
+                    "VERSION",
+                    heading("DISK", status, SetVitals::diskText),
+                    heading("OPLOG", status, SetVitals::oplogText)),
                 status.sets().stream().map(ClusterTable::set),
                 colours),
             table(
@@ -79,6 +95,15 @@ public final class ClusterTable {
                 colours))
         .flatMap(it -> it)
         .toList();
+  }
+
+  private static String heading(
+      String name, ClusterStatus status, Function<SetVitals, String> value) {
+    return SetTable.heading(
+        name,
+        status.sets().stream()
+            .map(it -> value.apply(it.state().vitals()))
+            .collect(Collectors.joining()));
   }
 
   private static Stream<String> table(
@@ -96,7 +121,7 @@ public final class ClusterTable {
     }
     return Stream.concat(
             Stream.of(colours.waiting(status.cluster() + " is not healthy")),
-            Stream.concat(status.setIssues(), status.routing().routerIssues()).map("  "::concat))
+            status.symptoms().map("  "::concat))
         .toList();
   }
 
@@ -108,7 +133,9 @@ public final class ClusterTable {
         set.ready() + "/" + set.state().wanted(),
         set.health(),
         set.status().primary().orElse(NONE),
-        versions.isEmpty() ? NONE : String.join(",", versions));
+        versions.isEmpty() ? NONE : String.join(",", versions),
+        set.state().vitals().diskText(),
+        set.state().vitals().oplogText());
   }
 
   private static List<String> router(RouterStatus router) {
@@ -132,7 +159,7 @@ public final class ClusterTable {
         shard.state(),
         shard.bytes().map(SizeText::of).orElse(NONE),
         shard.listed().map(it -> Long.toString(it.chunks())).orElse(NONE),
-        shard.listed().map(it -> Integer.toString(it.databases().size())).orElse(NONE));
+        shard.listed().map(it -> Long.toString(it.databases().count())).orElse(NONE));
   }
 
   /** The line for a cluster that is healthy. It counts the shards that the routers list. */

@@ -57,7 +57,13 @@ public final class OverviewTable {
         set.health().toString(),
         set.versions().isEmpty() ? NONE : String.join(",", set.versions()),
         proof(set, now),
-        oneLine(set.reason()));
+        oneLine(reason(set)));
+  }
+
+  private static String reason(SetSummary set) {
+    return set.reason().isEmpty() && !set.vitalWarnings().isEmpty()
+        ? "Warning: " + set.vitalWarnings().getFirst().cause()
+        : set.reason();
   }
 
   private static String oneLine(String text) {

@@ -4,9 +4,12 @@ import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.BackupStatus;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
+import io.setkeeper.status.Symptoms;
 import io.setkeeper.status.UserOutput;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.risk.Exposure;
+import io.setkeeper.status.vitals.MemberVitals;
+import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.system.Columns;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +24,34 @@ public final class SetTable {
 
   /** The lines, with advice below the users. */
   public static List<String> render(StatusSnapshot snapshot, Colours colours, List<String> advice) {
+    if (snapshot.isStopped() && snapshot.pods().isEmpty()) {
+      return ProblemText.of(snapshot.problems()).stream()
+          .flatMap(it -> it.lines().stream())
+          .toList();
+    }
+    SetVitals vitals = snapshot.vitals();
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NAME", "READY", "STATUS", "RESTARTS", "VOLUME", "MEMBER", "VOTES", "LAG"));
+    rows.add(
+        List.of(
+            "NAME",
+            "READY",
+            "STATUS",
+            "RESTARTS",
+            "VOLUME",
+            "MEMBER",
+            "VOTES",
+            "LAG",
+            heading("DISK", vitals.diskText()),
+            heading("OPLOG", vitals.oplogText())));
     snapshot.pods().forEach(pod -> rows.add(row(snapshot, pod)));
     snapshot.status().members().stream()
         .filter(member -> member.pod().isEmpty())
         .forEach(member -> rows.add(orphan(member)));
     List<String> lines =
         new ArrayList<>(Columns.aligned(rows, (word, padded) -> coloured(word, padded, colours)));
-    if (!snapshot.status().whole() && snapshot.wanted() > 0) {
+    if (!snapshot.status().whole()
+        && snapshot.wanted() > 0
+        && new Symptoms(snapshot).obstacle().isPresent()) {
       lines.add(colours.waiting(waiting(snapshot)));
     }
     if (snapshot.status().healthy()) {
@@ -38,12 +60,14 @@ public final class SetTable {
       lines.add(colours.waiting(Changes.health(snapshot)));
     }
     ProblemText.of(snapshot.status().problems()).forEach(text -> lines.addAll(text.lines()));
+    lines.addAll(warnings(vitals.warnings(), colours));
     snapshot.status().backup().ifPresent(it -> lines.addAll(warnings(it.warnings(), colours)));
     snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
     Exposure.line(snapshot.status().open()).ifPresent(lines::add);
     lines.addAll(UserOutput.lines(snapshot.status().users()));
     lines.addAll(advice);
     snapshot.status().backup().map(BackupStatus::lines).ifPresent(lines::addAll);
+    vitals.certificate().line().ifPresent(lines::add);
     if (!snapshot.status().mongodb().toString().isEmpty()) {
       lines.add(snapshot.status().mongodb().toString());
     }
@@ -54,6 +78,11 @@ public final class SetTable {
         .or(snapshot::connection)
         .ifPresent(lines::add);
     return List.copyOf(lines);
+  }
+
+  /** A column without values has no heading. */
+  static String heading(String name, String values) {
+    return values.isEmpty() ? "" : name;
   }
 
   /** A line for each warning, with its remedy below it. */
@@ -73,6 +102,7 @@ public final class SetTable {
 
   private static List<String> row(StatusSnapshot snapshot, PodInfo pod) {
     Optional<SetStatus.MemberStatus> member = snapshot.member(pod.name());
+    Optional<MemberVitals> vitals = snapshot.vitals().member(pod.name());
     return List.of(
         pod.name(),
         pod.readiness(),
@@ -81,7 +111,9 @@ public final class SetTable {
         snapshot.volume(pod.name()),
         member.map(SetStatus.MemberStatus::state).orElse(""),
         member.map(m -> Integer.toString(m.votes())).orElse(""),
-        member.map(m -> lag(m.lagSeconds())).orElse(""));
+        member.map(m -> lag(m.lagSeconds())).orElse(""),
+        vitals.map(MemberVitals::diskText).orElse(""),
+        vitals.map(MemberVitals::oplogText).orElse(""));
   }
 
   private static List<String> orphan(SetStatus.MemberStatus member) {
@@ -93,7 +125,9 @@ public final class SetTable {
         "",
         member.state(),
         Integer.toString(member.votes()),
-        lag(member.lagSeconds()));
+        lag(member.lagSeconds()),
+        "",
+        "");
   }
 
   private static String lag(OptionalLong seconds) {

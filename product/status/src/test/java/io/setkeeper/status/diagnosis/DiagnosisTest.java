@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ContainerVariables;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.PodTls;
+import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.tls.CertificateText;
+import io.setkeeper.mongodb.tls.Validity;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.FolderPlace;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.testkit.Authority;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -68,6 +74,37 @@ class DiagnosisTest {
 
     storeTls(OWN.pem() + OTHER.pem(), OTHER.memberPem("db"));
     assertThat(running(OWN, OWN, OTHER)).isEmpty();
+  }
+
+  @Test
+  void anExternalIssuerGetsAWarningUntilAnActiveSecretHasSettled() {
+    Json.with(store("db-tls", Map.of()), "metadata", "annotations")
+        .put("cert-manager.io/issuer-name", "vault");
+    assertThat(issuerWarning(POD)).contains("Issuer vault gets a new CA", "setkeeper modernize");
+
+    PodEditor editor = PodEditor.ofCopy(POD);
+    PodTls.mountActiveSecret(editor);
+    assertThat(issuerWarning(editor.pod())).contains("db-tls-active is missing");
+
+    ObjectNode active =
+        store(
+            "db-tls-active", Map.of("ca.crt", OWN.pem(), "tls-combined.pem", OWN.memberPem("db")));
+    storeTls(OWN.pem(), OTHER.memberPem("db"));
+    assertThat(issuerWarning(editor.pod())).contains("keep their previous certificate");
+
+    storeTls(OWN.pem(), OWN.memberPem("db"));
+    assertThat(issuerWarning(editor.pod())).isEmpty();
+
+    Json.with(active, "metadata", "annotations")
+        .put(ActiveTlsSecret.SWITCH_AT, "2030-01-01T00:00:00Z");
+    assertThat(issuerWarning(editor.pod())).contains("at 2030-01-01", "switch-at=now");
+  }
+
+  private String issuerWarning(PodTemplate pod) {
+    return new IssuerWarning(new Commands(new FolderPlace(), "shop"), new ObjectLookup(api), pod)
+        .at(Instant.now())
+        .map(it -> String.join(" ", it.lines()))
+        .orElse("");
   }
 
   @Test
@@ -162,6 +199,52 @@ class DiagnosisTest {
         .contains("the TLS handshake fails", "no path", "MONGO_TLS_CA");
     assertThat(failing("it rejects the credentials"))
         .contains("authentication fails", "MONGODB_PASSWORD");
+  }
+
+  @Test
+  void aCertificateIsAnnouncedAMonthAheadWithTheRemedyForItsIssuer() {
+    assertThat(expiring(31, Json.object())).doesNotContain("certificate expires");
+    assertThat(expiring(1, Json.object()))
+        .contains(
+            "certificate expires in 24h", "Renew it: setkeeper rotate certificates statefulset/db");
+    objects.remove("db-ca");
+    assertThat(expiring(1, Json.object())).contains("--certificate FILE");
+  }
+
+  @Test
+  void aShortLivedCertificateIsAnnouncedOnlyWhenItsScheduledRenewalIsLate() {
+    ObjectNode maintained = Json.object();
+    Json.with(maintained, "metadata", "annotations")
+        .put(MaintenanceAnnotations.SCHEDULE, "@hourly")
+        .put(MaintenanceAnnotations.CERTIFICATE_LIFETIME, "30d");
+    assertThat(expiring(9, maintained)).doesNotContain("certificate expires");
+    assertThat(expiring(4, maintained)).contains("certificate expires in 4d");
+  }
+
+  @Test
+  void theOwnCaIsAnnouncedAYearAhead() {
+    assertThat(expiring(366, Json.object())).isEmpty();
+    assertThat(expiring(364, Json.object())).contains("CA expires in 364d", "--new-ca");
+  }
+
+  /** The warnings some days before the certificate and its CA expire. */
+  private String expiring(int days, ObjectNode statefulSet) {
+    Instant end = Validity.ofAuthority(new CertificateText("ca", OWN.pem())).orElseThrow().until();
+    String pem = OWN.issue("db", "db", end).combinedPem();
+    storeTls(OWN.pem(), pem);
+    Server server =
+        new Server(
+            "db-0",
+            POD,
+            Optional.empty(),
+            Optional.of(new CertificateText("served", pem)),
+            false,
+            false);
+    Subject subject = new Subject("statefulset", "db", new Commands(new FolderPlace(), "shop"));
+    return new Diagnosis(subject, new ObjectLookup(api), List.of(POD), List.of(server))
+        .certificate(statefulSet, end.minus(Duration.ofDays(days))).warnings().stream()
+            .flatMap(it -> it.lines().stream())
+            .collect(Collectors.joining("\n"));
   }
 
   private String failing(String why) {

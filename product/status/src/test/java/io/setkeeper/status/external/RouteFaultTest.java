@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
@@ -60,5 +61,22 @@ class RouteFaultTest {
   @Test
   void anUnknownHorizonIsRefusedWithTheKnownOnes() {
     assertThatThrownBy(() -> addresses("c")).hasMessageContaining("a, b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, ROUTER, ok",
+    "true, ANSWERED, it leads to a mongod instead of a router",
+    "false, ROUTER, it leads to a router"
+  })
+  void onlyTheAddressOfARouterMayLeadToARouter(
+      boolean isRouter, RouteProbe.Stage stage, String cause) {
+    OutsideAddress own = new OutsideAddress("db-0", HostPort.parse("db.org:30000"), isRouter);
+
+    assertThat(
+            RouteFault.of(SET, own, new RouteProbe.Result(stage, "", ""), List.of(own), "")
+                .map(RouteFault::cause)
+                .orElse("ok"))
+        .isEqualTo(cause);
   }
 }

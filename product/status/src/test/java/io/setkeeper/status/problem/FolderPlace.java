@@ -10,7 +10,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A place that commands name by a folder, as they name a sandbox. */
-public record FolderPlace() implements Place {
+public record FolderPlace(boolean isLocal) implements Place {
+  public FolderPlace() {
+    this(true);
+  }
+
   @Override
   public Refusal refusal(ApiRefusal e, String rights) {
     return new Refusal("Refused: " + e.code(), rights);
@@ -29,11 +33,6 @@ public record FolderPlace() implements Place {
   @Override
   public MongodAccess access(MongoSet set, Supplier<MongodAccess> given) {
     return MongodAccess.OPEN;
-  }
-
-  @Override
-  public boolean isLocal() {
-    return true;
   }
 
   @Override

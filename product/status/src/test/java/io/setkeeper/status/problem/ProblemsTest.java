@@ -190,25 +190,12 @@ class ProblemsTest {
   }
 
   @Test
-  void aSetThatIsScaledToZeroSaysSo() {
-    SetObjects none =
-        new SetObjects(Objects.statefulSet(0, "tea"), List.of(), List.of(), List.of(), List.of());
-
-    assertThat(PodProblems.missing(none, COMMANDS))
-        .contains(
-            Problem.of(
-                "statefulset/tea",
-                "it has 0 replicas, so no member runs",
-                "Scale it up: setkeeper scale statefulset/tea --replicas=3 --state /srv/box"));
-  }
-
-  @Test
   void aPodThatCannotBeCreatedSaysWhy() {
     ObjectEvent quota = event("tea", "FailedCreate", "exceeded quota");
 
-    assertThat(PodProblems.missing(set(List.of(), quota), COMMANDS).map(Problem::cause))
+    assertThat(PodProblems.missing(set(List.of(), quota)).map(Problem::cause))
         .isEqualTo(Optional.of("a pod can't be created: exceeded quota"));
-    assertThat(PodProblems.missing(set(List.of(pod("")), quota), COMMANDS)).isEmpty();
+    assertThat(PodProblems.missing(set(List.of(pod("")), quota))).isEmpty();
   }
 
   @Test

@@ -16,11 +16,19 @@ import java.util.stream.Stream;
  *
  * @param command the program: a mongod, or {@code java} with the options and class of the stand-in
  * @param jvm whether the command is the stand-in
+ * @param parameters server parameters as {@code NAME=VALUE}, for a mongod that does not set them
  */
-public record MongodImage(List<String> command, boolean jvm) implements ImageLauncher {
+public record MongodImage(List<String> command, boolean jvm, List<String> parameters)
+    implements ImageLauncher {
   /** Copies the command. */
   public MongodImage {
     command = List.copyOf(command);
+    parameters = List.copyOf(parameters);
+  }
+
+  /** An image that adds no server parameters. */
+  public MongodImage(List<String> command, boolean jvm) {
+    this(command, jvm, List.of());
   }
 
   @Override
@@ -41,6 +49,12 @@ public record MongodImage(List<String> command, boolean jvm) implements ImageLau
     MongodArguments arguments = MongodArguments.of(request, jvm);
     List<String> all = new ArrayList<>(arguments.areOfRouter() ? List.of(mongos()) : command);
     all.addAll(arguments.arguments());
+    for (String parameter : parameters) {
+      String name = parameter.substring(0, parameter.indexOf('=') + 1);
+      if (!arguments.areOfRouter() && all.stream().noneMatch(it -> it.contains(name))) {
+        all.add("--setParameter=" + parameter);
+      }
+    }
     return new Launch(
         jvm ? Launch.Kind.JVM : Launch.Kind.NATIVE,
         all,

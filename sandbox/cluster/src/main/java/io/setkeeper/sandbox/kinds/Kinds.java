@@ -109,6 +109,10 @@ public final class Kinds {
           .alsoAs(Served.of("apps", "v1beta1"))
           .columns(WorkloadColumns.CONTROLLER_REVISION)
           .done();
+
+  /** CronJobs are stored, so that a set's manifests can be applied, but they never run. */
+  public static final ResourceType CRON_JOB = Entry.of(Kind.CRON_JOB).done();
+
   public static final ResourceType STORAGE_CLASS =
       Entry.of(Kind.STORAGE_CLASS)
           .rules(new StorageRules.StorageClass())
@@ -157,6 +161,7 @@ public final class Kinds {
           EVENT,
           STATEFUL_SET,
           CONTROLLER_REVISION,
+          CRON_JOB,
           STORAGE_CLASS,
           LEASE,
           ROLE,

@@ -4,6 +4,9 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.pod.PodReferences;
+import io.setkeeper.manifests.pod.ServiceAccountToken;
+import io.setkeeper.manifests.template.ActiveTlsSecret;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.system.AtomicFile;
 import java.io.IOException;
@@ -52,7 +55,7 @@ record PodFolders(Path folder) {
   /** Writes the files of a Secret again, because it has changed. */
   void update(ObjectNode pod, String secret, Environment.Objects objects) {
     for (ObjectNode volume : Fields.objects(pod, "spec", "volumes")) {
-      if (Json.text(volume, "secret", "secretName").equals(secret)) {
+      if (new PodReferences(volume).contains("Secret", secret)) {
         Path ignored = path(pod, volume, objects);
       }
     }
@@ -74,10 +77,17 @@ record PodFolders(Path folder) {
       return claimed(Json.text(volume, "persistentVolumeClaim", "claimName"), objects);
     } else if (volume.has("hostPath")) {
       return Path.of(Json.text(volume, "hostPath", "path"));
+    } else if (ServiceAccountToken.isVolume(volume)) {
+      make(own); // the sidecar finds its token through PodIdentity's variables
     } else if (volume.has("configMap")) {
       files(own, Json.with(volume, "configMap"), data(volume, "configMap", "name", objects), added);
     } else if (volume.has("secret")) {
       files(own, Json.with(volume, "secret"), data(volume, "secret", "secretName", objects), added);
+    } else if (ActiveTlsSecret.ofVolume(volume).isPresent()) {
+      Map<String, String> merged = new HashMap<>();
+      Fields.objects(volume, "projected", "sources")
+          .forEach(source -> merged.putAll(data(source, "secret", "name", objects)));
+      files(own, Json.with(volume, "projected"), merged, added);
     } else if (volume.has("downwardAPI")) {
       Fields.objects(volume, "downwardAPI", "items").forEach(item -> fieldFile(own, pod, item));
     } else if (volume.has("emptyDir") || volume.has("ephemeral")) {

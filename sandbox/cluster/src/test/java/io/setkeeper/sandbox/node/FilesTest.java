@@ -49,6 +49,26 @@ class FilesTest {
   }
 
   @Test
+  void theFilesOfAnActiveTlsSecretHideTheIssuedOnes() {
+    ObjectNode pod =
+        Json.parse(
+            """
+        {"spec": {"volumes": [{"name": "tls", "projected": {"sources": [
+          {"secret": {"name": "tls"}}, {"secret": {"name": "tls-active", "optional": true}}]}}]}}
+        """);
+    ObjectNode issued = Json.parse("{\"data\": {\"ca.crt\": \"b25l\"}}");
+    ObjectNode active = Json.parse("{\"data\": {\"ca.crt\": \"dHdv\"}}");
+
+    new PodFolders(folder)
+        .update(pod, "tls", (_, name) -> Optional.of(issued).filter(_ -> name.equals("tls")));
+    assertThat(folder.resolve("volumes/tls/ca.crt")).hasContent("one");
+
+    new PodFolders(folder)
+        .update(pod, "tls-active", (_, name) -> Optional.of(name.equals("tls") ? issued : active));
+    assertThat(folder.resolve("volumes/tls/ca.crt")).hasContent("two");
+  }
+
+  @Test
   void aChangedSecretIsWrittenAgain() throws IOException {
     ObjectNode pod =
         Json.parse(

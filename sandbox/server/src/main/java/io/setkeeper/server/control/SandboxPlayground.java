@@ -3,6 +3,7 @@ package io.setkeeper.server.control;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
@@ -28,12 +29,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The actions of the web UI in a sandbox. Closing it stops its writers, and reconnects all members.
+ * The actions of the web UI in a sandbox. Closing it stops its writers, reconnects all members, and
+ * reverts their timeouts.
  */
 public final class SandboxPlayground implements WebApi.Playground {
   private final Site sandbox;
   private final Map<Ref, Faults> faults = new ConcurrentHashMap<>();
   private final Map<Ref, LatencyWriter> writers = new ConcurrentHashMap<>();
+  private final Map<Ref, MongoSet> shortened = new ConcurrentHashMap<>();
 
   private SandboxPlayground(Site sandbox) {
     this.sandbox = sandbox;
@@ -107,8 +110,7 @@ public final class SandboxPlayground implements WebApi.Playground {
       case "delete" ->
           "Deleted %s. A primary steps down before it stops."
               .formatted(apply(pods::restart, query));
-      case "cut-off" ->
-          "Cut off %s. The others notice after a timeout.".formatted(apply(pods::freeze, query));
+      case "cut-off" -> cutOff(at, set, pods, query);
       case "reconnect" -> "Reconnected %s. It catches up.".formatted(apply(pods::thaw, query));
       case "scale" -> scale(at, set, query.get("replicas"));
       case "start-writer" -> {
@@ -121,6 +123,17 @@ public final class SandboxPlayground implements WebApi.Playground {
       }
       default -> throw new Refusal("There is no action '%s'".formatted(action), "Reload the page");
     };
+  }
+
+  private String cutOff(Overview at, MongoSet set, Faults pods, Query query) {
+    shortened.put(set.ref(), set);
+    // A frozen member would delay each reading, and the set has its timeouts by then.
+    Optional<Duration> timeout =
+        pods.frozen().isEmpty() ? new ProductionTimeouts(at, set).apply() : Optional.empty();
+    return "Cut off %s. The others notice after the election timeout%s."
+        .formatted(
+            apply(pods::freeze, query),
+            timeout.map(it -> " of %d s".formatted(it.toSeconds())).orElse(""));
   }
 
   private static String apply(Consumer<String> fault, Query query) {
@@ -158,8 +171,16 @@ public final class SandboxPlayground implements WebApi.Playground {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     writers.values().forEach(LatencyWriter::close);
     faults.values().forEach(Faults::thawAll);
+    try {
+      shortened
+          .values()
+          .forEach(set -> new ProductionTimeouts(sandbox.with(at -> at), set).revert());
+    } catch (Refusal | ApiRefusal stopped) {
+      // The annotation stays until a later web UI reverts it.
+    }
+    shortened.clear();
   }
 }

@@ -8,11 +8,13 @@ import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.PodReferences;
+import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -111,6 +113,13 @@ public final class Manifests {
       leftOut.add(item.toString()); // a volume of another cluster
       return;
     }
+    if (MaintenanceCronJob.owns(item.tree())) {
+      return; // its StatefulSet has the message
+    }
+    if (item.is("CronJob")) {
+      leftOut.add(item.toString());
+      return;
+    }
     Optional<Manifest> issued = IssuedSecret.of(item, bundle, this::authority);
     if (issued.isPresent()) {
       out.accept("%s: the sandbox issues it, in place of cert-manager".formatted(item));
@@ -150,6 +159,12 @@ public final class Manifests {
       Json.with(object, "spec").remove("volumeName");
     }
     makeClusterIp(object).ifPresent(out);
+    if (MaintenanceAnnotations.isScheduled(object)) {
+      Json.with(object, "metadata", "annotations").remove(MaintenanceAnnotations.SCHEDULE);
+      out.accept(
+          "%s runs without its maintenance CronJob. For one run: setkeeper maintain"
+              .formatted(item));
+    }
     if (Meta.annotation(object, ToolAnnotations.SANDBOX_BACKUPS).equals("false")
         && BackupContainer.in(object).isPresent()) {
       BackupContainer.removeFrom(object);

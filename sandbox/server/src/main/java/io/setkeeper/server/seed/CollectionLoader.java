@@ -1,18 +1,20 @@
 package io.setkeeper.server.seed;
 
 import com.mongodb.MongoCommandException;
+import com.mongodb.MongoException;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.InsertManyOptions;
 import io.setkeeper.mongodb.Databases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.bson.BsonArray;
+import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
+import org.bson.BsonReader;
 import org.bson.BsonString;
-import org.bson.BsonValue;
+import org.bson.BsonType;
 import org.bson.RawBsonDocument;
 
 /**
@@ -24,12 +26,14 @@ final class CollectionLoader {
   static final String BUCKETS = "system.buckets.";
 
   private static final int NAMESPACE_EXISTS = 48;
+  private static final String KEEP_TIMESTAMPS = "bypassEmptyTsReplacement";
+  private static final int BATCH_DOCUMENTS = 5_000;
   private static final int BATCH_BYTES = 4 << 20;
   private static final long REPORT_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final MongoDatabase database;
   private final String name;
-  private final BsonDocument metadata;
+  private final CollectionMetadata metadata;
   private final Consumer<String> out;
   private final List<RawBsonDocument> batch = new ArrayList<>();
   private boolean existed;
@@ -37,13 +41,8 @@ final class CollectionLoader {
   private long count;
   private long reported = System.nanoTime();
 
-  /**
-   * Prepares the loading.
-   *
-   * @param metadata the options and the indexes, as mongodump writes them
-   */
   CollectionLoader(
-      MongoDatabase database, String name, BsonDocument metadata, Consumer<String> out) {
+      MongoDatabase database, String name, CollectionMetadata metadata, Consumer<String> out) {
     this.database = database;
     this.name = name;
     this.metadata = metadata;
@@ -64,18 +63,14 @@ final class CollectionLoader {
   }
 
   /** The name under which the documents of a collection are stored. */
-  static String stored(String name, BsonDocument metadata) {
-    return options(metadata).containsKey("timeseries") ? BUCKETS + name : name;
-  }
-
-  private static BsonDocument options(BsonDocument metadata) {
-    return metadata.isDocument("options") ? metadata.getDocument("options") : new BsonDocument();
+  static String stored(String name, CollectionMetadata metadata) {
+    return metadata.hasOption("timeseries") ? BUCKETS + name : name;
   }
 
   /** Creates the collection, unless it exists. */
   void create() {
     BsonDocument command = new BsonDocument("create", new BsonString(name));
-    command.putAll(options(metadata));
+    command.putAll(metadata.options());
     try {
       database.runCommand(command);
     } catch (MongoCommandException e) {
@@ -87,9 +82,12 @@ final class CollectionLoader {
   }
 
   void add(RawBsonDocument document) {
+    if (hasEmptyTimestamp(document) && insertVerbatim(document)) {
+      return;
+    }
     batch.add(document);
     bytes += document.getByteBuffer().remaining();
-    if (bytes >= BATCH_BYTES) {
+    if (bytes >= BATCH_BYTES || batch.size() >= BATCH_DOCUMENTS) {
       flush();
       if (System.nanoTime() - reported > REPORT_NANOS) {
         report(" so far");
@@ -97,8 +95,52 @@ final class CollectionLoader {
     }
   }
 
-  /** A document may be older than the validator of its collection. */
-  private void flush() {
+  private static boolean hasEmptyTimestamp(RawBsonDocument document) {
+    try (BsonReader fields = document.asBsonReader()) {
+      fields.readStartDocument();
+      while (fields.readBsonType() != BsonType.END_OF_DOCUMENT) {
+        fields.skipName();
+        if (fields.getCurrentBsonType() != BsonType.TIMESTAMP) {
+          fields.skipValue();
+        } else if (fields.readTimestamp().getValue() == 0) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  /**
+   * Inserts a document whose empty timestamp a plain insert would replace by the current time.
+   *
+   * @return false if this version of MongoDB can't do that
+   */
+  private boolean insertVerbatim(RawBsonDocument document) {
+    flush();
+    BsonDocument command =
+        new BsonDocument("insert", new BsonString(stored(name, metadata)))
+            .append("documents", new BsonArray(List.of(document)))
+            .append("writeConcern", database.getWriteConcern().asDocument())
+            .append("bypassDocumentValidation", BsonBoolean.valueOf(mayHaveValidator()))
+            .append(KEEP_TIMESTAMPS, BsonBoolean.TRUE);
+    try {
+      BsonArray errors =
+          database.runCommand(command, BsonDocument.class).getArray("writeErrors", new BsonArray());
+      if (!errors.isEmpty()) {
+        throw new MongoException(errors.getFirst().asDocument().getString("errmsg").getValue());
+      }
+      count++;
+      return true;
+    } catch (MongoCommandException e) {
+      if (!e.getErrorMessage().contains(KEEP_TIMESTAMPS)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** Inserts the added documents. They may be older than the validator of their collection. */
+  void flush() {
     if (!batch.isEmpty()) {
       database
           .getCollection(stored(name, metadata), RawBsonDocument.class)
@@ -111,42 +153,51 @@ final class CollectionLoader {
 
   /** To bypass a validator takes a right that the role readWrite lacks. */
   private boolean mayHaveValidator() {
-    return options(metadata).containsKey("validator")
-        || (existed && !options(metadata).containsKey("timeseries"));
+    return metadata.hasOption("validator") || (existed && !metadata.hasOption("timeseries"));
   }
 
   /** Inserts the last documents, and builds the indexes. */
   void finish() {
     flush();
-    BsonArray indexes = new BsonArray();
-    for (BsonValue listed :
-        metadata.isArray("indexes") ? metadata.getArray("indexes") : new BsonArray()) {
-      BsonDocument index = listed.asDocument().clone();
-      index.keySet().removeAll(Set.of("v", "ns"));
-      if (!index.getString("name").getValue().equals("_id_") && !index.containsKey("clustered")) {
-        if (options(metadata).containsKey("collation")) {
-          // An index that names no collation would inherit that of the collection.
-          index.putIfAbsent("collation", new BsonDocument("locale", new BsonString("simple")));
-        }
-        indexes.add(index);
-      }
-    }
+    List<BsonDocument> indexes = metadata.indexes();
     if (!indexes.isEmpty()) {
       database.runCommand(
-          new BsonDocument("createIndexes", new BsonString(name)).append("indexes", indexes));
+          new BsonDocument("createIndexes", new BsonString(name))
+              .append("indexes", new BsonArray(indexes))
+              .append("ignoreUnknownIndexOptions", BsonBoolean.TRUE));
+      for (BsonDocument built : database.getCollection(name).listIndexes(BsonDocument.class)) {
+        indexes.stream()
+            .filter(it -> it.getString("name").equals(built.get("name")))
+            .forEach(it -> reportIgnoredOptions(it, built));
+      }
     }
     report("");
+  }
+
+  /** MongoDB also omits the simple collation, and some options that are false. */
+  private void reportIgnoredOptions(BsonDocument wanted, BsonDocument built) {
+    wanted.forEach(
+        (option, value) -> {
+          if (!built.containsKey(option)
+              && !option.equals("collation")
+              && !value.equals(BsonBoolean.FALSE)) {
+            out.accept(
+                "seed: %s.%s: MongoDB ignores the option %s of index %s"
+                    .formatted(
+                        database.getName(), name, option, built.getString("name").getValue()));
+          }
+        });
   }
 
   private void report(String end) {
     reported = System.nanoTime();
     String what =
-        options(metadata).containsKey("viewOn")
+        metadata.hasOption("viewOn")
             ? "a view"
             : "%d %s%s"
                 .formatted(
                     count,
-                    options(metadata).containsKey("timeseries") ? "bucket" : "document",
+                    metadata.hasOption("timeseries") ? "bucket" : "document",
                     count == 1 ? "" : "s");
     out.accept("seed: %s.%s: %s%s".formatted(database.getName(), name, what, end));
   }

@@ -69,7 +69,7 @@ record DumpArchive(Path path) implements SeedFile {
             new CollectionLoader(
                 target.database(name.database()),
                 name.collection(),
-                BsonDocument.parse(metadata.isEmpty() ? "{}" : metadata),
+                CollectionMetadata.parse(metadata),
                 out);
         loader.create();
         loaders.put(name, loader);

@@ -2,6 +2,7 @@ package io.setkeeper.server.seed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.setkeeper.remote.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
@@ -11,10 +12,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bson.BSONException;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
-import org.bson.json.JsonParseException;
 
 /**
  * A collection in a folder of mongodump: {@code NAME.bson}, {@code NAME.metadata.json}, or both.
@@ -26,7 +25,7 @@ record DumpedCollection(String database, String name, List<Path> files) implemen
 
   /** The collection that a file belongs to; empty if it is no file of a dump. */
   static Optional<String> nameOf(Path file) {
-    Matcher matcher = FILE.matcher(String.valueOf(file.getFileName()));
+    Matcher matcher = FILE.matcher(SeedData.name(file));
     return matcher.matches()
         ? Optional.of(CollectionLoader.withoutBuckets(decoded(matcher.group(1))))
         : Optional.empty();
@@ -40,7 +39,7 @@ record DumpedCollection(String database, String name, List<Path> files) implemen
     }
   }
 
-  private static boolean isBson(Path file) {
+  static boolean isBson(Path file) {
     return file.toString().endsWith(".bson") || file.toString().endsWith(".bson.gz");
   }
 
@@ -51,14 +50,15 @@ record DumpedCollection(String database, String name, List<Path> files) implemen
 
   @Override
   public void load(TestData target, Consumer<String> out) throws IOException {
-    BsonDocument metadata = metadata();
-    // mongodump shortens a name that is too long for a file, and marks it so.
+    CollectionMetadata metadata = metadata();
+    // mongodump shortens a name that is too long for a file, even in the middle of an escape.
     String whole =
-        name.contains("$")
-            ? metadata.getString("collectionName", new BsonString(name)).getValue()
+        SeedData.name(path()).contains("%24")
+            ? metadata.document().getString("collectionName", new BsonString(name)).getValue()
             : name;
     CollectionLoader loader = new CollectionLoader(target.database(database), whole, metadata, out);
-    loader.create();
+    Path described = metadataFile().orElse(path());
+    SeedFailure.blaming(described, "Correct the collection's name or options", loader::create);
     for (Path file : files.stream().filter(DumpedCollection::isBson).toList()) {
       try (BsonFile documents = new BsonFile(file)) {
         while (!documents.isAtEnd()) {
@@ -66,20 +66,29 @@ record DumpedCollection(String database, String name, List<Path> files) implemen
         }
       }
     }
-    loader.finish();
+    loader.flush();
+    SeedFailure.blaming(described, "Correct that index in the file, or remove it", loader::finish);
   }
 
-  private BsonDocument metadata() throws IOException {
-    Optional<Path> file = files.stream().filter(it -> !isBson(it)).findFirst();
+  private Optional<Path> metadataFile() {
+    return files.stream().filter(it -> !isBson(it)).findFirst();
+  }
+
+  private CollectionMetadata metadata() {
+    Optional<Path> file = metadataFile();
     if (file.isEmpty()) {
-      return new BsonDocument();
+      return new CollectionMetadata(new BsonDocument());
     }
     try (InputStream in = BsonFile.open(file.get())) {
-      String text = SeedData.text(in.readAllBytes());
-      return text.isBlank() ? new BsonDocument() : BsonDocument.parse(text);
-    } catch (JsonParseException | BSONException e) {
-      throw new IOException(
-          "%s is not valid: %s".formatted(file.get().getFileName(), e.getMessage()), e);
+      CollectionMetadata metadata = CollectionMetadata.parse(SeedData.text(in.readAllBytes()));
+      if (metadata.document().containsKey("_id")) {
+        throw new Refusal(
+            "%s has documents, but its name is that of mongodump's metadata".formatted(file.get()),
+            "Change its extension to .jsonl");
+      }
+      return metadata;
+    } catch (IOException e) {
+      throw SeedFailure.of(file.get(), e, remedy());
     }
   }
 }

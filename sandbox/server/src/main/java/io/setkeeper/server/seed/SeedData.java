@@ -1,38 +1,39 @@
 package io.setkeeper.server.seed;
 
-import com.mongodb.MongoException;
 import io.setkeeper.manifests.text.Encoding;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.bson.BSONException;
-import org.bson.json.JsonParseException;
 
 /**
  * The files of {@code up --seed}, in the order in which they are loaded. In a folder, the dumps
- * come first, and then the scripts by name. Scripts in its subfolders are left to the others to
- * load.
+ * come first, then the exports, and then the scripts by name. Scripts in its subfolders are left to
+ * the others to load.
  */
 public final class SeedData {
   /** A seed folder may have mongodump's folder, which has one for each database. */
   private static final int DEPTH = 2;
 
   private static final String FORMATS =
-      "Name scripts (*.js, *.sh), a directory or an archive of mongodump, or a directory with"
-          + " these";
+      "Name scripts (*.js, *.sh), files for mongoimport (*.json, *.csv, *.tsv), a directory or an"
+          + " archive of mongodump, or a directory with these";
+
+  private static final Set<String> PROJECT_FILES =
+      Set.of("package.json", "package-lock.json", "jsconfig.json", "tsconfig.json");
 
   private final List<SeedFile> files = new ArrayList<>();
-  private final List<Path> leftOut = new ArrayList<>();
+  private final Map<Path, String> leftOut = new LinkedHashMap<>();
   private final Optional<String> database;
   private final Environment environment;
 
@@ -45,8 +46,8 @@ public final class SeedData {
    * Finds the files.
    *
    * @param database the database for collections that are directly in one of the paths. Otherwise,
-   *     a collection's folder has the name of its database
-   * @throws Refusal if a path has none, or if a script can't be run
+   *     a collection's folder has the name of its database, except for an export directly in a path
+   * @throws Refusal if a path has none, if an export is invalid, or if a script can't be run
    */
   public static SeedData find(
       List<Path> paths, Optional<String> database, Environment environment) {
@@ -57,7 +58,7 @@ public final class SeedData {
       }
       int before = data.files.size();
       try {
-        data.add(Files.isDirectory(path) ? entries(path) : withCompanions(path), 0);
+        data.add(path);
       } catch (IOException e) {
         throw unreadable(path, e);
       }
@@ -65,6 +66,7 @@ public final class SeedData {
         throw new Refusal("--seed '%s' has no seed data".formatted(path), FORMATS);
       }
     }
+    data.files.forEach(file -> data.leftOut.remove(file.path()));
     return data;
   }
 
@@ -86,16 +88,48 @@ public final class SeedData {
             .toList();
   }
 
-  private void add(List<Path> entries, int depth) {
+  private void add(Path given) throws IOException {
+    List<ExportedCollection> exports = new ArrayList<>();
+    List<SeedScript> scripts = new ArrayList<>();
+    scan(Files.isDirectory(given) ? entries(given) : withCompanions(given), 0, exports, scripts);
+    Optional<SeedScript> importer = scripts.stream().filter(SeedScript::mayReadFiles).findFirst();
+    for (ExportedCollection export : exports) {
+      if (importer.isPresent()) {
+        leftOut.put(
+            export.path(),
+            ", because %s may read it. To import it, give it a --seed of its own"
+                .formatted(name(importer.get().path())));
+      } else if (!export.path().equals(given) && !isData(export)) {
+        leftOut.put(export.path(), "");
+      } else {
+        // A mistake is found before the sandbox starts.
+        SeedFailure.blaming(export.path(), export.remedy(), () -> export.read(_ -> {}));
+        files.add(export);
+      }
+    }
+    files.addAll(scripts);
+  }
+
+  /** An export beside the dump of the same collection has the same documents again. */
+  private static boolean isData(ExportedCollection export) throws IOException {
+    return !PROJECT_FILES.contains(name(export.path()))
+        && CollectionLoader.isLoaded(export.database().orElse("test"), export.name())
+        && entries(export.path().resolveSibling("")).stream()
+            .filter(DumpedCollection::isBson)
+            .noneMatch(it -> DumpedCollection.nameOf(it).equals(Optional.of(export.name())));
+  }
+
+  /** Adds the dumps, and collects the files that are loaded after them. */
+  private void scan(
+      List<Path> entries, int depth, List<ExportedCollection> exports, List<SeedScript> scripts) {
     Map<String, List<Path>> collections = new TreeMap<>();
-    List<SeedFile> scripts = new ArrayList<>();
     boolean hasDatabases = entries.stream().anyMatch(Files::isDirectory);
     for (Path path : entries) {
       Optional<String> collection =
           DumpedCollection.nameOf(path).filter(name -> !(hasDatabases && name.equals("oplog")));
       try {
         if (Files.isDirectory(path) && depth < DEPTH) {
-          add(entries(path), depth + 1);
+          scan(entries(path), depth + 1, exports, scripts);
         } else if (collection.isPresent()) {
           collections.computeIfAbsent(collection.get(), _ -> new ArrayList<>()).add(path);
         } else if (depth == 0 && SeedScript.isAt(path)) {
@@ -103,41 +137,37 @@ public final class SeedData {
         } else if (Files.isRegularFile(path) && DumpArchive.isAt(path)) {
           files.add(new DumpArchive(path));
         } else if (!name(path).startsWith("prelude.json")) { // has only mongodump's version
-          leftOut.add(path);
+          ExportedCollection.at(path, depth == 0 ? database : Optional.of(folderName(path)))
+              .ifPresentOrElse(exports::add, () -> leftOut.put(path, ""));
         }
       } catch (IOException e) {
         throw unreadable(path, e);
       }
     }
     collections.forEach((name, paths) -> addCollection(name, paths, depth));
-    files.addAll(scripts);
   }
 
   private void addCollection(String name, List<Path> paths, int depth) {
-    String target =
-        database
-            .filter(_ -> depth == 0)
-            .orElseGet(
-                () -> name(paths.getFirst().toAbsolutePath().normalize().resolveSibling("")));
+    String target = database.filter(_ -> depth == 0).orElseGet(() -> folderName(paths.getFirst()));
     if (CollectionLoader.isLoaded(target, name)) {
       files.add(new DumpedCollection(target, name, paths));
     } else {
-      leftOut.add(paths.getFirst());
+      leftOut.put(paths.getFirst(), "");
     }
   }
 
-  private static String name(Path path) {
-    return String.valueOf(path.getFileName());
+  private static String folderName(Path file) {
+    return name(file.toAbsolutePath().normalize().resolveSibling(""));
+  }
+
+  /** A file's name. Its URI keeps the letters that a locale without UTF-8 can't decode. */
+  static String name(Path path) {
+    return path.toUri().getPath().replaceFirst("(?s).*/([^/]+)/?", "$1");
   }
 
   private static Refusal unreadable(Path path, IOException e) {
     return new Refusal(
-        "The seed data in %s can't be read: %s"
-            .formatted(
-                path,
-                e instanceof FileSystemException
-                    ? "it is missing, or not readable"
-                    : e.getMessage()),
+        "The seed data in %s can't be read: %s".formatted(path, SeedFailure.reason(e)),
         "Correct it, or take it out of the seed data");
   }
 
@@ -153,21 +183,9 @@ public final class SeedData {
    * @throws Refusal for the first file that fails
    */
   public void load(TestData target, Consumer<String> out) throws InterruptedException {
-    leftOut.forEach(path -> out.accept("seed: left out: " + path));
+    leftOut.forEach((path, why) -> out.accept("seed: left out: " + path + why));
     for (SeedFile file : files) {
-      try {
-        file.load(target, out);
-      } catch (IOException
-          | MongoException
-          | BSONException
-          | JsonParseException
-          | IllegalArgumentException e) {
-        throw new Refusal(
-            "The seed data in %s can't be loaded: %s".formatted(file.path(), e.getMessage()),
-            file instanceof SeedScript
-                ? "Correct the script. Its output is above"
-                : "Make the dump again, or take it out of the seed data");
-      }
+      SeedFailure.blaming(file.path(), file.remedy(), () -> file.load(target, out));
     }
   }
 

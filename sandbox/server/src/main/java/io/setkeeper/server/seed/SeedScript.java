@@ -12,15 +12,19 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * A script for mongosh or for the shell. It runs in its own folder, and gets the connection string
  * in its environment, because other users can read a process's arguments.
  *
  * @param program what runs it
+ * @param mayReadFiles whether it can import the files beside it by itself
  */
-record SeedScript(Path path, Path program) implements SeedFile {
+record SeedScript(Path path, Path program, boolean mayReadFiles) implements SeedFile {
   private static final String VARIABLE = "MONGODB_URI";
+  private static final Pattern FILE_ACCESS =
+      Pattern.compile("\\b(?:require|load)\\s*\\(|readFile|createReadStream");
 
   /** Whether a file is a script, by its name. */
   static boolean isAt(Path path) {
@@ -49,7 +53,8 @@ record SeedScript(Path path, Path program) implements SeedFile {
                           "The seed script %s needs mongosh, which is not on the PATH"
                               .formatted(path),
                           "Install it (npm install --global mongosh), or use mongodump's files,"
-                              + " which need no other tool")));
+                              + " which need no other tool")),
+          FILE_ACCESS.matcher(text).find());
     }
     if (!text.contains(VARIABLE)) {
       throw new Refusal(
@@ -57,16 +62,22 @@ record SeedScript(Path path, Path program) implements SeedFile {
               .formatted(path, VARIABLE),
           "Give them the connection string, as in: mongoimport --uri \"$MONGODB_URI\"");
     }
-    return new SeedScript(path, environment.onPath("bash").orElse(Path.of("/bin/sh")));
+    return new SeedScript(path, environment.onPath("bash").orElse(Path.of("/bin/sh")), true);
   }
 
-  /** The programs read only UTF-8, and the shell only Unix line ends. Other files are copied. */
+  @Override
+  public String remedy() {
+    return "Correct the script. Its output is above";
+  }
+
+  /** Runs a corrected copy if the program would misread the encoding, line ends or commands. */
   @Override
   public void load(TestData target, Consumer<String> out) throws IOException, InterruptedException {
     out.accept("seed: running " + path);
     byte[] saved = Files.readAllBytes(path);
     String text = SeedData.text(saved);
-    byte[] plain = (isShell(path) ? text.replace("\r\n", "\n") : text).getBytes(UTF_8);
+    byte[] plain =
+        (isShell(path) ? text.replace("\r\n", "\n") : ShellCommands.asCalls(text)).getBytes(UTF_8);
     if (Arrays.equals(saved, plain)) {
       run(path, target.uri(), out);
       return;
@@ -99,6 +110,8 @@ record SeedScript(Path path, Path program) implements SeedFile {
                     "--quiet",
                     "--eval",
                     "void (db = connect(process.env.MONGODB_URI))",
+                    "--eval",
+                    ShellCommands.CHECKED_LOAD,
                     "--file",
                     script));
     builder.directory(path.toAbsolutePath().resolveSibling(".").toFile()).redirectErrorStream(true);

@@ -1,5 +1,6 @@
 package io.setkeeper.server.seed;
 
+import com.mongodb.ConnectionString;
 import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
@@ -36,6 +38,11 @@ public final class TestData implements AutoCloseable {
 
   String uri() {
     return uri;
+  }
+
+  /** The database that MongoDB's tools use with this connection string. */
+  String defaultDatabase() {
+    return Objects.requireNonNullElse(new ConnectionString(uri).getDatabase(), "test");
   }
 
   MongoDatabase database(String name) {
@@ -125,7 +132,8 @@ public final class TestData implements AutoCloseable {
   private static MongoCollection<RawBsonDocument> stored(
       MongoDatabase database, BsonDocument collection) {
     return database.getCollection(
-        CollectionLoader.stored(name(collection), collection), RawBsonDocument.class);
+        CollectionLoader.stored(name(collection), new CollectionMetadata(collection)),
+        RawBsonDocument.class);
   }
 
   private static String name(BsonDocument collection) {

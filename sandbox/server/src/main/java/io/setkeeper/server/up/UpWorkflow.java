@@ -157,10 +157,8 @@ public record UpWorkflow(
               kube,
               line -> out.println(withStorage(classes.inWords(line), manifests, server.state())))
           .create(Stream.of(classes.manifests(), manifests).flatMap(List::stream).toList());
-      return manifests.stream()
-          .map(Manifest::ref)
-          .filter(ref -> ref.type().equals(Kind.STATEFUL_SET))
-          .flatMap(ref -> kube.find(Ref.to(ref.type(), ref.namespace(), ref.name())).stream())
+      return UpObjects.statefulSets(manifests).stream()
+          .flatMap(ref -> kube.find(ref).stream())
           .map(JsonNode.class::cast)
           .toList();
     } catch (RuntimeException e) {

@@ -19,7 +19,7 @@ class SeedDataTest {
   private void write(String... names) throws IOException {
     for (String name : names) {
       Files.createDirectories(folder.resolve(name).resolveSibling(""));
-      Files.writeString(folder.resolve(name), "echo $MONGODB_URI");
+      Files.writeString(folder.resolve(name), name.endsWith(".json") ? "{}" : "echo $MONGODB_URI");
     }
   }
 
@@ -73,5 +73,20 @@ class SeedDataTest {
 
     assertThatThrownBy(() -> found("", Optional.empty()))
         .hasMessageContaining("import.sh does not use MONGODB_URI");
+  }
+
+  @Test
+  void exportsFollowTheDumpsUnlessTheyRepeatOneOrDescribeAProject() throws IOException {
+    write("a.json", "package.json", "prelude.json", "shop/b.csv", "shop/c.bson", "shop/c.json");
+
+    assertThat(found("", Optional.empty())).containsExactly("shop.c 1", "a.json", "shop/b.csv");
+  }
+
+  @Test
+  void anExportThatAScriptMayImportIsLoadedOnlyIfItIsNamed() throws IOException {
+    write("data/a.json", "import.sh");
+
+    assertThat(found("", Optional.empty())).containsExactly("import.sh");
+    assertThat(found("data", Optional.empty())).containsExactly("data/a.json");
   }
 }

@@ -7,6 +7,7 @@ import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
@@ -45,7 +46,7 @@ record ClusterViews(ShardingRun run, CoordinatorFlaw flaw) {
             CONFIG,
             0,
             run.owner.paused.isOn(),
-            new ClusterOrders(false, false, false, hold)));
+            new ClusterOrders(false, false, false, false, hold)));
     if (run.now() >= run.faults.routersMissingUntil) {
       parts.add(part(ClusterRole.ROUTER, "router", 0, false, ClusterOrders.NONE));
     }
@@ -60,7 +61,7 @@ record ClusterViews(ShardingRun run, CoordinatorFlaw flaw) {
                 set.name,
                 set.version,
                 set.paused.isOn(),
-                new ClusterOrders(drain, drain, direct, Optional.empty())));
+                new ClusterOrders(drain, drain, false, direct, Optional.empty())));
       }
     }
     return ClusterLayout.of("shop", parts);
@@ -134,17 +135,20 @@ record ClusterViews(ShardingRun run, CoordinatorFlaw flaw) {
         set.chunks,
         allAnswer ? OptionalLong.of(set.chunks) : OptionalLong.empty(),
         on(set, run.mongo.primaries),
-        allAnswer && set.hasStray && flaw != CoordinatorFlaw.STRAYS ? List.of("stray") : List.of(),
+        allAnswer && set.hasStray && flaw != CoordinatorFlaw.STRAYS
+            ? NameList.of(List.of("stray"))
+            : NameList.EMPTY,
         draining && allAnswer ? Optional.of(remaining(set)) : Optional.empty());
   }
 
   private Shard.Remaining remaining(ShardSet set) {
     boolean movable = run.mongo.features.isSince(8, 0) && flaw != CoordinatorFlaw.COLLECTIONS;
-    return new Shard.Remaining(movable ? on(set, run.mongo.collections) : List.of(), 0, List.of());
+    return new Shard.Remaining(
+        movable ? on(set, run.mongo.collections) : NameList.EMPTY, 0, NameList.EMPTY, false);
   }
 
-  private static List<String> on(ShardSet set, Map<String, ShardSet> places) {
-    return places.keySet().stream().filter(it -> set.equals(places.get(it))).toList();
+  private static NameList on(ShardSet set, Map<String, ShardSet> places) {
+    return NameList.of(places.keySet().stream().filter(it -> set.equals(places.get(it))).toList());
   }
 
   private static ClusterPart part(

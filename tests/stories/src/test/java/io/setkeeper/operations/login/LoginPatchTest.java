@@ -60,7 +60,8 @@ class LoginPatchTest {
 
     JsonNode open = with(chart, KeyDelivery.COPY, LoginMode.TRANSITION, LoginMode.OFF);
 
-    assertThat(open.toString()).doesNotContain("key", "MONGODB_", "Auth");
+    assertThat(open.toString())
+        .doesNotContain("/key", "keeper-key", ":\"key\"", "MONGODB_", "Auth");
     assertThat(with(open, KeyDelivery.COPY, LoginMode.TRANSITION, LoginMode.REQUIRED))
         .isEqualTo(chart);
   }

@@ -53,14 +53,29 @@ class ClusterStatusIT {
             "balancer on",
             "Warning: backups are disabled");
     assertThat(outside.ok("status", "-A")).containsPattern("cluster/shop +4/4 +healthy");
-    assertThat(setkeeper().ok("status", "shop-shard-0")).contains("a part of cluster/shop");
+    Run strict = outside.run("status", "shop-shard-0", "--wait", "--strict");
+    assertThat(strict.out())
+        .contains(
+            "is healthy",
+            "a part of cluster/shop",
+            "% of ",
+            "(growing)",
+            "Certificate valid until");
+    assertThat(strict.exitCode()).as("without backups").isEqualTo(1);
     assertThat(setkeeper().ok("explain")).contains("Next, by the sidecar of shop-config-0");
     assertThat(setkeeper().ok("history")).contains("shard shop-shard-1", "shop-shard-0-0");
     setkeeper().killAt("\"state\":\"active\"", "status", "--watch", "-o", "json");
     thePageFollowsTheLossOfAShard();
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(() -> assertThat(coordinatorsMetrics()).contains("state=\"missing\"} 1"));
+        .untilAsserted(
+            () ->
+                assertThat(coordinatorsMetrics())
+                    .contains(
+                        "state=\"missing\"} 1",
+                        "setkeeper_disk_used_bytes",
+                        "setkeeper_oplog_full 0.0",
+                        "setkeeper_cache_size_bytes"));
 
     assertThat(outside.run("status").out()).containsPattern("shop-shard-1 +missing +- ");
 

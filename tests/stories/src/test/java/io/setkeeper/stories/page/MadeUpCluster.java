@@ -11,6 +11,7 @@ import io.setkeeper.core.sharding.ClusterOrders;
 import io.setkeeper.core.sharding.ClusterPart;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
@@ -85,14 +86,17 @@ final class MadeUpCluster {
             Set.of(),
             chunks,
             OptionalLong.of(chunks * (3L << 30)),
-            List.of("db" + chunks),
-            List.of(),
+            NameList.of(List.of("db" + chunks)),
+            NameList.EMPTY,
             left));
   }
 
   /** The last shard drains, and has 41 chunks left. */
   MadeUpCluster draining(int jumboChunks) {
-    list(SHARDS.getLast(), 41, Optional.of(new Shard.Remaining(List.of(), jumboChunks, List.of())));
+    list(
+        SHARDS.getLast(),
+        41,
+        Optional.of(new Shard.Remaining(NameList.EMPTY, jumboChunks, NameList.EMPTY, false)));
     return annotated(SHARDS.getLast(), ClusterAnnotations.DRAIN, "true");
   }
 

@@ -35,6 +35,7 @@ import io.setkeeper.status.overview.SetRow;
 import io.setkeeper.status.overview.SetSummary;
 import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.Problem;
+import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.TempFolder;
 import io.setkeeper.web.SetDetail;
@@ -64,6 +65,7 @@ final class MadeUpSet {
   private final List<MemberState> states;
   private final Map<Integer, Integer> sources = new HashMap<>();
   private final ObjectNode statefulSet = Json.object();
+  private SetVitals vitals = SetVitals.UNKNOWN;
   private List<Problem> problems = List.of();
   private Optional<BackupReport> backups = Optional.of(MadeUpPast.PROVED);
   private Optional<Problem> unreadable = Optional.empty();
@@ -91,6 +93,11 @@ final class MadeUpSet {
 
   MadeUpSet with(Optional<BackupReport> report) {
     backups = report;
+    return this;
+  }
+
+  MadeUpSet with(SetVitals read) {
+    vitals = read;
     return this;
   }
 
@@ -129,6 +136,8 @@ final class MadeUpSet {
     SetSummary.Health health =
         status.healthy() ? SetSummary.Health.HEALTHY : SetSummary.Health.UNHEALTHY;
     int ready = (int) pods.stream().filter(PodInfo::isReady).count();
+    StatusSnapshot state =
+        new StatusSnapshot(states.size(), pods, Map.of(), status, Optional.empty(), vitals);
     return unreadable
         .map(
             it ->
@@ -141,7 +150,8 @@ final class MadeUpSet {
                         List.of(),
                         SetSummary.Health.UNKNOWN,
                         "its mongods require authentication",
-                        it.remedy()),
+                        it.remedy(),
+                        Optional.empty()),
                     Optional.empty(),
                     Optional.empty()))
         .orElseGet(
@@ -155,13 +165,9 @@ final class MadeUpSet {
                         status.mongodb().versions(),
                         health,
                         status.obstacle(),
-                        ""),
-                    Optional.of(
-                        new SetRow.Answers(
-                            NOW,
-                            new StatusSnapshot(
-                                states.size(), pods, Map.of(), status, Optional.empty()),
-                            snapshot())),
+                        "",
+                        Optional.of(state)),
+                    Optional.of(new SetRow.Answers(NOW, state, snapshot())),
                     Optional.of(Credentials.of("setkeeper", "sesame"))));
   }
 

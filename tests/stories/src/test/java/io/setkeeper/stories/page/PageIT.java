@@ -2,6 +2,8 @@ package io.setkeeper.stories.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.stories.RecipeSandbox;
 import io.setkeeper.testkit.Background;
@@ -10,6 +12,7 @@ import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
+import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -72,7 +75,7 @@ class PageIT {
     browser.press("Start the writer");
     awaitWrites(3);
     failOver("Cut off");
-    browser.awaitText("#playground", "keeps MongoDB’s timeouts");
+    browser.awaitText("#playground", "election timeout of 4 s");
     awaitWrites(3);
     browser.shoot("sandbox-cut-off", "#history");
     browser.press("Reconnect " + first);
@@ -83,6 +86,16 @@ class PageIT {
     ui.process().destroy();
     browser.awaitText(".notice", "is lost");
     browser.until(() -> SANDBOX.setkeeper().ok("status"));
+    try (MongoClient client = MongoClients.create(SANDBOX.setkeeper().ok("uri"))) {
+      browser.until(
+          () ->
+              assertThat(
+                      client
+                          .getDatabase("admin")
+                          .runCommand(new Document("replSetGetConfig", 1))
+                          .toJson())
+                  .contains("\"electionTimeoutMillis\": 10000"));
+    }
   }
 
   @Test

@@ -2,13 +2,21 @@ package io.setkeeper.stories.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.status.vitals.CertificateStatus;
+import io.setkeeper.status.vitals.MemberVitals;
+import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.web.WebServer;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -100,6 +108,32 @@ class PageStatesIT {
     browser.awaitText("h1", "no valid token");
     assertThat(browser.run("return fetch('/api/sets').then(it => it.status)")).isEqualTo(403L);
     fitsBothWidths("no-token");
+  }
+
+  @Test
+  void aNearlyFullDiskNeedsAttentionAndTheVitalSignsAreShown() throws IOException {
+    MemberVitals member =
+        new MemberVitals(
+            "orders-0",
+            Optional.of(new DiskUse(9L << 30, 10L << 30)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(new OplogWindow(Duration.ofHours(30), 1, 1, Duration.ZERO)),
+            Optional.empty());
+    SetVitals vitals =
+        new SetVitals(
+            List.of(member),
+            new CertificateStatus(Optional.of(MadeUpSet.NOW.plus(Duration.ofDays(400))), List.of()),
+            List.of(
+                new ProblemText(
+                    "the disk of orders-0 is 90% full", "Expand it: setkeeper resize")));
+    show(PageState.set(PageState.orders(3).with(vitals)));
+
+    browser.awaitText(".title", "Has a problem");
+    browser.awaitText("#problems code", "setkeeper resize");
+    browser.awaitText("#vitals", "expires in 400 days");
+    assertThat(browser.texts("#vitals td")).containsExactly("90% of 10 GiB", "30h");
+    fitsBothWidths("vital-signs");
   }
 
   @Test

@@ -10,8 +10,10 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.CollectionSize;
 import io.setkeeper.core.sharding.DrainSpace;
+import io.setkeeper.core.sharding.NameList;
 import io.setkeeper.core.sharding.Shard;
 import io.setkeeper.core.sharding.ShardDrain;
+import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.core.state.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,8 +33,11 @@ import java.util.stream.Stream;
  * volumes.
  */
 public record Drain(ClusterSnapshot cluster, String statefulSet) {
-  /** Twice the default of {@code orphanCleanupDelaySecs}, before which no range can go back. */
-  private static final Duration RANGE_CLEANUP = Duration.ofMinutes(30);
+  /** The time that the balancer gets to move a range once the recipient can accept it. */
+  private static final Duration RANGE_MOVE = Duration.ofMinutes(15);
+
+  /** The default of {@code orphanCleanupDelaySecs} from 8.2 on. Earlier defaults are shorter. */
+  private static final Duration DEFAULT_CLEANUP_DELAY = Duration.ofHours(1);
 
   /** The only step. */
   public enum Step {
@@ -42,6 +47,11 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
   /** Whether the StatefulSet has the order. */
   public boolean isOrdered() {
     return cluster.layout().part(statefulSet).filter(it -> it.orders().drain()).isPresent();
+  }
+
+  /** Whether the StatefulSet asks to remain a shard when it is empty. */
+  public boolean holdsRemoval() {
+    return cluster.layout().part(statefulSet).filter(it -> it.orders().holdsRemoval()).isPresent();
   }
 
   /** Decides what to do next. */
@@ -92,13 +102,16 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
         && !cluster.layout().failures().containsKey(statefulSet)) {
       return new Next.Halt<>(ShardPlanReason.STUCK.with(decision.reason().why()));
     }
+    if (decision.reason().rule().equals(ShardDrain.HELD_RULE)) {
+      return new Next.Halt<>(ShardPlanReason.REMOVAL_HELD.with());
+    }
     Shard shard = shard();
     long chunks = cluster.known().orElseThrow().shards().stream().mapToLong(Shard::chunks).sum();
     List<String> left = new ArrayList<>();
     left.add(
         shard.chunks() == 0 ? "0 chunks" : shard.chunks() + " of " + Plural.of(chunks, "chunk"));
-    shard.remaining().ifPresent(it -> left.add(Plural.of(it.collections().size(), "collection")));
-    left.add(Plural.of(shard.databases().size(), "database"));
+    shard.remaining().ifPresent(it -> left.add(Plural.of(it.collections().count(), "collection")));
+    left.add(Plural.of(shard.databases().count(), "database"));
     return new Next.Wait<>(
         decision instanceof ClusterDecision.Act
             ? ShardPlanReason.DRAIN_STEP.with(left, decision.reason().what())
@@ -108,19 +121,30 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
 
   /**
    * Whether it is normal that nothing has changed for this time. Hours may pass during the copy of
-   * a collection or a database, or outside the balancer's window.
+   * a collection or a database, during an index build, or outside the balancer's window.
+   *
+   * @param cleanupDelay asks a shard for its {@code orphanCleanupDelaySecs}, before which no range
+   *     can return to it
    */
-  public boolean explains(Duration standstill) {
-    boolean waitsForBalancer =
-        ClusterReconciler.decide(cluster, statefulSet)
-            .reason()
-            .rule()
-            .equals(ShardDrain.CHUNKS_RULE);
-    return (waitsForBalancer && standstill.compareTo(RANGE_CLEANUP) < 0)
+  public boolean explains(
+      Duration standstill, Function<ClusterPart, Optional<Duration>> cleanupDelay) {
+    String rule = ClusterReconciler.decide(cluster, statefulSet).reason().rule();
+    return (rule.equals(ShardDrain.CHUNKS_RULE)
+            && mayAwaitCleanup(standstill.minus(RANGE_MOVE), cleanupDelay))
+        || rule.equals(ShardDrain.INDEX_RULE)
         || cluster
             .known()
             .filter(it -> !it.moves().isEmpty() || it.balancer().window().isPresent())
             .isPresent();
+  }
+
+  private boolean mayAwaitCleanup(
+      Duration overdue, Function<ClusterPart, Optional<Duration>> cleanupDelay) {
+    return overdue.isNegative()
+        || cluster.layout().parts().stream()
+            .filter(it -> cluster.state(it.name()) == ShardState.ACTIVE)
+            .map(it -> cleanupDelay.apply(it).orElse(DEFAULT_CLEANUP_DELAY))
+            .anyMatch(delay -> overdue.compareTo(delay) < 0);
   }
 
   /** The shard, while the cluster lists it. */
@@ -129,8 +153,10 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
   }
 
   /** The databases that take no writes to unsharded collections while they move. */
-  public List<String> blockedDatabases() {
-    return cluster.known().orElseThrow().features().isSince(8, 0) ? List.of() : shard().databases();
+  public NameList blockedDatabases() {
+    return cluster.known().orElseThrow().features().isSince(8, 0)
+        ? NameList.EMPTY
+        : shard().databases();
   }
 
   /** This shard and the others that are being drained, or that have a request for it. */

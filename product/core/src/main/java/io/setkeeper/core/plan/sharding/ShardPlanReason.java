@@ -15,6 +15,7 @@ public enum ShardPlanReason implements StepReason.Code {
   CANT_DRAIN("cause"),
   HELD("operation"),
   PAUSED("name"),
+  REMOVAL_HELD(""),
   STUCK("cause"),
   DRAIN_STEP("left what"),
   DRAIN_WAITS("left what cause");

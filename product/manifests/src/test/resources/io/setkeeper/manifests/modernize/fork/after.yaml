@@ -50,10 +50,20 @@ rules:
   resources: [statefulsets]
   resourceNames: [orders]
   verbs: [get, list, watch]
-# Reads the pods. Writes the role label and the newest decision on its own pod.
+# Reads the pods.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, watch, patch]
+  verbs: [get, list, watch]
+# Writes the role label and the newest decision on its own pod. The names cover every size of the set.
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: [
+    orders-0, orders-1, orders-2, orders-3, orders-4, orders-5, orders-6, orders-7, orders-8, orders-9,
+    orders-10, orders-11, orders-12, orders-13, orders-14, orders-15, orders-16, orders-17, orders-18, orders-19,
+    orders-20, orders-21, orders-22, orders-23, orders-24, orders-25, orders-26, orders-27, orders-28, orders-29,
+    orders-30, orders-31, orders-32, orders-33, orders-34, orders-35, orders-36, orders-37, orders-38, orders-39,
+    orders-40, orders-41, orders-42, orders-43, orders-44, orders-45, orders-46, orders-47, orders-48, orders-49]
+  verbs: [patch]
 # Finds volumes that may hold a config. Until that is known, no set is initiated.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]

@@ -29,10 +29,20 @@ rules:
   resources: [statefulsets]
   resourceNames: [mongo]
   verbs: [get, list, watch]
-# Reads the pods. Writes the role label and the newest decision on its own pod.
+# Reads the pods.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, watch, patch]
+  verbs: [get, list, watch]
+# Writes the role label and the newest decision on its own pod. The names cover every size of the set.
+- apiGroups: [""]
+  resources: [pods]
+  resourceNames: [
+    mongo-0, mongo-1, mongo-2, mongo-3, mongo-4, mongo-5, mongo-6, mongo-7, mongo-8, mongo-9, mongo-10, mongo-11,
+    mongo-12, mongo-13, mongo-14, mongo-15, mongo-16, mongo-17, mongo-18, mongo-19, mongo-20, mongo-21, mongo-22, mongo-23,
+    mongo-24, mongo-25, mongo-26, mongo-27, mongo-28, mongo-29, mongo-30, mongo-31, mongo-32, mongo-33, mongo-34, mongo-35,
+    mongo-36, mongo-37, mongo-38, mongo-39, mongo-40, mongo-41, mongo-42, mongo-43, mongo-44, mongo-45, mongo-46, mongo-47,
+    mongo-48, mongo-49]
+  verbs: [patch]
 # Finds volumes that may hold a config. Until that is known, no set is initiated.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
@@ -218,6 +228,28 @@ spec:
             - ALL
           seccompProfile:
             type: RuntimeDefault
+        volumeMounts:
+        - name: keeper-token
+          mountPath: "/var/run/secrets/kubernetes.io/serviceaccount"
+          readOnly: true
+      automountServiceAccountToken: false
+      volumes:
+      - name: keeper-token
+        projected:
+          sources:
+          - serviceAccountToken:
+              path: token
+              expirationSeconds: 3607
+          - configMap:
+              name: kube-root-ca.crt
+              items:
+              - key: ca.crt
+                path: ca.crt
+          - downwardAPI:
+              items:
+              - path: namespace
+                fieldRef:
+                  fieldPath: metadata.namespace
   volumeClaimTemplates:
   - metadata:
       name: mongo-persistent-storage

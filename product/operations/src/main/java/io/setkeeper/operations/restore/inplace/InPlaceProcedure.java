@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.BlockedException;
@@ -207,6 +208,17 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
       }
     }
     return task;
+  }
+
+  /**
+   * Whether a restore is filling new volumes for a set, given the StatefulSets of its namespace.
+   */
+  public static boolean isStaging(String set, List<JsonNode> statefulSets) {
+    return statefulSets.stream()
+        .anyMatch(
+            it ->
+                Meta.labels(it).containsKey(InPlaceState.LABEL)
+                    && Json.name(it).startsWith(set + "-restore-"));
   }
 
   /** Without a primary, another operation can't be finished, and must not prevent the restore. */

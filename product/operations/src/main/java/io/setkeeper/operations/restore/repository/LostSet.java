@@ -5,6 +5,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.live.ServerFields;
+import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
@@ -74,6 +75,7 @@ public record LostSet(
     List<String> namespaces = List.of("", stored.namespace(), Json.namespace(statefulSet));
     Json.with(statefulSet, "metadata").put("namespace", stored.namespace());
     selectOwnLabels(statefulSet);
+    ExpandedStorage.of(kept.path("statefulSet")).ifPresent(it -> it.annotate(statefulSet));
     BackupContainer.removeRestore(statefulSet);
     return new LostSet(
         statefulSet,

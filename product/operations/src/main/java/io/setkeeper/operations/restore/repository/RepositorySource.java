@@ -2,7 +2,6 @@ package io.setkeeper.operations.restore.repository;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -68,8 +68,10 @@ public record RepositorySource(
         .orElseGet(
             () -> new SetNames(namespace, set.name(), set.service(), set.domain(), List.of()))
         .with(
-            new ExternalServices(new StatefulSetObject(lost.getFirst().statefulSet()))
-                .certificateNames())
+            SetNames.externalNames(
+                Stream.concat(
+                    Stream.of(lost.getFirst().statefulSet()),
+                    lost.getFirst().related(Kind.STATEFUL_SET))))
         .hosts();
   }
 

@@ -34,7 +34,8 @@ public final class RestoredFiles {
     Set<Ref> seen = new HashSet<>();
     Map<String, List<ObjectNode>> parts = new LinkedHashMap<>();
     for (MongoSet set : statefulSets) {
-      Original live = new LiveSource(kube, set, new Environment(Map.of()), _ -> {}).read();
+      Original live =
+          new LiveSource(kube, set, new Environment(Map.of()), _ -> {}).readAsDeclared();
       parts.put(
           set.name(),
           RestoreManifests.declaring(live).stream()

@@ -9,6 +9,7 @@ import { historyPanel } from './history.js';
 import { operationPanel } from './operation.js';
 import { badge, panel, remedy } from './parts.js';
 import { shardsPanel } from './shards.js';
+import { vitalsPanel } from './vitals.js';
 
 export const clusterView = state => detailView(state, 'cluster', ['sharded cluster'], panels);
 
@@ -20,6 +21,7 @@ function panels({ answer: { detail }, route, choices }) {
     h('div.pair', routersPanel(detail), configPanel(detail, link)),
     shardsPanel(detail, link),
     historyPanel(detail.history, choices),
+    vitalsPanel(detail, 'Replica set'),
     backupsPanel(detail.backups, 'cluster'),
     findingsPanel('warnings', 'Warnings', 'warning', detail.warnings),
     detail.connection.length > 0 && panel('connection', 'Connect', null, remedy(detail.connection)),

@@ -12,9 +12,6 @@ const FAULTS = [
   { action: 'delete', shape: 'trash', label: 'Delete pod', title: 'Terminates the pod gracefully, like a node drain' },
 ];
 
-const SLOW_FAILOVER = 'An unresponsive primary stalls writes for 10 to 25 s here: a set on one node keeps MongoDB’s timeouts. '
-  + 'On several nodes, the sidecars shorten them (docs/concepts/failover.md).';
-
 export function playgroundPanel({ answer: { detail }, playground, choices, route, connection }) {
   const { writer, cutOff = [], collection } = playground ?? {};
   const pods = detail.members.filter(member => member.hasPod).map(member => member.name);
@@ -33,7 +30,6 @@ export function playgroundPanel({ answer: { detail }, playground, choices, route
       FAULTS.map(({ action, shape, label, title }) => act({ action, pod }, { title, isUsable: Boolean(pod) }, icon(shape), label)),
       cutOff.map(name => act({ action: 'reconnect', pod: name }, { key: name, class: 'chief' }, `Reconnect ${name}`))),
     h('p.outcome', { role: 'status' }, choices.outcome ?? (writer ? 'The writer is running.' : hint)),
-    cutOff.length > 0 && detail.replicas > 2 && !detail.annotations['setkeeper.io/election-timeout'] && h('p.caption', SLOW_FAILOVER),
     writer
       ? h('div.writer', figures(writer), h('div.plot', {
         role: 'img', 'aria-label': 'The latency of each write in the last minute', draw: element => drawLatency(element, writer),

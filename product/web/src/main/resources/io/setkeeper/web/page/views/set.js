@@ -7,6 +7,7 @@ import { membersPanel } from './members.js';
 import { operationPanel } from './operation.js';
 import { panel, remedy } from './parts.js';
 import { playgroundPanel } from './playground.js';
+import { vitalsPanel } from './vitals.js';
 
 export function setView(state) {
   const { detail } = state.answer;
@@ -22,6 +23,7 @@ function panels(state) {
     // Nothing appears above the playground, or its buttons would move under the pointer.
     isSandbox ? [h('div.stage', members, playgroundPanel(state)), news] : [news, members],
     historyPanel(detail.history, state.choices),
+    vitalsPanel(detail, 'Member'),
     backupsPanel(detail.backups, 'set'),
     findingsPanel('warnings', 'Warnings', 'warning', detail.warnings),
     detail.connection.length > 0 && panel('connection', 'Connect', null, remedy(detail.connection)),

@@ -13,26 +13,40 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The process of a pod's mongod, as the machine of {@code e2e/cluster} sees it. */
-record MongodProcess(long pid) {
+/** The process of a container, as the machine of {@code e2e/cluster} sees it. */
+record ContainerProcess(long pid) {
   private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
   private static final boolean IS_CGROUP_V2 = Files.exists(CGROUPS.resolve("cgroup.controllers"));
 
   /** Finds the process by its cgroup, whose name is the ID of the container. */
-  static MongodProcess of(Pod pod) {
+  static ContainerProcess of(Pod pod, String name) {
     String container =
         Containers.statuses(pod)
-            .filter(status -> status.getName().equals("mongo"))
+            .filter(status -> status.getName().equals(name))
             .map(status -> status.getContainerID().replaceFirst("^containerd://", ""))
             .findFirst()
             .orElseThrow();
-    List<MongodProcess> found =
+    List<ContainerProcess> found =
         ProcessHandle.allProcesses()
-            .map(process -> new MongodProcess(process.pid()))
+            .map(process -> new ContainerProcess(process.pid()))
             .filter(process -> process.read("cgroup").contains(container))
             .toList();
     assertThat(found).as("the processes of the container %s", container).hasSize(1);
     return found.getFirst();
+  }
+
+  /** Sends a signal, such as {@code STOP}. */
+  void signal(String name) {
+    Run.ok(List.of("kill", "-" + name, "" + pid));
+  }
+
+  /** A file of the container. */
+  Path file(String path) {
+    return Path.of("/proc", "" + pid, "root", path);
+  }
+
+  long residentKiB() {
+    return Long.parseLong(read("status").replaceFirst("(?s).*VmRSS:\\s*(\\d+).*", "$1"));
   }
 
   /** Stops all threads for a time. One shell sends both signals, so that the time is kept. */

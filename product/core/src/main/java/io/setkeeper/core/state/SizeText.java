@@ -1,4 +1,4 @@
-package io.setkeeper.status;
+package io.setkeeper.core.state;
 
 import java.util.List;
 import java.util.Locale;

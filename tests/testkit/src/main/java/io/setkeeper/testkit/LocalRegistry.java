@@ -1,11 +1,8 @@
-package io.setkeeper.image;
+package io.setkeeper.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
-import io.setkeeper.testkit.Background;
-import io.setkeeper.testkit.ClosedPort;
-import io.setkeeper.testkit.Need;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,14 +14,14 @@ import java.time.Duration;
 import java.util.Base64;
 
 /** A real registry on loopback, which may ask for a login. */
-record LocalRegistry(String host, Background process) implements AutoCloseable {
-  static final String LOGIN = "builder:open-sesame";
+public record LocalRegistry(String host, Background process) implements AutoCloseable {
+  public static final String LOGIN = "builder:open-sesame";
 
   /** The login, with the password's bcrypt hash. */
   private static final String USERS =
       "builder:$2b$04$oG1i3PZyJRqy229.zHY44uiMUqKYHxcw31jwCZcrgQl8Sse4zPqAS\n";
 
-  static LocalRegistry start(Path folder, boolean withLogin) throws IOException {
+  public static LocalRegistry start(Path folder, boolean withLogin) throws IOException {
     String host;
     try (ClosedPort port = ClosedPort.reserve()) {
       host = "127.0.0.1:" + port.number();
@@ -60,8 +57,12 @@ record LocalRegistry(String host, Background process) implements AutoCloseable {
     return registry;
   }
 
+  public int port() {
+    return URI.create("http://" + host).getPort();
+  }
+
   /** Asks for a path below {@code /v2/}, as a node does. */
-  HttpResponse<byte[]> get(String path) throws IOException, InterruptedException {
+  public HttpResponse<byte[]> get(String path) throws IOException, InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client.send(
           HttpRequest.newBuilder(URI.create("http://%s/v2/%s".formatted(host, path)))
@@ -73,7 +74,7 @@ record LocalRegistry(String host, Background process) implements AutoCloseable {
     }
   }
 
-  static String encoded(String login) {
+  public static String encoded(String login) {
     return Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
   }
 

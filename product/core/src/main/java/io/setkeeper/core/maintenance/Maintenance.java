@@ -1,0 +1,52 @@
+package io.setkeeper.core.maintenance;
+
+import io.setkeeper.core.maintenance.MaintenanceState.ReplicaSet;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The decision about what {@code setkeeper maintain} does now. {@link RenewalRule}, {@link
+ * ExpansionRule} and {@link RebuildRule} each have their safety argument.
+ *
+ * <p>The decision depends only on the state, so a run may be missed, killed, or overlap with
+ * another. The rules do not wait for each other, so one that can't succeed blocks no other. A
+ * paused set is not changed.
+ *
+ * <p>Only a restart takes a working server away. It needs a steady deployment, and such a decision
+ * has at most one. The pod's preStop hook then protects the majority, as in a rollout.
+ */
+public final class Maintenance {
+  private Maintenance() {}
+
+  /** The tasks, in the order in which they are carried out. */
+  public static List<Task> decide(MaintenanceState state, Instant now) {
+    List<Task> tasks = new ArrayList<>();
+    state
+        .certificate()
+        .ifPresent(
+            it ->
+                tasks.addAll(
+                    unlessPaused(it.isPaused(), RenewalRule.decide(it, state.isSteady(), now))));
+    for (ReplicaSet set : state.sets()) {
+      boolean mayRestart =
+          state.isSteady() && tasks.stream().noneMatch(Task.Restart.class::isInstance);
+      tasks.addAll(unlessPaused(set.isPaused(), new ExpansionRule(set, now).decide(mayRestart)));
+      tasks.addAll(unlessPaused(set.isPaused(), new RebuildRule(set, now).decide()));
+    }
+    return List.copyOf(tasks);
+  }
+
+  private static List<Task> unlessPaused(boolean isPaused, List<Task> tasks) {
+    return isPaused ? tasks.stream().map(Maintenance::postponed).toList() : tasks;
+  }
+
+  private static Task postponed(Task task) {
+    return task instanceof Task.Report report && report.level() != Task.Level.WAITING
+        ? task
+        : new Task.Report(
+            task.statefulSet(),
+            Task.Level.WARNING,
+            MaintenanceReason.PAUSED.with(task.statefulSet(), task.why()));
+  }
+}

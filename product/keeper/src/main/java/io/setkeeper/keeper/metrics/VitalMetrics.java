@@ -1,0 +1,127 @@
+package io.setkeeper.keeper.metrics;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.core.vitals.MaintenanceDeadline;
+import io.setkeeper.core.vitals.OplogWindow;
+import io.setkeeper.core.vitals.ServerLoad;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.mongodb.tls.Validity;
+import java.time.Instant;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** The metrics of mongod's vital signs, of its CA, and of the set's scheduled maintenance. */
+final class VitalMetrics {
+  private final OptionalSeries disk;
+  private final OptionalSeries oplog;
+  private final OptionalSeries load;
+  private final OptionalSeries sync;
+  private final OptionalSeries authority;
+  private final OptionalSeries maintenance;
+  private Optional<Instant> scheduledSince = Optional.empty();
+
+  /** Metrics that do not exist yet. */
+  VitalMetrics(MeterRegistry registry) {
+    disk = new OptionalSeries(registry);
+    oplog = new OptionalSeries(registry);
+    load = new OptionalSeries(registry);
+    sync = new OptionalSeries(registry);
+    authority = new OptionalSeries(registry);
+    maintenance = new OptionalSeries(registry);
+  }
+
+  /** These series are never removed, so their alert outlasts a crash on a full volume. */
+  void showDisk(DiskUse use, long bytesPerDay) {
+    disk.gauge("disk.used.bytes", use.usedBytes(), "Used space on the data volume");
+    disk.gauge("disk.size.bytes", use.totalBytes(), "Size of the data volume's file system");
+    disk.gauge(
+        "disk.until.full.seconds",
+        use.untilFull(bytesPerDay)
+            .map(it -> (double) it.toSeconds())
+            .orElse(Double.POSITIVE_INFINITY),
+        "Time until the data volume is full; +Inf without sustained growth");
+  }
+
+  void showOplog(Optional<OplogWindow> reading) {
+    oplog.update(
+        reading,
+        it -> {
+          oplog.gauge(
+              "oplog.window.seconds", it.span().toSeconds(), "Period that the oplog covers");
+          oplog.gauge("oplog.full", it.isFull() ? 1 : 0, "1 once the oplog has reached its size");
+        });
+  }
+
+  void showLoad(Optional<ServerLoad> reading) {
+    load.update(
+        reading,
+        it -> {
+          load.gauge("connections", it.connections(), "Open incoming connections");
+          load.gauge("connections.available", it.availableConnections(), "Unused connections");
+          it.operations()
+              .forEach((type, count) -> load.counter("operations", type, count, "Operations"));
+          it.latencies().forEach(this::showLatency);
+          it.cache().ifPresent(this::showCache);
+        });
+  }
+
+  private void showLatency(String type, ServerLoad.Latency total) {
+    load.counter("requests", type, total.operations(), "Completed requests");
+    load.counter(
+        "request.duration.seconds", type, total.micros() / 1e6, "Total time of the requests");
+  }
+
+  private void showCache(ServerLoad.Cache cache) {
+    load.gauge("cache.used.bytes", cache.usedBytes(), "Data in the WiredTiger cache");
+    load.gauge("cache.dirty.bytes", cache.dirtyBytes(), "Modified data in the WiredTiger cache");
+    load.gauge("cache.size.bytes", cache.maxBytes(), "Size of the WiredTiger cache");
+  }
+
+  void showInitialSync(Optional<Double> fraction) {
+    sync.update(
+        fraction,
+        it -> sync.gauge("initial.sync.progress.ratio", it, "Share of the data that is copied"));
+  }
+
+  void showAuthority(Optional<Validity> reading) {
+    authority.update(
+        reading,
+        it -> {
+          authority.gauge(
+              "ca.expiry.timestamp.seconds", it.until().getEpochSecond(), "When the CA expires");
+          authority.gauge("ca.lifetime.seconds", it.lifetime().toSeconds(), "Lifetime of the CA");
+        });
+  }
+
+  /** The first run is expected from the moment at which this sidecar first sees the schedule. */
+  void showMaintenance(JsonNode statefulSet, Instant now) {
+    scheduledSince =
+        MaintenanceAnnotations.isScheduled(statefulSet)
+            ? Optional.of(scheduledSince.orElse(now))
+            : Optional.empty();
+    maintenance.update(scheduledSince, since -> showRuns(statefulSet, since));
+  }
+
+  private void showRuns(JsonNode statefulSet, Instant since) {
+    Optional<Instant> last = MaintenanceAnnotations.lastRun(statefulSet);
+    String schedule = Meta.annotation(statefulSet, MaintenanceAnnotations.SCHEDULE);
+    maintenance.gauge(
+        "maintenance.last.run.timestamp.seconds",
+        last.orElse(Instant.EPOCH).getEpochSecond(),
+        "When maintenance last ran; 0 before the first run");
+    maintenance.gauge(
+        "maintenance.deadline.timestamp.seconds",
+        MaintenanceDeadline.of(schedule, last.orElse(since)).getEpochSecond(),
+        "When the next maintenance run is overdue");
+    maintenance.gauge(
+        "maintenance.failed",
+        MaintenanceAnnotations.failure(statefulSet).isPresent() ? 1 : 0,
+        "1 if the last maintenance run failed");
+    maintenance.gauge(
+        "maintenance.certificate.lifetime.seconds",
+        MaintenanceAnnotations.policy(statefulSet).certificateLifetime().toSeconds(),
+        "Lifetime of the certificates that maintenance issues");
+  }
+}

@@ -1,0 +1,57 @@
+package io.setkeeper.manifests.check;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.rule.MaintenancePermissions;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The check that the maintenance policy is valid, and that the CronJob's Role allows it. */
+final class MaintenanceCheck implements Check {
+  private static final String NAME = "maintenance";
+
+  @Override
+  public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    return Stream.concat(
+        Stream.concat(
+                MaintenanceAnnotations.errors(set.item().tree()).stream(), tooSmallMaximum(set))
+            .map(
+                error ->
+                    Finding.warning(
+                        NAME, set.item(), "the annotation " + error, "Correct or remove it")),
+        MaintenancePermissions.role(set, scope.objects()).stream()
+            .flatMap(
+                role ->
+                    MaintenancePermissions.firstMissing(role, set, scope.objects()).stream()
+                        .map(
+                            missing ->
+                                Finding.warning(
+                                    NAME,
+                                    role,
+                                    "the maintenance CronJob lacks the permission to " + missing,
+                                    "Update the Role: setkeeper modernize"))));
+  }
+
+  private static Stream<String> tooSmallMaximum(DeclaredSet set) {
+    Optional<Quantity> largest =
+        set.claims().stream()
+            .flatMap(
+                it ->
+                    Quantity.parse(Json.text(it, "spec", "resources", "requests", "storage"))
+                        .stream())
+            .max(Comparator.naturalOrder());
+    return Quantity.parse(Meta.annotation(set.item().tree(), MaintenanceAnnotations.MAX_STORAGE))
+        .stream()
+        .flatMap(
+            maximum ->
+                largest.filter(it -> it.compareTo(maximum) > 0).stream()
+                    .map(
+                        size ->
+                            "%s=%s is less than the volumes' %s"
+                                .formatted(MaintenanceAnnotations.MAX_STORAGE, maximum, size)));
+  }
+}

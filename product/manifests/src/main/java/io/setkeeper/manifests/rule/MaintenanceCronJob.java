@@ -1,0 +1,184 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.KubernetesVersion;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.template.PodPaths;
+import io.setkeeper.manifests.text.Edit;
+import io.setkeeper.manifests.text.Scalars;
+import io.setkeeper.manifests.text.Yaml;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.zip.Adler32;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The CronJob that runs {@code setkeeper maintain} from the sidecar's image. A sharded cluster has
+ * one for all its parts.
+ *
+ * <p>Its pods have none of the members' labels, so no Service, PodDisruptionBudget or sidecar
+ * selects them. They connect only to the API server.
+ */
+public final class MaintenanceCronJob {
+  /**
+   * The label of the CronJob, its pods and its permissions, with the name of the set or cluster.
+   */
+  public static final String LABEL = "setkeeper.io/maintenance-of";
+
+  static final JsonPointer SCHEDULE = JsonPointer.compile("/spec/schedule");
+  static final JsonPointer IMAGE =
+      JsonPointer.compile("/spec/jobTemplate" + PodPaths.POD + "/containers/0/image");
+
+  private static final String SUFFIX = "-maintain";
+  private static final int LONGEST_NAME = 52;
+
+  private MaintenanceCronJob() {}
+
+  /** Whether an object is such a CronJob, or belongs to one. */
+  public static boolean owns(JsonNode object) {
+    return Meta.labels(object).containsKey(LABEL);
+  }
+
+  /** The name of the objects for a set or cluster. A long one is shortened as in the chart. */
+  public static String nameFor(String owner) {
+    if (owner.length() + SUFFIX.length() <= LONGEST_NAME) {
+      return owner + SUFFIX;
+    }
+    Adler32 checksum = new Adler32();
+    checksum.update(owner.getBytes(StandardCharsets.UTF_8));
+    return owner.substring(0, 32) + checksum.getValue() + SUFFIX;
+  }
+
+  /** The set, or its sharded cluster. */
+  static String target(DeclaredSet set) {
+    return set.cluster().orElse(set.name());
+  }
+
+  /** The name of the CronJob and of its ServiceAccount. */
+  static String name(DeclaredSet set) {
+    return nameFor(target(set));
+  }
+
+  static String head(String apiVersion, String kind, String name, DeclaredSet set) {
+    return Names.head(apiVersion, kind, name, set)
+        + "  labels:\n    %s: %s\n".formatted(LABEL, Scalars.text(target(set)));
+  }
+
+  /** The object of this kind and name, if the files have it with the label. */
+  static Optional<Item> find(String kind, String name, DeclaredSet set, Bundle bundle) {
+    return bundle.find(kind, name, set.item()).filter(it -> owns(it.tree()));
+  }
+
+  /**
+   * The step that adds an object, if the files lack it.
+   *
+   * @throws UnusableManifest if an object of the user's has its name
+   */
+  static Stream<Step> add(
+      String kind, String name, DeclaredSet set, Bundle bundle, Supplier<String> yaml, String why) {
+    Optional<Item> present = bundle.find(kind, name, set.item());
+    if (present.isEmpty()) {
+      return Stream.of(
+          Step.of(
+              set.item(),
+              new Edit.AddObjects(List.of(yaml.get())),
+              "adds %s %s".formatted(kind, name),
+              why));
+    }
+    if (!owns(present.get().tree())) {
+      throw new UnusableManifest(
+          "%s in %s has a name that the maintenance of %s needs"
+              .formatted(present.get(), present.get().file(), target(set)),
+          "Rename it. If it is meant for that, give it the label %s: %s"
+              .formatted(LABEL, target(set)));
+    }
+    return Stream.empty();
+  }
+
+  static String text(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    String version = options.isBefore(KubernetesVersion.v1(21)) ? "batch/v1beta1" : "batch/v1";
+    String schedule = Meta.annotation(set.item().tree(), MaintenanceAnnotations.SCHEDULE);
+    return head(version, "CronJob", name(set), set)
+        + """
+        spec:
+          schedule: %s
+          concurrencyPolicy: Forbid
+          startingDeadlineSeconds: 3600
+          successfulJobsHistoryLimit: 1
+          failedJobsHistoryLimit: 1
+          jobTemplate:
+            spec:
+              # The next run resumes whatever this one leaves unfinished.
+              backoffLimit: 0
+              activeDeadlineSeconds: 1800
+              template:
+                # The proxy of a service mesh would keep the pod from finishing.
+                metadata:
+                  labels:
+                    %s: %s
+                    sidecar.istio.io/inject: "false"
+                  annotations:
+                    linkerd.io/inject: disabled
+                spec:
+        """
+            .formatted(Scalars.text(schedule), LABEL, Scalars.text(target(set)))
+        + (Yaml.block(podFields(set, bundle)) + "\n" + container(set)).indent(10);
+  }
+
+  /** The pod runs where the members may run, and pulls its image as they do. */
+  private static ObjectNode podFields(DeclaredSet set, Bundle bundle) {
+    ObjectNode pod =
+        Json.object().put("serviceAccountName", name(set)).put("restartPolicy", "Never");
+    bundle
+        .find("ServiceAccount", Names.account(set), set.item())
+        .ifPresent(it -> pod.setAll(it.tree().deepCopy().asObject().retain("imagePullSecrets")));
+    return pod.setAll(
+        set.pod().deepCopy().asObject().retain("imagePullSecrets", "nodeSelector", "tolerations"));
+  }
+
+  private static String container(DeclaredSet set) {
+    ObjectNode image =
+        set.keeper().orElseThrow().tree().deepCopy().asObject().retain("image", "imagePullPolicy");
+    return """
+        containers:
+        - name: maintain
+          %s
+          command: [/opt/setkeeper/java/bin/java, "@/opt/setkeeper/maintain"]
+          args: [%s]
+          terminationMessagePolicy: FallbackToLogsOnError
+          resources:
+            requests:
+              cpu: 50m
+              memory: 192Mi
+            limits:
+              memory: 384Mi
+          securityContext:
+            runAsNonRoot: true
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+          - name: tmp
+            mountPath: /tmp
+        volumes:
+        - name: tmp
+          emptyDir: {}
+        """
+        .formatted(Yaml.block(image).indent(2).strip(), Scalars.text(target(set)));
+  }
+}

@@ -1,0 +1,83 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.MaintenanceOptions;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.text.Edit;
+import io.setkeeper.manifests.text.TreeDiff;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The rule that writes the user's {@link MaintenanceOptions} into a StatefulSet's annotations, or
+ * removes its CronJob. The other rules derive the objects from these annotations.
+ */
+final class MaintenanceRequest implements Rule.OfSet {
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    MaintenanceOptions wanted = options.maintenance();
+    JsonNode before = set.item().tree();
+    ObjectNode after = before.deepCopy().asObject();
+    ObjectNode annotations = Json.with(after, "metadata", "annotations");
+    boolean isOff = wanted.cronJob().equals(Optional.of(false));
+    if (isOff) {
+      annotations.remove(MaintenanceAnnotations.SCHEDULE);
+    } else {
+      schedule(set, bundle, wanted)
+          .ifPresent(it -> annotations.put(MaintenanceAnnotations.SCHEDULE, it));
+    }
+    new TreeMap<>(wanted.annotations()).forEach(annotations::put);
+    if (Fields.strings(annotations).equals(Fields.strings(before, "metadata", "annotations"))) {
+      return isOff ? removals(set, bundle) : Stream.empty();
+    }
+    if (annotations.isEmpty()) {
+      Json.with(after, "metadata").remove("annotations");
+    }
+    return Stream.of(
+        new Step(
+            set.item(),
+            List.copyOf(TreeDiff.between(JsonPointer.empty(), before, after)),
+            "annotations with the maintenance policy",
+            "setkeeper maintain reads them; no pod restarts"));
+  }
+
+  /** The annotation follows a schedule that the user has edited in the CronJob. */
+  private static Optional<String> schedule(
+      DeclaredSet set, Bundle bundle, MaintenanceOptions wanted) {
+    return MaintenanceCronJob.find("CronJob", MaintenanceCronJob.name(set), set, bundle)
+        .flatMap(it -> Fields.optional(it.tree(), "spec", "schedule"))
+        .or(
+            () ->
+                wanted
+                    .cronJob()
+                    .filter(_ -> !MaintenanceAnnotations.isScheduled(set.item().tree()))
+                    .map(_ -> MaintenanceOptions.DEFAULT_SCHEDULE));
+  }
+
+  private static Stream<Step> removals(DeclaredSet set, Bundle bundle) {
+    return bundle.items().stream()
+        .filter(it -> bundle.together(it, set.item()))
+        .filter(
+            it ->
+                MaintenanceCronJob.target(set)
+                    .equals(Meta.labels(it.tree()).get(MaintenanceCronJob.LABEL)))
+        .map(
+            it ->
+                Step.of(
+                    it,
+                    new Edit.Drop(),
+                    "removed; kubectl apply does not delete it from the cluster",
+                    "requested with --no-maintenance"));
+  }
+}

@@ -1,0 +1,72 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.text.Edit;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * The rule that adds the {@link MaintenanceCronJob} and its ServiceAccount to a set with a
+ * schedule. In a sharded cluster, they are beside the config servers.
+ */
+final class MaintenanceSchedule implements Rule.OfSet {
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    if (!MaintenanceAnnotations.isScheduled(set.item().tree())
+        || set.keeper().isEmpty()
+        || set.is(ClusterRole.SHARD)) {
+      return Stream.empty();
+    }
+    String name = MaintenanceCronJob.name(set);
+    return Stream.of(
+            MaintenanceCronJob.add(
+                "ServiceAccount",
+                name,
+                set,
+                bundle,
+                () -> MaintenanceCronJob.head("v1", "ServiceAccount", name, set),
+                "the CronJob's own identity, so that the database pods gain no permissions"),
+            MaintenanceCronJob.add(
+                "CronJob",
+                name,
+                set,
+                bundle,
+                () -> MaintenanceCronJob.text(set, bundle, options),
+                "renews certificates, grows volumes and rebuilds members, as far as the StatefulSet's annotations allow;"
+                    + " to change the policy or the schedule, run setkeeper modernize --in-place"),
+            MaintenanceCronJob.find("CronJob", name, set, bundle).stream()
+                .flatMap(it -> updates(it, options)))
+        .flatMap(steps -> steps);
+  }
+
+  private static Stream<Step> updates(Item cronJob, ModernizeOptions options) {
+    return Stream.concat(
+        Stream.ofNullable(options.maintenance().annotations().get(MaintenanceAnnotations.SCHEDULE))
+            .flatMap(
+                it -> replace(cronJob, MaintenanceCronJob.SCHEDULE, it, "--maintenance-schedule")),
+        options.imageGiven()
+            ? replace(cronJob, MaintenanceCronJob.IMAGE, options.image(), "--sidecar-image")
+            : Stream.empty());
+  }
+
+  private static Stream<Step> replace(
+      Item cronJob, JsonPointer field, String value, String option) {
+    JsonNode present = cronJob.tree().at(field);
+    return !present.isString() || present.asString().equals(value)
+        ? Stream.empty()
+        : Stream.of(
+            Step.of(
+                cronJob,
+                new Edit.Replace(field, StringNode.valueOf(value)),
+                "%s in place of %s".formatted(value, present.asString()),
+                "requested with " + option));
+  }
+}

@@ -1,0 +1,179 @@
+package io.setkeeper.operations.maintain;
+
+import io.setkeeper.core.maintenance.MaintenancePolicy;
+import io.setkeeper.core.maintenance.MaintenanceState.Health;
+import io.setkeeper.core.maintenance.MaintenanceState.Replica;
+import io.setkeeper.core.maintenance.MaintenanceState.ReplicaSet;
+import io.setkeeper.core.maintenance.MaintenanceState.Volume;
+import io.setkeeper.core.maintenance.StorageSize;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.kubernetes.AnnotationReader;
+import io.setkeeper.kubernetes.DiskGrowth;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.progress.OperationProgress;
+import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.operations.replace.RebuildRecord;
+import io.setkeeper.operations.resize.ClaimExpansion;
+import io.setkeeper.operations.unfinished.UnfinishedOperations;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What a maintenance run has read about one replica set. Pure.
+ *
+ * @param claims the PVCs of the namespace
+ * @param claimTemplate the one with mongod's data; empty if the data is on no PVC of its own
+ * @param disks by pod, for the mongods that answer
+ * @param isRestoring whether an in-place restore is preparing other volumes
+ */
+record MaintainedSet(
+    ObservedSet set,
+    List<JsonNode> claims,
+    Optional<String> claimTemplate,
+    Map<String, DiskUse> disks,
+    boolean isRestoring) {
+  /** A new set has created its users by then. */
+  private static final Duration SETTLED = Duration.ofMinutes(10);
+
+  ReplicaSet state() {
+    return new ReplicaSet(
+        set.name(),
+        policy(),
+        isPaused(set.statefulSet()),
+        operation(),
+        set.status().primary().flatMap(this::pod).map(it -> DiskGrowth.of(it).orElse(0)).orElse(0L),
+        replicas());
+  }
+
+  static boolean isPaused(JsonNode statefulSet) {
+    return AnnotationReader.read(Fields.strings(statefulSet, "metadata", "annotations")).paused();
+  }
+
+  /** Whether the set can do without one of its pods for a restart. */
+  boolean isSteady() {
+    return set.status().healthy()
+        && !isPaused(set.statefulSet())
+        && operation().isEmpty()
+        && set.podObjects().stream().noneMatch(Json::terminating);
+  }
+
+  /**
+   * Whether the volumes should grow, and working members can't be asked, as with wrong credentials.
+   */
+  boolean lacksMeasurements(Instant now) {
+    return policy().maxStorage().isPresent()
+        && disks.isEmpty()
+        && set.podObjects().stream()
+            .flatMap(it -> new PodObject(it).readySince().stream())
+            .anyMatch(now.minus(SETTLED)::isAfter);
+  }
+
+  /** The size that new volumes need; empty if the claim template has it. */
+  Optional<ExpandedStorage> expandedStorage() {
+    Optional<ExpandedStorage> recorded = ExpandedStorage.of(set.statefulSet());
+    OptionalLong largest =
+        replicas().stream().flatMap(it -> it.volume().stream()).mapToLong(Volume::requested).max();
+    if (largest.isEmpty() || (recorded.isEmpty() && policy().maxStorage().isEmpty())) {
+      return recorded;
+    }
+    return claimTemplate
+        .map(it -> new ExpandedStorage(it, quantity(new StorageSize(largest.getAsLong()))))
+        .filter(it -> it.exceedsTemplateOf(set.statefulSet()));
+  }
+
+  static Quantity quantity(StorageSize size) {
+    return new Quantity(size.toString(), size.bytes());
+  }
+
+  Optional<ClaimExpansion> claim(String name) {
+    return claims.stream()
+        .filter(it -> Json.name(it).equals(name))
+        .findFirst()
+        .map(ClaimExpansion::new);
+  }
+
+  private MaintenancePolicy policy() {
+    return MaintenanceAnnotations.policy(set.statefulSet());
+  }
+
+  /**
+   * An operation that waits for a person, such as an upgrade before its last step, may rest for
+   * years.
+   */
+  private Optional<StepReason> operation() {
+    if (isRestoring) {
+      return Optional.of(RunReason.IN_PLACE_RESTORE.with());
+    }
+    return UnfinishedOperations.of(set, claims).stream()
+        .filter(
+            it ->
+                it.steps().stream()
+                    .anyMatch(step -> step.state() == OperationProgress.State.CURRENT))
+        .map(OperationProgress::what)
+        .filter(it -> it.code() != ProgressReason.GROWTH)
+        .findFirst();
+  }
+
+  private List<Replica> replicas() {
+    int first = set.view().firstOrdinal();
+    return IntStream.range(first, first + set.pods())
+        .mapToObj(this::replica)
+        .filter(
+            it ->
+                !(set.snapshot().mongod(it.pod()) instanceof Mongod.InSet in
+                    && in.state() == MemberState.ARBITER))
+        .toList();
+  }
+
+  private Replica replica(int ordinal) {
+    String pod = set.name() + "-" + ordinal;
+    RebuildRecord rebuild = new RebuildRecord(set, ordinal);
+    return new Replica(
+        ordinal,
+        pod,
+        health(pod),
+        set.status().dataFaults().stream()
+            .filter(it -> pod(pod).map(Json::uid).equals(Optional.of(it.podUid())))
+            .findFirst(),
+        claimTemplate
+            .flatMap(it -> claim(it + "-" + pod))
+            .filter(ClaimExpansion::isPossible)
+            .map(it -> it.forMaintenance(pod(pod), Optional.ofNullable(disks.get(pod)))),
+        rebuild.stage(claims),
+        rebuild.begunAt());
+  }
+
+  private Health health(String pod) {
+    if (set.snapshot().mongod(pod) instanceof Mongod.InSet in) {
+      return in.state().readable() ? Health.SERVING : Health.RECOVERING;
+    }
+    // A member in initial sync has no users yet, so only the others may know its state.
+    if (set.status().members().stream()
+        .anyMatch(
+            it ->
+                it.pod().equals(Optional.of(pod))
+                    && it.state().equals(MemberState.STARTUP2.name()))) {
+      return Health.RECOVERING;
+    }
+    return set.status().isDiskFull(pod) ? Health.DISK_FULL : Health.SILENT;
+  }
+
+  private Optional<JsonNode> pod(String name) {
+    return set.podObjects().stream().filter(it -> Json.name(it).equals(name)).findFirst();
+  }
+}

@@ -1,0 +1,388 @@
+package io.setkeeper.operations.maintain;
+
+import io.setkeeper.core.maintenance.Maintenance;
+import io.setkeeper.core.maintenance.StorageSize;
+import io.setkeeper.core.maintenance.Task;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.kubernetes.Events;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationTarget;
+import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.replace.RebuildRecord;
+import io.setkeeper.operations.replace.ReplaceProcedure;
+import io.setkeeper.operations.replace.ReplaceReason;
+import io.setkeeper.operations.replace.ReplaceRequest;
+import io.setkeeper.operations.resize.VolumeReason;
+import io.setkeeper.operations.rotate.OwnCertificate;
+import io.setkeeper.operations.wording.Wording;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Ref;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * One run of {@code setkeeper maintain}. Each {@link #pass} reads the deployment, lets {@link
+ * Maintenance} decide, and takes one step of every task. So a long rebuild delays no expansion, and
+ * a task that fails stops no other. The next run tries it again. Used by one thread.
+ */
+public final class MaintenanceRun implements AutoCloseable {
+  /** The permissions that a run needs, for the message if one is missing. */
+  public static final String PERMISSIONS = "the permissions for maintain in docs/security/rbac.md";
+
+  private static final Duration SOON = Duration.ofSeconds(2);
+  private static final Duration DURING_SYNC = Duration.ofSeconds(10);
+
+  private final MongoDeployment deployment;
+  private final Supplier<MongodAccess> credentials;
+  private final InstantSource clock;
+  private final boolean isDryRun;
+  private final Consumer<String> out;
+  private final MaintenanceReader reader;
+  private final RunRecorder recorder;
+
+  private final Map<String, Operation> rebuilds = new HashMap<>();
+  private final Set<String> announced = new HashSet<>();
+
+  /** The subjects of the tasks that this run has finished or given up. */
+  private final Set<String> closed = new HashSet<>();
+
+  private final List<Failure> failedTasks = new ArrayList<>();
+  private final List<Failure> failuresOfPass = new ArrayList<>();
+  private List<Task.Report> reports = List.of();
+
+  /**
+   * Something that a run could not do.
+   *
+   * @param isMistake whether the cause is an invalid policy
+   */
+  public record Failure(String statefulSet, String message, boolean isMistake) {}
+
+  /**
+   * @param out receives a line for each task and step
+   */
+  public MaintenanceRun(
+      MongoDeployment deployment,
+      Supplier<MongodAccess> credentials,
+      InstantSource clock,
+      boolean isDryRun,
+      Consumer<String> out) {
+    this.deployment = deployment;
+    this.credentials = credentials;
+    this.clock = clock;
+    this.isDryRun = isDryRun;
+    this.out = out;
+    this.reader = new MaintenanceReader(deployment, this::target);
+    this.recorder = new RunRecorder(deployment.kube(), deployment.namespace(), clock);
+  }
+
+  /** Makes one pass, and returns the delay before the next; empty if nothing is left to do. */
+  public Optional<Duration> pass() {
+    failuresOfPass.clear();
+    ObservedDeployment seen = read();
+    List<Task> tasks = Maintenance.decide(seen.state(), clock.instant());
+    reports =
+        tasks.stream().filter(Task.Report.class::isInstance).map(Task.Report.class::cast).toList();
+    List<Duration> delays = new ArrayList<>();
+    for (Task task : tasks) {
+      if (!closed.contains(subject(task))) {
+        attempt(task, seen).ifPresent(delays::add);
+      }
+    }
+    return delays.stream().min(Comparator.naturalOrder());
+  }
+
+  /** Reports the state after the last pass, records the run, and returns what has failed. */
+  public List<Failure> finish() {
+    List<Failure> failures = new ArrayList<>(failedTasks);
+    failures.addAll(failuresOfPass);
+    for (Task.Report report : reports) {
+      String text = text(report.statefulSet(), report.why());
+      switch (report.level()) {
+        case INFO -> out.accept(text);
+        case WAITING -> {}
+        case WARNING -> {
+          out.accept("Warning: " + text);
+          if (!isDryRun) {
+            recorder.event(
+                report.statefulSet(), Events.Type.WARNING, "Maintenance needs attention", text);
+          }
+        }
+        case FAILURE -> failures.add(new Failure(report.statefulSet(), text, false));
+      }
+    }
+    if (announced.isEmpty()
+        && failures.isEmpty()
+        && reports.stream().allMatch(it -> it.level() == Task.Level.INFO)) {
+      out.accept("Nothing is due");
+    }
+    for (MongoSet set : isDryRun ? List.<MongoSet>of() : deployment.replicaSets()) {
+      try {
+        recorder.finished(
+            set.name(),
+            failures.stream()
+                .filter(it -> it.statefulSet().equals(set.name()))
+                .map(Failure::message)
+                .distinct()
+                .toList());
+      } catch (ApiRefusal e) {
+        failures.add(failure(set.name(), e));
+      }
+    }
+    return failures;
+  }
+
+  private ObservedDeployment read() {
+    MongoSet first = deployment.users();
+    JsonNode object = deployment.kube().find(first.ref()).orElseThrow(first::gone);
+    // The certificate of a shard belongs to its sharded cluster.
+    boolean isWhole = new StatefulSetObject(object).cluster().equals(deployment.clusterName());
+    Optional<OwnCertificate> certificate =
+        isWhole
+            ? tryToRead(first, () -> OwnCertificate.read(target(first))).flatMap(it -> it)
+            : Optional.empty();
+    List<MaintainedSet> sets =
+        deployment.replicaSets().stream()
+            .flatMap(set -> tryToRead(set, () -> read(set)).stream())
+            .toList();
+    List<MaintenanceReader.Served> servers = new ArrayList<>();
+    if (certificate.isPresent()) {
+      sets.forEach(it -> servers.addAll(reader.members(it.set())));
+      tryToRead(first, reader::routers).ifPresent(servers::addAll);
+    }
+    return new ObservedDeployment(
+        object, certificate, sets, servers, sets.size() == deployment.replicaSets().size());
+  }
+
+  private MaintainedSet read(MongoSet set) {
+    String name = set.name();
+    MaintainedSet read = reader.read(set);
+    for (String error : MaintenanceAnnotations.errors(read.set().statefulSet())) {
+      failuresOfPass.add(
+          new Failure(name, text(name, RunReason.INVALID_POLICY.with(name, error)), true));
+    }
+    if (read.lacksMeasurements(clock.instant())) {
+      failuresOfPass.add(new Failure(name, text(name, RunReason.NO_MEASUREMENT.with(name)), false));
+    }
+    if (!isDryRun) {
+      recorder.storage(read);
+    }
+    return read;
+  }
+
+  /**
+   * An {@link IllegalArgumentException} is the error for a Secret that has no valid certificate.
+   */
+  private <T> Optional<T> tryToRead(MongoSet set, Supplier<T> read) {
+    try {
+      return Optional.of(read.get());
+    } catch (BlockedException | Refusal | ApiRefusal | IllegalArgumentException e) {
+      failuresOfPass.add(failure(set.name(), e));
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Duration> attempt(Task task, ObservedDeployment seen) {
+    if (task instanceof Task.Report report && report.level() != Task.Level.WAITING) {
+      return Optional.empty();
+    }
+    if (announced.add(subject(task))) {
+      out.accept(text(task.statefulSet(), task.why()));
+    }
+    try {
+      if (isDryRun) {
+        check(task, seen);
+        return Optional.empty();
+      }
+      return Optional.of(carryOut(task, seen));
+    } catch (BlockedException | Refusal | ApiRefusal e) {
+      if (e instanceof ApiRefusal refusal && refusal.code() == HttpURLConnection.HTTP_CONFLICT) {
+        return Optional.of(SOON);
+      }
+      closed.add(subject(task));
+      failedTasks.add(failure(task.statefulSet(), e));
+      return Optional.empty();
+    }
+  }
+
+  /** Finds what would block a task, as far as reading shows it. */
+  private void check(Task task, ObservedDeployment seen) {
+    if (task instanceof Task.Renew) {
+      seen.certificate().orElseThrow().checkRenewal();
+    } else if (task instanceof Task.Rebuild rebuild) {
+      Plan plan = operation(rebuild).plan();
+      plan.steps().forEach(it -> printStep(task, it.what()));
+      Optional<StepResult.Blocked> blocked =
+          plan.blocked()
+              .or(() -> plan.obstacles().stream().findFirst().map(StepResult.Blocked::refused));
+      if (blocked.isPresent()) {
+        throw new BlockedException(blocked.get());
+      }
+    }
+  }
+
+  private Duration carryOut(Task task, ObservedDeployment seen) {
+    Kube kube = deployment.kube();
+    switch (task) {
+      case Task.Report _ -> {}
+      case Task.Renew _ -> {
+        Duration lifetime = MaintenanceAnnotations.policy(seen.first()).certificateLifetime();
+        StepReason renewed =
+            RunReason.RENEWED.with(
+                seen.certificate().orElseThrow().renew(lifetime, clock.instant()));
+        printStep(task, renewed);
+        done(task, "Certificate renewed", renewed);
+      }
+      case Task.Restart(_, String pod, StepReason why) -> {
+        kube.deleteIfSame(Ref.to(Kind.POD, deployment.namespace(), pod).path(), seen.pod(pod));
+        done(task, "Pod restarted", why);
+      }
+      case Task.Expand(String set, String claim, StorageSize size, StepReason why) -> {
+        seen.set(set)
+            .claim(claim)
+            .orElseThrow()
+            .request(kube, deployment.namespace(), MaintainedSet.quantity(size), clock.instant());
+        done(task, "Volume expanded", why);
+      }
+      case Task.CancelRebuild(String name, int ordinal, StepReason why) -> {
+        ObservedSet set = seen.set(name).set();
+        target(set(name)).patches().annotate(set, new RebuildRecord(set, ordinal).cancelled());
+        // If the fault returns, the next run begins a new operation.
+        closed.add(subject(new Task.Rebuild(name, ordinal, why)));
+        done(task, "Member rebuild cancelled", why);
+      }
+      case Task.Rebuild rebuild -> {
+        return step(rebuild);
+      }
+    }
+    return SOON;
+  }
+
+  private Duration step(Task.Rebuild task) {
+    switch (operation(task).step()) {
+      case StepResult.Begun _ -> {
+        return step(task);
+      }
+      case StepResult.Running running -> {
+        return running.requeueAfter();
+      }
+      case StepResult.Blocked blocked -> throw new BlockedException(blocked);
+      case StepResult.Waiting(StepReason what, boolean isUnbounded) -> {
+        printStep(task, what);
+        return isUnbounded ? DURING_SYNC : SOON;
+      }
+      case StepResult.Applied(StepReason what, _) -> {
+        printStep(task, what);
+        if (what.code() == VolumeReason.TAKING_VOTE) {
+          record(task, "Member rebuild started", task.why());
+        } else if (what.code() == ReplaceReason.EXPANDING) {
+          record(task, "Volume expanded", what);
+        }
+      }
+      case StepResult.Done(List<StepReason> summary) -> {
+        printStep(task, summary.getFirst());
+        done(task, "Member rebuilt", summary.getFirst());
+      }
+    }
+    return SOON;
+  }
+
+  private Operation operation(Task.Rebuild task) {
+    return rebuilds.computeIfAbsent(
+        subject(task),
+        _ ->
+            ReplaceProcedure.of(
+                target(set(task.statefulSet())), new ReplaceRequest(task.ordinal(), false, true)));
+  }
+
+  /** What makes a task the same as one of an earlier pass. */
+  private static String subject(Task task) {
+    return switch (task) {
+      case Task.Renew renew -> renew.why().toString();
+      case Task.Report report -> report.why().toString();
+      case Task.Restart restart -> "restart " + restart.pod();
+      case Task.Expand expand -> "expand " + expand.claim() + " " + expand.size();
+      case Task.Rebuild rebuild -> "rebuild " + task.statefulSet() + " " + rebuild.ordinal();
+      case Task.CancelRebuild cancel -> "cancel " + task.statefulSet() + " " + cancel.ordinal();
+    };
+  }
+
+  private void done(Task task, String what, StepReason message) {
+    closed.add(subject(task));
+    record(task, what, message);
+  }
+
+  private void record(Task task, String what, StepReason message) {
+    recorder.action(
+        task.statefulSet(), Events.Type.NORMAL, what, text(task.statefulSet(), message));
+  }
+
+  private void printStep(Task task, StepReason step) {
+    String line = "  " + wording(task.statefulSet()).of(step);
+    if (announced.add(line)) {
+      out.accept(line);
+    }
+  }
+
+  private Failure failure(String statefulSet, RuntimeException e) {
+    RuntimeException worded =
+        switch (e) {
+          case BlockedException it -> wording(statefulSet).refusal(it.blocked());
+          case ApiRefusal it -> deployment.place().refusal(it, PERMISSIONS);
+          default -> e;
+        };
+    return new Failure(
+        statefulSet,
+        String.valueOf(worded.getMessage()).strip().replaceAll("\\.?\\n\\s*", ". "),
+        false);
+  }
+
+  private String text(String statefulSet, StepReason reason) {
+    Wording wording = wording(statefulSet);
+    return wording.of(reason) + wording.remedy(reason).map(". "::concat).orElse("");
+  }
+
+  private Wording wording(String statefulSet) {
+    return new Wording(deployment.place(), set(statefulSet), deployment.clusterName(), "");
+  }
+
+  private MongoSet set(String name) {
+    return deployment.statefulSets().stream()
+        .filter(it -> it.name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private OperationTarget target(MongoSet set) {
+    return new OperationTarget(deployment.kube(), deployment.place(), set, credentials, clock);
+  }
+
+  @Override
+  public void close() {
+    try (reader) {
+      rebuilds.values().forEach(Operation::close);
+    }
+  }
+}

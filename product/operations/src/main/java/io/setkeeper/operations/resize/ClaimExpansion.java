@@ -1,0 +1,72 @@
+package io.setkeeper.operations.resize;
+
+import io.setkeeper.core.maintenance.MaintenanceState.Volume;
+import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.operations.BlockedException;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The expansion of one PVC, as it was read. */
+public record ClaimExpansion(JsonNode claim) {
+  private static final String EXPANDED_AT = MaintenanceAnnotations.STATUS + "expanded-at";
+
+  /** Kubernetes expands only a bound PVC. */
+  public boolean isPossible() {
+    return WantedVolume.capacity(claim).bytes() > 0 && !Json.terminating(claim);
+  }
+
+  /** The PVC as the maintenance rules need it. */
+  public Volume forMaintenance(Optional<JsonNode> pod, Optional<DiskUse> use) {
+    return new Volume(
+        Json.name(claim),
+        WantedVolume.requested(claim).bytes(),
+        WantedVolume.capacity(claim).bytes(),
+        use,
+        MaintenanceAnnotations.time(Meta.annotation(claim, EXPANDED_AT)),
+        MemberVolumes.fileSystemPendingSince(claim)
+            .filter(
+                since ->
+                    pod.filter(it -> !Json.terminating(it) && Meta.created(it).isBefore(since))
+                        .isPresent()));
+  }
+
+  /**
+   * Requests the size and records the time, unless the PVC has changed since it was read.
+   *
+   * @throws BlockedException if its StorageClass or a quota does not allow it
+   */
+  public void request(Kube kube, String namespace, Quantity size, Instant now) {
+    request(
+        kube,
+        namespace,
+        size,
+        now,
+        new ResizeRequest(Optional.of(size), Optional.empty(), Optional.empty(), false, false));
+  }
+
+  void request(Kube kube, String namespace, Quantity size, Instant now, ResizeRequest forRemedy) {
+    ObjectNode patch = Kube.patchOf(claim);
+    Json.with(patch, "metadata", "annotations")
+        .put(EXPANDED_AT, now.truncatedTo(ChronoUnit.SECONDS).toString());
+    Json.with(patch, "spec", "resources", "requests").put("storage", size.text());
+    try {
+      kube.patch(Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, Json.name(claim)), patch);
+    } catch (ApiRefusal e) {
+      if (String.valueOf(e.getMessage()).contains("must support resize")) {
+        throw new BlockedException(Requirements.cantGrow(claim, forRemedy.asFact()));
+      }
+      throw Quotas.refusal(e);
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.setkeeper.status;
+
+import io.setkeeper.status.problem.Problem;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The signs of an unhealthy replica set that none of its problems explains. Text for people has
+ * only these beside the problems; JSON has all. Pure.
+ */
+public record Symptoms(StatusSnapshot snapshot) {
+  /** The issues of the members whose pods have no known problem. */
+  public List<String> issues() {
+    return snapshot.status().issues().stream()
+        .filter(issue -> !isExplained(issue.split(" ", 2)[0]))
+        .toList();
+  }
+
+  /** What the sidecars do or wait for; empty if they only wait for a problem to be solved. */
+  public Optional<String> obstacle() {
+    SetStatus status = snapshot.status();
+    String decision = status.keeper().decision();
+    boolean isEffect =
+        status.members().isEmpty()
+            ? !status.problems().isEmpty()
+                && snapshot.pods().stream().allMatch(it -> isExplained(it.name()))
+            : isExplained(decision.replaceFirst("^Waiting for ", ""));
+    return isEffect ? Optional.empty() : Optional.of(status.obstacle());
+  }
+
+  /** The crashes on an unusable certificate are reported as a problem of its Secret. */
+  private boolean crashesOnItsCertificate(String pod) {
+    return snapshot.problems().stream().anyMatch(it -> it.topic() == Problem.Topic.CERTIFICATE)
+        && snapshot.pods().stream()
+            .anyMatch(it -> it.name().equals(pod) && it.status().matches("CrashLoopBackOff|Error"));
+  }
+
+  /** A failing probe is itself a symptom. */
+  private boolean isExplained(String pod) {
+    return crashesOnItsCertificate(pod)
+        || snapshot.problems().stream()
+            .anyMatch(it -> it.object().equals("pod/" + pod) && it.topic() != Problem.Topic.PROBE);
+  }
+}

@@ -1,0 +1,163 @@
+package io.setkeeper.status.vitals;
+
+import io.setkeeper.core.state.SizeText;
+import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.core.vitals.MaintenanceDeadline;
+import io.setkeeper.core.vitals.OplogWindow;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.system.DurationText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The warnings about a set's volumes, oplog and scheduled maintenance. The members have the same
+ * data, so each warning names only the one that is worst off. Pure.
+ */
+record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, Commands commands) {
+  private static final long MIB = 1L << 20;
+  private static final long GIB = 1L << 30;
+  private static final double NEARLY_FULL = 0.85;
+  private static final Duration FULL_SOON = Duration.ofDays(3);
+
+  /** With less free space, mongod refuses to build indexes. */
+  private static final long LEAST_FREE = 500 * MIB;
+
+  /** A sandbox has no CronJob, and an initial sync costs little there. */
+  List<ProblemText> all(Instant now) {
+    return (commands.place().isLocal()
+            ? Stream.of(disk())
+            : Stream.of(disk(), oplog(), maintenance(now)))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<ProblemText> disk() {
+    return members.stream()
+        .filter(it -> it.disk().isPresent() && runsOutOfSpace(it, it.disk().get()))
+        .min(Comparator.comparingLong(it -> it.disk().orElseThrow().freeBytes()))
+        .map(it -> diskWarning(it, it.disk().orElseThrow()));
+  }
+
+  /** The limits are those of the alerts, except on a developer's machine. */
+  private boolean runsOutOfSpace(MemberVitals member, DiskUse disk) {
+    if (commands.place().isLocal()) {
+      return disk.freeBytes() < LEAST_FREE;
+    }
+    return disk.fraction() >= NEARLY_FULL
+        || member.untilFull().filter(left -> left.compareTo(FULL_SOON) < 0).isPresent();
+  }
+
+  private ProblemText diskWarning(MemberVitals member, DiskUse disk) {
+    return new ProblemText(
+        "the disk of %s is %d%% full, with %s free%s"
+            .formatted(
+                member.pod(),
+                Math.round(disk.fraction() * 100),
+                SizeText.of(disk.freeBytes()),
+                member
+                    .untilFull()
+                    .map(it -> ", and will be full in about " + MemberVitals.text(it))
+                    .orElse("")),
+        commands.place().isLocal()
+            ? "Free space on this machine"
+            : member
+                .volume()
+                .filter(it -> !disk.isShared(it.capacityBytes()))
+                .map(this::expansion)
+                .orElse(
+                    "The data shares its disk, so a larger PVC adds no space. Free space on that disk, or move the data: docs/operate/storage.md#move-to-new-volumes"));
+  }
+
+  /** Doubles the largest volume, because none can shrink. */
+  private String expansion(MemberVitals.Volume volume) {
+    long largest =
+        members.stream()
+            .flatMap(it -> it.volume().stream())
+            .mapToLong(MemberVitals.Volume::capacityBytes)
+            .max()
+            .orElseThrow();
+    boolean hasSeveral = Fields.objects(statefulSet, "spec", "volumeClaimTemplates").size() > 1;
+    return "Expand the volumes: "
+        + commands.setkeeper(
+            "resize",
+            "statefulset/%s --storage %dGi%s"
+                .formatted(
+                    Json.name(statefulSet),
+                    Math.ceilDiv(largest, GIB / 2),
+                    hasSeveral ? " --claim " + volume.claimTemplate() : ""));
+  }
+
+  private Optional<ProblemText> oplog() {
+    return members.stream()
+        .filter(it -> it.oplog().filter(OplogWindow::isShort).isPresent())
+        .min(Comparator.comparing(it -> it.oplog().orElseThrow().span()))
+        .map(it -> oplogWarning(it.pod(), it.oplog().orElseThrow()));
+  }
+
+  /** Proposes a size for one day, but at most half of the free space. */
+  private ProblemText oplogWarning(String pod, OplogWindow oplog) {
+    long room =
+        members.stream()
+            .flatMap(it -> it.disk().stream())
+            .mapToLong(it -> it.freeBytes() / 2)
+            .min()
+            .orElse(oplog.maxBytes());
+    long bytes = Math.min(oplog.bytesFor(Duration.ofDays(1)), oplog.maxBytes() + room);
+    return new ProblemText(
+        "the oplog of %s covers only %s, so a member that is unavailable for longer needs an initial sync"
+            .formatted(pod, MemberVitals.text(oplog.span())),
+        "Unless a bulk load caused this, run db.adminCommand({replSetResizeOplog: 1, size: %d}) on each member: docs/operate/storage.md#enlarge-the-oplog"
+            .formatted(Math.max(GIB, bytes) / MIB));
+  }
+
+  /**
+   * The schedule may be much younger than the set. The API server records who wrote it, and when.
+   */
+  private Instant scheduledSince() {
+    String field = "f:" + MaintenanceAnnotations.SCHEDULE;
+    return Fields.objects(statefulSet, "metadata", "managedFields").stream()
+        .filter(it -> Json.has(it, "fieldsV1", "f:metadata", "f:annotations", field))
+        .flatMap(it -> MaintenanceAnnotations.time(Json.text(it, "time")).stream())
+        .min(Comparator.naturalOrder())
+        .orElseGet(() -> Meta.created(statefulSet));
+  }
+
+  private Optional<ProblemText> maintenance(Instant now) {
+    if (!MaintenanceAnnotations.isScheduled(statefulSet)) {
+      return Optional.empty();
+    }
+    Optional<Instant> last = MaintenanceAnnotations.lastRun(statefulSet);
+    String schedule = Meta.annotation(statefulSet, MaintenanceAnnotations.SCHEDULE);
+    if (now.isAfter(MaintenanceDeadline.of(schedule, last.orElseGet(this::scheduledSince)))) {
+      return Optional.of(
+          new ProblemText(
+              "scheduled maintenance has not run "
+                  + last.map(it -> "for " + DurationText.age(it, now)).orElse("yet"),
+              "Check that its CronJob exists, is not suspended, and can start pods: kubectl get cronjobs,jobs,pods -n %s%s"
+                  .formatted(commands.namespace(), commands.place().kubectlOptions())));
+    }
+    String deployment =
+        new StatefulSetObject(statefulSet)
+            .cluster()
+            .map("cluster/"::concat)
+            .orElse("statefulset/" + Json.name(statefulSet));
+    return MaintenanceAnnotations.failure(statefulSet)
+        .map(
+            why ->
+                new ProblemText(
+                    "the last maintenance run failed: " + why,
+                    "After you fix the cause, run it again: "
+                        + commands.setkeeper("maintain", deployment)));
+  }
+}

@@ -1,0 +1,136 @@
+package io.setkeeper.status.vitals;
+
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.kubernetes.DiskGrowth;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.vitals.VitalsProbe;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.SetReader;
+import io.setkeeper.status.problem.Commands;
+import io.setkeeper.status.problem.ProblemText;
+import io.setkeeper.system.Parallel;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The reader of a set's vital signs. It queries the mongods, so it works with sidecars of any
+ * version. Used by one thread.
+ */
+public final class VitalsReader {
+  /** A watch repeats the reading only this often, or when a member changes. */
+  private static final Duration MAX_AGE = Duration.ofSeconds(10);
+
+  private record Member(Pod pod, MemberState state) {}
+
+  private final Kube kube;
+  private final MongoSet set;
+  private final SetReader reader;
+  private final Commands commands;
+  private List<Member> queried = List.of();
+  private List<MemberVitals> members = List.of();
+  private List<ProblemText> warnings = List.of();
+  private Instant expiry = Instant.MIN;
+
+  /** A reader that sends no request yet. */
+  public VitalsReader(Kube kube, Place place, MongoSet set, SetReader reader) {
+    this.kube = kube;
+    this.set = set;
+    this.reader = reader;
+    this.commands = new Commands(place, set.namespace());
+  }
+
+  /** Reads the members that have answered for the snapshot. */
+  public SetVitals read(Snapshot snapshot, CertificateStatus certificate, Instant now) {
+    List<Member> answering =
+        snapshot.pods().stream()
+            .flatMap(
+                pod ->
+                    snapshot.mongod(pod.name()) instanceof Mongod.InSet in
+                        ? Stream.of(new Member(pod, in.state()))
+                        : Stream.empty())
+            .toList();
+    if (now.isAfter(expiry) || !answering.equals(queried)) {
+      members = answering.isEmpty() ? List.of() : queryAll(answering);
+      warnings =
+          kube.find(set.ref())
+              .map(it -> new VitalWarnings(it, members, commands).all(now))
+              .orElse(List.of());
+      queried = answering;
+      expiry = now.plus(MAX_AGE);
+    }
+    return new SetVitals(
+        members,
+        certificate,
+        Stream.concat(warnings.stream(), certificate.warnings().stream()).toList());
+  }
+
+  private List<MemberVitals> queryAll(List<Member> answering) {
+    List<JsonNode> pods = set.pods(kube);
+    List<JsonNode> claims = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
+    return Parallel.map(answering, it -> query(it, named(it.pod().name(), pods), claims)).stream()
+        .filter(it -> !it.diskText().isEmpty() || !it.oplogText().isEmpty())
+        .toList();
+  }
+
+  private MemberVitals query(Member member, Optional<JsonNode> pod, List<JsonNode> claims) {
+    Optional<DiskUse> disk = ask(member, VitalsProbe::disk);
+    long growth = pod.map(it -> DiskGrowth.of(it).orElse(0)).orElse(0L);
+    boolean isSyncing = member.state() == MemberState.STARTUP2;
+    return new MemberVitals(
+        member.pod().name(),
+        disk,
+        disk.flatMap(it -> it.untilFull(growth)),
+        pod.flatMap(it -> volume(it, claims)),
+        isSyncing || member.state() == MemberState.ARBITER
+            ? Optional.empty()
+            : ask(member, VitalsProbe::oplog),
+        isSyncing ? ask(member, VitalsProbe::initialSync) : Optional.empty());
+  }
+
+  private <T> Optional<T> ask(Member member, Function<VitalsProbe, Optional<T>> question) {
+    return reader.send(member.pod(), (mongods, at) -> question.apply(mongods.vitals(at)));
+  }
+
+  private Optional<MemberVitals.Volume> volume(JsonNode pod, List<JsonNode> claims) {
+    PodTemplate template = new PodObject(pod).template(this::configMap);
+    return template
+        .server()
+        .flatMap(mongod -> mongod.mount(template.spec(), mongod.dataFolder()))
+        .flatMap(
+            data ->
+                named(Json.text(data.volume(), "persistentVolumeClaim", "claimName"), claims)
+                    .flatMap(it -> Quantity.parse(Json.text(it, "status", "capacity", "storage")))
+                    .map(
+                        it ->
+                            new MemberVitals.Volume(Json.text(data.volume(), "name"), it.bytes())));
+  }
+
+  private Optional<? extends JsonNode> configMap(String name) {
+    try {
+      return kube.find(Ref.to(Kind.CONFIG_MAP, set.namespace(), name));
+    } catch (ApiRefusal _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<JsonNode> named(String name, List<JsonNode> objects) {
+    return objects.stream().filter(it -> Json.name(it).equals(name)).findFirst();
+  }
+}

@@ -1,0 +1,36 @@
+package io.setkeeper.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.problem.Problem;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What a status leaves out, because a problem explains it. */
+class SymptomsTest {
+  private static Optional<String> obstacle(String podStatus, Problem problem) {
+    List<PodInfo> pods = List.of(new PodInfo("db-0", 0, podStatus, List.of()));
+    SetStatus status = SetStatus.unknown("rs0").with(List.of(problem));
+    return new Symptoms(new StatusSnapshot(1, pods, Map.of(), status, Optional.empty())).obstacle();
+  }
+
+  @Test
+  void anExpiredCertificateExplainsACrashButNotAPendingPod() {
+    Problem expired =
+        Problem.of("secret/db-tls", "expired", "Renew it").about(Problem.Topic.CERTIFICATE);
+
+    assertThat(obstacle("CrashLoopBackOff", expired)).isEmpty();
+    assertThat(obstacle("Pending", expired)).isPresent();
+  }
+
+  @Test
+  void aFailingProbeExplainsNothing() {
+    Problem problem = Problem.of("pod/db-0", "it fails", "Fix it");
+
+    assertThat(obstacle("Running", problem)).isEmpty();
+    assertThat(obstacle("Running", problem.about(Problem.Topic.PROBE))).isPresent();
+  }
+}

@@ -1,0 +1,45 @@
+package io.setkeeper.web;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.status.ClusterStatus;
+import io.setkeeper.status.vitals.CertificateStatus;
+import io.setkeeper.status.vitals.SetVitals;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The content of the panel with the vital signs. Pure. */
+final class VitalsJson {
+  private VitalsJson() {}
+
+  /** A row for each member. */
+  static ObjectNode of(SetVitals set) {
+    return panel(
+        set.certificate(),
+        set.members().stream().map(it -> row(it.pod(), it.diskText(), it.oplogText())));
+  }
+
+  /** A row for each replica set, with its fullest disk and its shortest oplog window. */
+  static ObjectNode of(ClusterStatus cluster) {
+    return panel(
+        cluster.certificate(),
+        cluster.sets().stream()
+            .filter(it -> !it.state().vitals().members().isEmpty())
+            .map(
+                it ->
+                    row(
+                        it.name(),
+                        it.state().vitals().diskText(),
+                        it.state().vitals().oplogText())));
+  }
+
+  private static ObjectNode panel(CertificateStatus certificate, Stream<ObjectNode> rows) {
+    ObjectNode json = Json.object();
+    certificate.expiry().ifPresent(it -> json.put("certificateExpiry", it.getEpochSecond()));
+    json.putArray("rows").addAll(rows.toList());
+    return json;
+  }
+
+  private static ObjectNode row(String name, String disk, String oplog) {
+    return Json.object().put("name", name).put("disk", disk).put("oplog", oplog);
+  }
+}

@@ -1,0 +1,219 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.MongoException;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.bson.Document;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * Thirty minutes of the reference set in which its owner types nothing. Its certificates last 15
+ * minutes, an import outgrows its volumes, one member's files are damaged, and another falls off
+ * the oplog. Only the CronJob of {@code create} looks after it.
+ */
+@Tag("long")
+@Tag("cluster")
+@Needs({Need.PYMONGO, Need.RESTIC, Need.S3})
+@ClusterNeeds({ClusterNeeds.Thing.WORKERS, ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.BACKUPS})
+@ResourceLock(Nodes.LOCK)
+class UnattendedIT {
+  private static final Duration LENGTH = Duration.ofMinutes(30);
+  private static final String OPTIONS =
+      "--storage-class sized --storage 1Gi --max-storage 4Gi --expansion-interval 2m --auto-rebuild --certificate-lifetime 15m --maintenance-schedule '* * * * *'";
+  private static final int IMPORTED_DOCUMENT_BYTES = 192 * 1024;
+
+  private final Target target = Target.fromProperties();
+  private final ReferenceSet shop = ReferenceSet.of(TestSet.in(target, "unattended", "shop"));
+  private final TestSet set = shop.members();
+  private final Application application = new Application(set);
+  private Instant begun = Instant.now();
+
+  @Test
+  void certificatesAreRenewedVolumesGrowAndMembersAreRebuiltWithoutAFailedWrite(
+      @TempDir Path directory) throws IOException {
+    try (Nodes _ = Nodes.up();
+        Bucket bucket = new Bucket(target.node().orElseThrow(), directory);
+        TestSet _ = set) {
+      Terminal terminal = Terminal.open(set, directory);
+      Installation installation =
+          new Installation.Created(terminal, bucket, OPTIONS, List.of("--oplogSize=128"));
+      installation.install(target);
+      new ApplicationPod(set).loadImage(directory);
+      terminal.type("setkeeper status -n shop --wait --timeout 10m");
+      try {
+        leaveItAlone();
+      } finally {
+        System.out.println(
+            terminal.run("setkeeper history -n shop\nsetkeeper status -n shop").all());
+      }
+      terminal.type("setkeeper status -n shop --wait --timeout 10m");
+      installation.applyAgain();
+    }
+  }
+
+  private void leaveItAlone() throws IOException {
+    var _ = application.start(IMPORTED_DOCUMENT_BYTES);
+    var _ = application.start();
+    begun = Instant.now();
+    String primary = set.primary();
+    List<String> secondaries =
+        set.ids().keySet().stream().filter(it -> !it.equals(primary)).toList();
+    Map<String, String> untouched = shop.containers();
+    untouched.keySet().removeIf(it -> !it.startsWith(primary + "/"));
+
+    damage(secondaries.getFirst());
+    suspendDuringTheImport(secondaries.getLast());
+    await(
+        "larger volumes for all members",
+        () -> set.ids().keySet().stream().allMatch(this::hasGrown));
+    watchTheSidecarsMemory();
+    await("the last certificate in use", new MemberCertificates(shop)::isServed);
+    long end = Instant.now().getEpochSecond();
+    await(
+        "an oplog archive up to now",
+        () ->
+            BackedUp.report(set)
+                .path("windows")
+                .valueStream()
+                .anyMatch(it -> it.path("to").asLong() >= end));
+
+    application.awaitWrites();
+    assertThat(application.missingIn(shop.database("shop"))).as("lost writes").isEmpty();
+    assertThat(shop.containers()).containsAllEntriesOf(untouched);
+    assertThat(shop.events("CertificateRenewed")).hasSizeGreaterThanOrEqualTo(2);
+    assertThat(shop.events("MemberRebuilt")).hasSize(2);
+    assertThat(shop.events("MongodEnded")).noneMatch(it -> it.contains("volume is full"));
+    figure("longest stall %d ms".formatted(application.takeLongestStall().toMillis()));
+  }
+
+  private void damage(String pod) throws IOException {
+    String volume = claim(pod).getMetadata().getUid();
+    ContainerProcess mongod = ContainerProcess.of(set.pod(pod), "mongo");
+    mongod.signal("STOP");
+    Path file = mongod.file("/data/db/WiredTiger.wt");
+    byte[] content = Files.readAllBytes(file);
+    Arrays.fill(content, 4096, content.length, (byte) 0x5a);
+    Files.write(file, content);
+    mongod.signal("KILL");
+    awaitRebuild(pod, volume, "damaged");
+  }
+
+  private void suspendDuringTheImport(String pod) {
+    String volume = claim(pod).getMetadata().getUid();
+    ContainerProcess mongod = ContainerProcess.of(set.pod(pod), "mongo");
+    List<Pod> others =
+        set.pods().stream().filter(it -> !it.getMetadata().getName().equals(pod)).toList();
+    mongod.signal("STOP");
+    Instant suspended = Instant.now();
+    await(
+        "oplogs that have rolled over",
+        () -> others.stream().map(this::oplogStart).allMatch(suspended::isBefore));
+    await(
+        "an expansion", () -> others.stream().anyMatch(it -> hasGrown(it.getMetadata().getName())));
+    application.stop();
+    assertThat(shop.events("MemberRebuildStarted"))
+        .as("a silent member is left alone")
+        .noneMatch(it -> it.contains(pod));
+    mongod.signal("KILL");
+    awaitRebuild(pod, volume, "too stale");
+  }
+
+  private void awaitRebuild(String pod, String volume, String cause) {
+    await(
+        "the rebuild of %s, which is %s".formatted(pod, cause),
+        () -> shop.events("MemberRebuilt").stream().anyMatch(it -> it.contains(pod)));
+    set.awaitWhole(3, 3);
+    assertThat(claim(pod).getMetadata().getUid()).isNotEqualTo(volume);
+    assertThat(shop.events("MemberRebuildStarted"))
+        .anyMatch(it -> it.contains(pod) && it.contains(cause));
+  }
+
+  /**
+   * Compares the start and the end of the last third, because a new JVM grows while it warms up.
+   */
+  private void watchTheSidecarsMemory() {
+    Duration third = LENGTH.dividedBy(3);
+    await("the last third", () -> Instant.now().isAfter(begun.plus(LENGTH).minus(third)));
+    Map<String, String> containers = shop.containers();
+    Map<String, Long> before = sidecarMemory();
+    Instant end = Instant.now().plus(third);
+    await("the end", () -> Instant.now().isAfter(end));
+    assertThat(shop.containers()).isEqualTo(containers);
+    sidecarMemory()
+        .forEach(
+            (pod, now) ->
+                assertThat(now)
+                    .as("KiB of the sidecar of %s", pod)
+                    .isLessThan(before.getOrDefault(pod, 0L) * 11 / 10));
+  }
+
+  private Map<String, Long> sidecarMemory() {
+    Map<String, Long> all = new TreeMap<>();
+    set.pods()
+        .forEach(
+            it ->
+                all.put(
+                    it.getMetadata().getName(),
+                    ContainerProcess.of(it, "setkeeper").residentKiB()));
+    figure("the sidecars' memory in KiB " + all);
+    return all;
+  }
+
+  private Instant oplogStart(Pod pod) {
+    Document first =
+        set.mongods()
+            .database(pod, "local")
+            .getCollection("oplog.rs")
+            .find()
+            .projection(new Document("wall", 1))
+            .first();
+    return first == null ? Instant.MIN : first.getDate("wall").toInstant();
+  }
+
+  private PersistentVolumeClaim claim(String pod) {
+    return set.client()
+        .persistentVolumeClaims()
+        .inNamespace(set.namespace())
+        .withName("data-" + pod)
+        .require();
+  }
+
+  private boolean hasGrown(String pod) {
+    return new Quantity("1Gi").compareTo(claim(pod).getStatus().getCapacity().get("storage")) < 0;
+  }
+
+  private void await(String what, Callable<Boolean> condition) {
+    TestSet.patiently(what)
+        .atMost(LENGTH)
+        .pollInterval(Duration.ofSeconds(5))
+        .ignoreExceptionsMatching(
+            e -> e instanceof KubernetesClientException || e instanceof MongoException)
+        .until(condition);
+    figure(what);
+  }
+
+  private void figure(String text) {
+    System.out.printf(
+        "Figures: unattended, after %d s: %s%n",
+        Duration.between(begun, Instant.now()).toSeconds(), text);
+  }
+}
