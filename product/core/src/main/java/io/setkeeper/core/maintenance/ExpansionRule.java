@@ -140,18 +140,18 @@ record ExpansionRule(ReplicaSet set, Instant now) {
             () ->
                 StorageSize.roundedUp(
                     Math.max(
-                        STEP * sizes().max().orElseThrow(), (demand + reserve()) / THRESHOLD)));
+                        STEP * sizes().max().orElseThrow(), (demand + reserve(demand)) / THRESHOLD)));
   }
 
   private boolean isTight(long size, double demand) {
     return demand >= THRESHOLD * size
-        || demand + reserve() >= size
+        || demand + reserve(demand) >= size
         || (demand >= size / 2.0 && demand + growthIn(EARLY) >= size);
   }
 
-  /** The growth until the next expansion is allowed, and as much again for missed runs. */
-  private double reserve() {
-    return growthIn(set.policy().expansionInterval().multipliedBy(2));
+  /** The growth until the next expansion is allowed, and as much again for missed runs. An import looks like endless growth while it runs, so the data is expected to triple at most. */
+  private double reserve(double demand) {
+    return Math.min(growthIn(set.policy().expansionInterval().multipliedBy(2)), 2 * demand);
   }
 
   private double growthIn(Duration time) {

@@ -29,6 +29,7 @@ public enum MaintenanceReason implements StepReason.Code {
   FAULT_RETURNED("pod time evidence"),
   NO_EVIDENCE("pod"),
   RECOVERED("pod"),
+  INTERRUPTED("pod operation"),
   OPTED_OUT("pod"),
   REBUILD_STALLED("pod");
 

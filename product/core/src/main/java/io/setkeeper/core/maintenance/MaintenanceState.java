@@ -39,7 +39,7 @@ public record MaintenanceState(
   /**
    * One StatefulSet of members.
    *
-   * @param operation another operation that is changing the set
+   * @param operation one that is changing the set, other than an automatic rebuild
    * @param bytesPerDay the growth on the primary. An initial sync would distort that of the others
    * @param replicas by ordinal, without arbiters
    */

@@ -1,5 +1,7 @@
 package io.setkeeper.operations.maintain;
 
+import java.util.function.IntPredicate;
+import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.maintenance.MaintenancePolicy;
 import io.setkeeper.core.maintenance.MaintenanceState.Health;
 import io.setkeeper.core.maintenance.MaintenanceState.Replica;
@@ -55,7 +57,7 @@ record MaintainedSet(
         set.name(),
         policy(),
         isPaused(set.statefulSet()),
-        operation(),
+operation(it -> new RebuildRecord(set, it).stage(claims) == RebuildStage.NONE),
         set.status().primary().flatMap(this::pod).map(it -> DiskGrowth.of(it).orElse(0)).orElse(0L),
         replicas());
   }
@@ -68,7 +70,7 @@ record MaintainedSet(
   boolean isSteady() {
     return set.status().healthy()
         && !isPaused(set.statefulSet())
-        && operation().isEmpty()
+        && operation(_ -> true).isEmpty()
         && set.podObjects().stream().noneMatch(Json::terminating);
   }
 
@@ -115,11 +117,11 @@ record MaintainedSet(
    * An operation that waits for a person, such as an upgrade before its last step, may rest for
    * years.
    */
-  private Optional<StepReason> operation() {
+  private Optional<StepReason> operation(IntPredicate replaced) {
     if (isRestoring) {
       return Optional.of(RunReason.IN_PLACE_RESTORE.with());
     }
-    return UnfinishedOperations.of(set, claims).stream()
+    return UnfinishedOperations.of(set, claims, replaced).stream()
         .filter(
             it ->
                 it.steps().stream()

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.unfinished;
 
+import java.util.function.IntPredicate;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
@@ -51,14 +52,18 @@ public final class UnfinishedOperations {
 
   /** The operations that a set and the claims of its namespace show. Pure. */
   public static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims) {
-    TemplateChange change = new TemplateChange(set);
+return of(set, claims, _ -> true); }
+
+/** The same, with the replacements of only some ordinals. */
+public static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims, IntPredicate replaced) {
+TemplateChange change = new TemplateChange(set);
     // UnfinishedClusterOperations has the upgrade and the rotations of a sharded cluster.
     boolean isAlone = set.view().cluster().isEmpty();
     List<OperationProgress> all =
         Stream.of(
                 ConversionProgress.of(set).stream(),
                 DrainProcedure.underWay(set).stream(),
-                ReplaceUnderWay.of(set, claims).stream(),
+                ReplaceUnderWay.of(set, claims, replaced).stream(),
                 ResizeUnderWay.of(set, claims).stream(),
                 UpgradeUnderWay.of(change).stream().filter(_ -> isAlone),
                 AccessProgress.of(change),

@@ -52,7 +52,7 @@ final class Years {
                 this::faultPasses,
                 this::badDisk,
                 this::powerFailure,
-                this::badUpgrade,
+                this::badUpgrade, this::upgradeDuringRebuild,
                 this::pause,
                 this::scaleUp));
     Collections.shuffle(incidents, random);
@@ -131,6 +131,13 @@ final class Years {
     damagedUntilRepaired(List.of(anyMember()));
     set.isUpgrading = false;
   }
+
+private void upgradeDuringRebuild() {
+anyMember().fault = Optional.of(DataFault.Kind.DAMAGED);
+var _ = set.maintain();
+set.isUpgrading = true;
+pass(DAY);
+set.isUpgrading = false; }
 
   private void pause() {
     set.isPaused = true;
