@@ -22,6 +22,7 @@ public enum ReplaceReason implements StepReason.Code {
   VOLUME_CAN_FOLLOW("pod node"),
   VOLUME_UNKNOWN("pod node"),
   LOWER_POD_NOT_READY("pod other"),
+  CANT_EXPAND("pod size"),
   TEMPLATE_TOO_SMALL("data size");
 
   private final String facts;

@@ -53,7 +53,8 @@ final class DeadNodeSet implements ReplaceClient {
   private final ObjectNode claim =
       Json.parse(
           """
-          {"metadata": {"name": "data-db-2", "uid": "old-claim"}, "spec": {"volumeName": "pv-old"}}
+          {"metadata": {"name": "data-db-2", "uid": "old-claim"}, "status": {"capacity": {"storage": "35Gi"}},
+           "spec": {"volumeName": "pv-old", "resources": {"requests": {"storage": "35Gi"}}}}
           """);
   private int handled;
   private boolean runs;
@@ -131,7 +132,7 @@ final class DeadNodeSet implements ReplaceClient {
           annotations.set(it.getKey(), it.getValue());
         }
       }
-    } else if (request.startsWith("PATCH " + CLAIM)) {
+    } else if (runs && request.startsWith("PATCH " + CLAIM)) {
       claim.set("spec", Json.parse(request.substring(request.indexOf('{'))).path("spec"));
     } else if (request.startsWith("DELETE " + CLAIM)) {
       Json.with(claim, "metadata").put("deletionTimestamp", DEADLINE);

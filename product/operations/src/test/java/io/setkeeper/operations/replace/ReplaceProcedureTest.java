@@ -1,5 +1,7 @@
 package io.setkeeper.operations.replace;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.maintenance.MaintenanceReason;
@@ -196,16 +198,24 @@ class ReplaceProcedureTest {
   void theNewVolumeGetsTheSizeToWhichMaintenanceHasExpandedTheOthers() {
     set.bytes = 20L << 30;
     set.annotations.put(ExpandedStorage.KEY, "data=35Gi");
-    trial.api().with("PATCH " + DeadNodeSet.CLAIM, "{}");
+    List<String> requests = new CopyOnWriteArrayList<>();
+trial.api().with("PATCH " + DeadNodeSet.CLAIM, "{}").reacting((request, body) -> requests.add(request + body));
 
     assertThat(run(false)).endsWith(DONE);
 
-    assertThat(trial.api().requests())
-        .filteredOn(it -> it.startsWith("PATCH " + DeadNodeSet.CLAIM))
+    assertThat(requests).filteredOn(it -> it.startsWith("PATCH " + DeadNodeSet.CLAIM) && !it.contains("dryRun=All"))
         .singleElement()
         .asString()
-        .contains("35Gi");
-  }
+        .contains("35Gi"); }
+
+@ParameterizedTest
+@CsvSource({"35Gi, the storageclass must support resize, CANT_EXPAND", "50Gi, exceeded quota, QUOTA_EXCEEDED"})
+void aVolumeStaysIfItsSuccessorCouldNotBeExpanded(String size, String refusal, String code) {
+set.annotations.put(ExpandedStorage.KEY, "data=" + size);
+trial.api().forbidding("PATCH " + DeadNodeSet.CLAIM, refusal);
+
+assertThat(run(false)).singleElement().asString().contains(code);
+assertThat(deletions()).isEmpty(); }
 
   @Test
   void anAutomaticRebuildChangesNothingWithTheEvidenceOfAnEarlierPod() {

@@ -143,6 +143,12 @@ public final class Kube implements AutoCloseable {
     send(ref.collection() + "?dryRun=All&fieldValidation=Strict", "POST", object.toString());
   }
 
+  /** Asks whether the server would accept a patch, and changes nothing. */
+public void askToPatch(Ref ref, JsonNode patch) {
+PatchContext dryRun = PatchContext.of(PatchType.STRATEGIC_MERGE);
+dryRun.setDryRun(List.of("All"));
+patch(ref, patch, dryRun); }
+
   /** An empty patch that the server refuses once the object has changed since it was read. */
   public static ObjectNode patchOf(JsonNode seen) {
     ObjectNode patch = Json.object();
@@ -156,6 +162,9 @@ public final class Kube implements AutoCloseable {
    * server refuses it once the object has another one (409).
    */
   public void patch(Ref ref, JsonNode patch) {
+patch(ref, patch, PatchContext.of(PatchType.STRATEGIC_MERGE)); }
+
+private void patch(Ref ref, JsonNode patch, PatchContext merge) {
     ResourceDefinitionContext type =
         new ResourceDefinitionContext.Builder()
             .withGroup(ref.type().group())
@@ -164,7 +173,6 @@ public final class Kube implements AutoCloseable {
             .withPlural(ref.type().plural())
             .withNamespaced(ref.type().namespaced())
             .build();
-    PatchContext merge = PatchContext.of(PatchType.STRATEGIC_MERGE);
     merge.setFieldManager(FIELD_MANAGER);
     try {
       client
