@@ -1,5 +1,7 @@
 package io.setkeeper.operations.rotate;
 
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.manifests.model.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -260,6 +262,20 @@ class RenewalTest {
         .last()
         .isInstanceOf(StepResult.Blocked.class);
   }
+
+@ParameterizedTest
+@ValueSource(strings = {CertificateSecrets.COMBINED, CertificateSecrets.TRUSTED})
+void withoutARunningMemberAGarbledSecretIsRepairedUnlessItIsAnotherCas(String garbled) {
+CertificateAuthority ca = CertificateAuthority.create(now);
+ObjectNode object = CertificateSecrets.ofMembers(NAMES, ca, now);
+Json.with(object, "data").put(garbled, "AAAA");
+Ref ref = Ref.to(Kind.SECRET, "shop", "db-tls");
+Optional<SetSecret> secret = Optional.of(new SetSecret(target.kube(), ref, object));
+
+ObjectNode repaired = SecretRepair.withoutMembers(NAMES, secret, ca, now).orElseThrow();
+
+assertThat(SecretRepair.isIntact(new SetSecret(target.kube(), ref, repaired), ca)).isTrue();
+assertThat(SecretRepair.withoutMembers(NAMES, secret, CertificateAuthority.create(now), now)).isEmpty(); }
 
   private void assertRefused(ObedientObjects objects, StepReason why) {
     assertThatThrownBy(() -> call(objects, false))
