@@ -350,12 +350,16 @@ groups:
         kubectl describe pod -n {{ $labels.namespace }} {{ $labels.pod }}
         (docs/operate/monitoring.md, SetkeeperLoginRefused)
 
-  # Maintenance renews a short-lived certificate less than two weeks before it expires.
+  # Maintenance and cert-manager renew a short-lived certificate less than two weeks before it expires.
   - alert: SetkeeperCertificateExpires
     expr: |-
       min by (cluster, namespace, statefulset) (
         label_replace(setkeeper_certificate_expiry_timestamp_seconds, "statefulset", "$1", "pod", "(.+)-[0-9]+")
       ) - time() < 14 * 86400
+      unless
+      min by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_certificate_renewal_deadline_timestamp_seconds, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) > time()
       unless
       min by (cluster, namespace, statefulset) (
         label_replace(

@@ -441,6 +441,9 @@ tests:
   - {series: 'setkeeper_ca_lifetime_seconds{namespace="shop", pod="short-0"}', values: '7776000x130'}
   - {series: 'setkeeper_certificate_expiry_timestamp_seconds{namespace="shop", pod="short-0"}', values: '900000x130'}
   - {series: 'setkeeper_maintenance_certificate_lifetime_seconds{namespace="shop", pod="short-0"}', values: '2592000x130'}
+  - {series: 'setkeeper_certificate_expiry_timestamp_seconds{namespace="shop", pod="daily-0"}', values: '86400x130'}
+  - {series: 'setkeeper_certificate_renewal_deadline_timestamp_seconds{namespace="shop", pod="daily-0"}', values: '72000x130'}
+  - {series: 'setkeeper_certificate_renewal_deadline_timestamp_seconds{namespace="shop", pod="late-0"}', values: '0x130'}
   - {series: 'setkeeper_ca_expiry_timestamp_seconds{namespace="shop", pod="late-0"}', values: '60000000x130'}
   - {series: 'setkeeper_ca_lifetime_seconds{namespace="shop", pod="late-0"}', values: '315360000x130'}
   - {series: 'setkeeper_certificate_expiry_timestamp_seconds{namespace="shop", pod="late-0"}', values: '400000x130'}

@@ -15,15 +15,15 @@ final class ServedCertificate {
   private static final Duration INTERVAL = Duration.ofHours(1);
 
   private final Supplier<Optional<CertificateView>> read;
-  private final Consumer<Instant> showExpiry;
+  private final Consumer<CertificateView> showExpiry;
   private Optional<CertificateView> latest = Optional.empty();
   private Instant nextReading = Instant.MIN;
 
   /**
    * @param read reads it from mongod; empty if mongod does not answer
-   * @param showExpiry receives the time at which it expires
+   * @param showExpiry receives each reading
    */
-  ServedCertificate(Supplier<Optional<CertificateView>> read, Consumer<Instant> showExpiry) {
+  ServedCertificate(Supplier<Optional<CertificateView>> read, Consumer<CertificateView> showExpiry) {
     this.read = read;
     this.showExpiry = showExpiry;
   }
@@ -43,7 +43,7 @@ final class ServedCertificate {
         certificate -> {
           latest = answer;
           nextReading = now.plus(INTERVAL);
-          showExpiry.accept(certificate.until());
+          showExpiry.accept(certificate);
         });
     return answer;
   }

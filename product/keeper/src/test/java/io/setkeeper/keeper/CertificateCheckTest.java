@@ -45,7 +45,7 @@ class CertificateCheckTest {
   }
 
   @Test
-  void aCertificateThatIsNotRenewedIsReportedFromTwoWeeksBeforeItsEnd() {
+  void aCertificateThatIsNotRenewedIsReportedShortlyBeforeItExpires() {
     assertThat(check(certificate("old", 15), certificate("old", 15)))
         .isEqualTo(new CertificateCheck.Valid());
     assertThat(flaw(certificate("old", 1))).contains("still has the same one");
@@ -78,6 +78,13 @@ class CertificateCheckTest {
     assertThat(flaw(with(RENEWED.subject(), RENEWED.names(), "new-ca")))
         .contains("not signed by the same CA");
   }
+
+@Test
+void aShortLivedCertificateIsReportedOnlyWhenItsRenewalIsLate() {
+CertificateView served = new CertificateView("old", "CN=mongo", Set.of(), Optional.of("ca"), NOW.minus(CertificateView.BACKDATING), NOW.plus(Duration.ofMinutes(12)));
+
+assertThat(CertificateCheck.of(served, Optional.of(served), NOW.plus(Duration.ofMinutes(9)))).isEqualTo(new CertificateCheck.Valid());
+assertThat(CertificateCheck.of(served, Optional.of(served), NOW.plus(Duration.ofMinutes(10)))).isInstanceOf(CertificateCheck.Expires.class); }
 
   private static CertificateView with(String subject, Set<String> names, String authority) {
     return new CertificateView(

@@ -33,7 +33,7 @@ class CertificateRenewalTest {
   private final List<EventRecorder.Note> events = new ArrayList<>();
   private final CertificateRenewal renewal =
       new CertificateRenewal(
-          new ServedCertificate(() -> served, shown::add),
+          new ServedCertificate(() -> served, it -> shown.add(it.until())),
           () -> Optional.of(inFile),
           () -> activeCas,
           this::rotate,

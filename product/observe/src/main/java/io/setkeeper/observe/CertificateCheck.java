@@ -8,10 +8,9 @@ import java.util.TreeSet;
 
 /** The result of a check of the certificate that this pod's mongod serves. */
 public sealed interface CertificateCheck {
-  /** The time before its end by which a certificate should have been renewed. */
-  Duration NOTICE = Duration.ofDays(14);
+  
 
-  /** The certificate is valid for longer than the notice, and there is no renewed one. */
+  /** The certificate has not reached its renewal deadline, and there is no renewed one. */
   record Valid() implements CertificateCheck {}
 
   /** There is a renewed certificate, which mongod may read. */
@@ -63,7 +62,7 @@ public sealed interface CertificateCheck {
     if (inFile.isPresent() && flaw.isEmpty()) {
       return new Renewed(inFile.get());
     }
-    return now.isBefore(served.until().minus(NOTICE)) ? new Valid() : new Expires(flaw.orElse(""));
+    return now.isBefore(served.renewalDeadline()) ? new Valid() : new Expires(flaw.orElse(""));
   }
 
   /** Why a certificate can't replace the one that mongod serves; empty if it can. */

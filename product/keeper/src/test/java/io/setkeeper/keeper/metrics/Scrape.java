@@ -43,7 +43,7 @@ final class Scrape {
         List.of(new NodeFailure("mongo-1", Optional.of("b"), NOW, NodeFailure.State.SILENT)));
     meters.refused("pod-metadata");
     meters.mongodEnded(ExitReason.Kind.DISK_FULL);
-    meters.certificateExpires(NOW);
+    meters.certificateExpires(NOW, NOW);
     new BackupMetrics(registry).show(Optional.of(REPORT));
     new ClusterMetrics(registry).show(ClusterMetricsTest.troubled(1), (_, _) -> true);
     VitalsMonitor vitals = meters.ofVitals(new FakeVitals(), () -> NOW);

@@ -54,7 +54,7 @@ public record CertificateAuthority(CertificateText text, Duration lifetime) {
   public static final Duration CERTIFICATE_LIFE = MaintenancePolicy.DEFAULT.certificateLifetime();
 
   /** How far a certificate is backdated, because the clock of another machine may be behind. */
-  public static final Duration EARLIER = Duration.ofHours(1);
+  public static final Duration EARLIER = CertificateView.BACKDATING;
 
   /**
    * @throws IllegalArgumentException if the text lacks a certificate, or its key
