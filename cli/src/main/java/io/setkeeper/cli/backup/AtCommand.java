@@ -85,6 +85,7 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
     return options.run(
         set,
         request,
+        () -> {},
         out,
         (restored, delete) -> {
           try {

@@ -30,6 +30,7 @@ final class NewSetRestore {
         .run(
             arguments.set(),
             arguments.request(),
+            arguments.permanent()::checkOutput,
             streams.out(),
             (restored, delete) -> awaitHealthy(restored, delete, arguments));
   }

@@ -48,12 +48,16 @@ final class PermanentSetOptions {
    * @throws Refusal if one of them can't be used
    */
   RestoreRequest addTo(RestoreRequest request) {
-    output.map(ManifestDirectory::new).ifPresent(ManifestDirectory::checkEmpty);
     return backups
         .or(() -> output.map(_ -> "on"))
         .map(PermanentSetOptions::mode)
         .map(request::withBackups)
         .orElse(request);
+  }
+
+  /** Refuses the directory of a new restore. A resumed one may have filled its own. */
+  void checkOutput() {
+    output.map(ManifestDirectory::new).ifPresent(ManifestDirectory::checkEmpty);
   }
 
   private static RestoreRequest.BackupMode mode(String text) {
@@ -77,7 +81,7 @@ final class PermanentSetOptions {
     service.notes().forEach(streams::println);
     if (output.isPresent()) {
       ManifestDirectory directory = new ManifestDirectory(output.get());
-      directory.write(RestoredFiles.of(deployment.kube(), deployment.statefulSets()));
+      directory.complete(RestoredFiles.of(deployment.kube(), deployment.statefulSets()));
       streams.println(
           "Wrote the manifests to %s. Keep a copy of %s, but don't commit it"
               .formatted(directory.path(), directory.secrets()));

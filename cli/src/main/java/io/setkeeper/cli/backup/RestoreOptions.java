@@ -15,6 +15,7 @@ import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.server.ServerProcess;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -96,8 +97,12 @@ final class RestoreOptions {
     int of(RestoredDeployment restored, Runnable delete) throws InterruptedException;
   }
 
-  /** Restores the data and uses it, or prints the plan. */
-  int run(SetOption set, RestoreRequest request, PrintWriter out, Use use)
+  /**
+   * Restores the data and uses it, or prints the plan.
+   *
+   * @param checkNew the checks that a resumed restore skips
+   */
+  int run(SetOption set, RestoreRequest request, Runnable checkNew, PrintWriter out, Use use)
       throws InterruptedException {
     RestoreRun run =
         new RestoreRun(request, Invocation.ofProcess(resumeArguments(request)), dryRun, out, use);
@@ -111,7 +116,13 @@ final class RestoreOptions {
           target.with(
               KubernetesPermissions.TO_RESTORE,
               at -> run.resume(at.kube(), at.place(), selector(set, at)));
-      return resumed.isPresent() ? resumed.get() : from.with(set, request, dryRun, out, run::start);
+      if (resumed.isPresent()) {
+        return resumed.get();
+      }
+    }
+    if (isRunning || !Files.exists(target.state().folder().path())) {
+      checkNew.run();
+      return from.with(set, request, dryRun, out, run::start);
     }
     RestoreSelector selector = new RestoreSelector(target.givenNamespace(), set.named(), into);
     return from.with(
@@ -122,7 +133,11 @@ final class RestoreOptions {
         (kube, place, source, credentials) -> {
           Optional<Integer> resumed =
               kube.isPresent() ? run.resume(kube.get(), place, selector) : Optional.empty();
-          return resumed.isPresent() ? resumed.get() : run.start(kube, place, source, credentials);
+          if (resumed.isPresent()) {
+            return resumed.get();
+          }
+          checkNew.run();
+          return run.start(kube, place, source, credentials);
         });
   }
 

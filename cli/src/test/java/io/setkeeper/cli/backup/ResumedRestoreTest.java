@@ -1,11 +1,15 @@
 package io.setkeeper.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.cli.Main;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.operations.create.ManifestDirectory;
+import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.operations.restore.UnfinishedRestore;
 import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.restore.state.RestoreStore;
@@ -16,11 +20,13 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.problem.InPlaceSwitch;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.web.WebJson;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -166,6 +172,51 @@ class ResumedRestoreTest {
     start(INTO + " --from /missing/rest:http://ann:sesame@host/");
 
     assertThat(output).startsWith("Resuming the restore").doesNotContain("sesame");
+  }
+
+  @Test
+  void onlyANewRestoreRefusesAFilledOutputDirectory(@TempDir Path directory) throws IOException {
+    String command = INTO + " --backups off --output-dir " + directory;
+    start(command);
+    Files.writeString(directory.resolve("statefulset.yaml"), "");
+
+    start(command);
+    assertThat(output).startsWith("Resuming the restore");
+    assertThat(run(command + " --abort")).as(() -> output).isZero();
+
+    assertThat(run(command)).isEqualTo(2);
+    assertThat(output).contains("is not empty");
+  }
+
+  @Test
+  void aHalfWrittenOutputDirectoryIsCompletedButNoFileIsOverwritten(@TempDir Path path)
+      throws IOException {
+    ManifestDirectory directory = new ManifestDirectory(path);
+    SetFiles files = new SetFiles(List.of(new Source("set.yaml", "set")), "keys", List.of());
+    directory.complete(files);
+    Files.delete(path.resolve("set.yaml"));
+
+    directory.complete(files);
+    assertThat(path.resolve("set.yaml")).hasContent("set");
+
+    Files.writeString(directory.secrets(), "mine");
+    assertThatThrownBy(() -> directory.complete(files)).hasMessageContaining("other content");
+    assertThat(directory.secrets()).hasContent("mine");
+  }
+
+  @Test
+  void theStatusOfASetThatASwitchHasStoppedAdvisesTheRestoreInsteadOfScaling() {
+    kube.patch(
+        Ref.to(Kind.STATEFUL_SET, "shop", "mongo"), Json.parse("{\"spec\": {\"replicas\": 0}}"));
+    Ref state = Ref.to(Kind.CONFIG_MAP, "shop", "setkeeper-restore-in-place-mongo");
+    ObjectNode map = Meta.create("v1", "ConfigMap", "shop", state.name());
+    Json.with(map, "data").put(InPlaceSwitch.KEY, "previous");
+    kube.create(state, map);
+
+    assertThat(run("status")).isOne();
+    assertThat(output)
+        .contains("restore statefulset/mongo --in-place --back")
+        .doesNotContain("setkeeper scale");
   }
 
   @Test

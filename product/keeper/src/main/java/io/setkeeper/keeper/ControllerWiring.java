@@ -244,7 +244,8 @@ record ControllerWiring(
       Mongods mongods, SidecarMetrics meters, InformerCache cluster) {
     return new CertificateRenewal(
         new ServedCertificate(
-            () -> mongods.servedCertificate(settings.ownMongod()), it -> meters.certificateExpires(it.until(), it.renewalDeadline())),
+            () -> mongods.servedCertificate(settings.ownMongod()),
+            it -> meters.certificateExpires(it.until(), it.renewalDeadline())),
         mongods::certificateInFile,
         () -> ActiveTlsWriter.mountedCas(cluster.statefulSet(), settings),
         () -> mongods.rotateCertificates(settings.ownMongod()),

@@ -23,7 +23,8 @@ final class ServedCertificate {
    * @param read reads it from mongod; empty if mongod does not answer
    * @param showExpiry receives each reading
    */
-  ServedCertificate(Supplier<Optional<CertificateView>> read, Consumer<CertificateView> showExpiry) {
+  ServedCertificate(
+      Supplier<Optional<CertificateView>> read, Consumer<CertificateView> showExpiry) {
     this.read = read;
     this.showExpiry = showExpiry;
   }

@@ -79,12 +79,22 @@ class CertificateCheckTest {
         .contains("not signed by the same CA");
   }
 
-@Test
-void aShortLivedCertificateIsReportedOnlyWhenItsRenewalIsLate() {
-CertificateView served = new CertificateView("old", "CN=mongo", Set.of(), Optional.of("ca"), NOW.minus(CertificateView.BACKDATING), NOW.plus(Duration.ofMinutes(12)));
+  @Test
+  void aShortLivedCertificateIsReportedOnlyWhenItsRenewalIsLate() {
+    CertificateView served =
+        new CertificateView(
+            "old",
+            "CN=mongo",
+            Set.of(),
+            Optional.of("ca"),
+            NOW.minus(CertificateView.BACKDATING),
+            NOW.plus(Duration.ofMinutes(12)));
 
-assertThat(CertificateCheck.of(served, Optional.of(served), NOW.plus(Duration.ofMinutes(9)))).isEqualTo(new CertificateCheck.Valid());
-assertThat(CertificateCheck.of(served, Optional.of(served), NOW.plus(Duration.ofMinutes(10)))).isInstanceOf(CertificateCheck.Expires.class); }
+    assertThat(CertificateCheck.of(served, Optional.of(served), NOW.plus(Duration.ofMinutes(9))))
+        .isEqualTo(new CertificateCheck.Valid());
+    assertThat(CertificateCheck.of(served, Optional.of(served), NOW.plus(Duration.ofMinutes(10))))
+        .isInstanceOf(CertificateCheck.Expires.class);
+  }
 
   private static CertificateView with(String subject, Set<String> names, String authority) {
     return new CertificateView(

@@ -1,14 +1,12 @@
 package io.setkeeper.observe;
 
 import io.setkeeper.mongodb.tls.CertificateView;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeSet;
 
 /** The result of a check of the certificate that this pod's mongod serves. */
 public sealed interface CertificateCheck {
-  
 
   /** The certificate has not reached its renewal deadline, and there is no renewed one. */
   record Valid() implements CertificateCheck {}

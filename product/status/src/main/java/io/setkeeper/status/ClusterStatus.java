@@ -156,6 +156,15 @@ public record ClusterStatus(
 
   @Override
   public List<Problem> problems() {
+    // An in-place restore stops all parts, and starts them again.
+    Optional<Problem> switching =
+        needed()
+            .flatMap(it -> it.status().problems().stream())
+            .filter(it -> it.topic() == Problem.Topic.STOPPED && it.object().startsWith("cluster/"))
+            .findFirst();
+    if (switching.isPresent()) {
+      return List.of(switching.get());
+    }
     Stream<Problem> ofSets = needed().flatMap(it -> it.status().problems().stream());
     if (isStopped()) {
       return Stream.concat(

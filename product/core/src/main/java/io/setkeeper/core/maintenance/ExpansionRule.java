@@ -140,7 +140,8 @@ record ExpansionRule(ReplicaSet set, Instant now) {
             () ->
                 StorageSize.roundedUp(
                     Math.max(
-                        STEP * sizes().max().orElseThrow(), (demand + reserve(demand)) / THRESHOLD)));
+                        STEP * sizes().max().orElseThrow(),
+                        (demand + reserve(demand)) / THRESHOLD)));
   }
 
   private boolean isTight(long size, double demand) {
@@ -149,7 +150,10 @@ record ExpansionRule(ReplicaSet set, Instant now) {
         || (demand >= size / 2.0 && demand + growthIn(EARLY) >= size);
   }
 
-  /** The growth until the next expansion is allowed, and as much again for missed runs. An import looks like endless growth while it runs, so the data is expected to triple at most. */
+  /**
+   * The growth until the next expansion is allowed, and as much again for missed runs. An import
+   * looks like endless growth while it runs, so the data is expected to triple at most.
+   */
   private double reserve(double demand) {
     return Math.min(growthIn(set.policy().expansionInterval().multipliedBy(2)), 2 * demand);
   }

@@ -22,8 +22,9 @@ import java.util.Optional;
  * <ul>
  *   <li>The member's own mongod must give the evidence, until its volume is deleted. A member that
  *       recovers before that gets its vote back, and one that falls silent keeps its volume.
- *   <li>A set has one rebuild at a time, and deletes no volume during another operation: a new version
- *       that can't read the files is no reason to delete them. A rebuild that has not come that far is cancelled, because the other operation may wait for it.
+ *   <li>A set has one rebuild at a time, and deletes no volume during another operation: a new
+ *       version that can't read the files is no reason to delete them. A rebuild that has not come
+ *       that far is cancelled, because the other operation may wait for it.
  *   <li>A fault that returns has a cause that a new volume does not cure, so it is left to a
  *       person.
  * </ul>
@@ -76,9 +77,14 @@ record RebuildRule(ReplicaSet set, Instant now) {
           set.policy().rebuild() ? MaintenanceReason.RECOVERED : MaintenanceReason.OPTED_OUT;
       return List.of(new Task.CancelRebuild(set.name(), replica.ordinal(), why.with(pod)));
     }
-if (hasData && set.operation().isPresent()) {
-return List.of(new Task.CancelRebuild(set.name(), replica.ordinal(), MaintenanceReason.INTERRUPTED.with(pod, set.operation().get()))); }
-Task next =
+    if (hasData && set.operation().isPresent()) {
+      return List.of(
+          new Task.CancelRebuild(
+              set.name(),
+              replica.ordinal(),
+              MaintenanceReason.INTERRUPTED.with(pod, set.operation().get())));
+    }
+    Task next =
         hasData && replica.fault().isEmpty()
             ? report(Level.WAITING, MaintenanceReason.NO_EVIDENCE.with(pod))
             : new Task.Rebuild(set.name(), replica.ordinal(), MaintenanceReason.RESUME.with(pod));

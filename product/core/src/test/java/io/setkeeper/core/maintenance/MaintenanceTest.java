@@ -153,15 +153,28 @@ class MaintenanceTest {
             MaintenanceReason.REBUILD_STALLED.with("db-1"));
   }
 
-@Test
-void aFastImportExpandsAVolumeInProportionToItsData() {
-assertThat(duringImport(8)).containsExactly(MaintenanceReason.EXPAND.with("data", new StorageSize(10 * GI), new StorageSize(30 * GI), 80L));
-assertThat(duringImport(2)).isEmpty(); }
+  @Test
+  void aFastImportExpandsAVolumeInProportionToItsData() {
+    assertThat(duringImport(8))
+        .containsExactly(
+            MaintenanceReason.EXPAND.with(
+                "data", new StorageSize(10 * GI), new StorageSize(30 * GI), 80L));
+    assertThat(duringImport(2)).isEmpty();
+  }
 
-private static List<StepReason> duringImport(int gibibytes) {
-MaintenancePolicy policy = new MaintenancePolicy(ALL.maxStorage(), Duration.ofHours(6), false, ALL.certificateLifetime());
-List<Replica> members = List.of(using(0, 10, new DiskUse(gibibytes * GI, 10 * GI)));
-return decide(new MaintenanceState(Optional.empty(), List.of(new ReplicaSet("db", policy, false, Optional.empty(), 24 * gibibytes * GI, members)), true)); }
+  private static List<StepReason> duringImport(int gibibytes) {
+    MaintenancePolicy policy =
+        new MaintenancePolicy(
+            ALL.maxStorage(), Duration.ofHours(6), false, ALL.certificateLifetime());
+    List<Replica> members = List.of(using(0, 10, new DiskUse(gibibytes * GI, 10 * GI)));
+    return decide(
+        new MaintenanceState(
+            Optional.empty(),
+            List.of(
+                new ReplicaSet(
+                    "db", policy, false, Optional.empty(), 24 * gibibytes * GI, members)),
+            true));
+  }
 
   private static Instant minutes(int fromNow) {
     return NOW.plus(Duration.ofMinutes(fromNow));

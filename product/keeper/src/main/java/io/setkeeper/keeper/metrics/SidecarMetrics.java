@@ -45,7 +45,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private volatile UsersView users = UsersView.NONE;
   private volatile SetMeasurements latest = SetMeasurements.UNKNOWN;
   private final AtomicReference<Instant> certificateExpiry = new AtomicReference<>(NEVER_READ);
-private volatile Instant renewalDeadline = NEVER_READ;
+  private volatile Instant renewalDeadline = NEVER_READ;
 
   /**
    * @param waiting the number of preStop hooks that are waiting
@@ -211,15 +211,23 @@ private volatile Instant renewalDeadline = NEVER_READ;
     loginRefused = isRefused;
   }
 
-  /** Shows when mongod's certificate expires. Without TLS, these metrics do not exist. */ public void certificateExpires(Instant expiry, Instant deadline) { renewalDeadline = deadline;
+  /** Shows when mongod's certificate expires. Without TLS, these metrics do not exist. */
+  public void certificateExpires(Instant expiry, Instant deadline) {
+    renewalDeadline = deadline;
     if (certificateExpiry.getAndSet(expiry).equals(NEVER_READ)) {
       Gauge.builder(
               "setkeeper.certificate.expiry.timestamp",
               certificateExpiry,
               latestExpiry -> latestExpiry.get().getEpochSecond())
           .baseUnit("seconds")
-          .description("When the certificate of this mongod expires, as a Unix timestamp").register(registry);
-Gauge.builder("setkeeper.certificate.renewal.deadline.timestamp", () -> renewalDeadline.getEpochSecond()).baseUnit("seconds").description("When the renewal of this certificate is late, as a Unix timestamp").register(registry);
+          .description("When the certificate of this mongod expires, as a Unix timestamp")
+          .register(registry);
+      Gauge.builder(
+              "setkeeper.certificate.renewal.deadline.timestamp",
+              () -> renewalDeadline.getEpochSecond())
+          .baseUnit("seconds")
+          .description("When the renewal of this certificate is late, as a Unix timestamp")
+          .register(registry);
     }
   }
 

@@ -144,9 +144,12 @@ class SidecarMetricsTest {
   void withTlsTheMetricsShowWhenTheCertificateExpires() {
     assertThat(registry.scrape()).doesNotContain("certificate");
     meters.certificateExpires(Instant.ofEpochSecond(1_800_000_000), Instant.EPOCH);
-    meters.certificateExpires(Instant.ofEpochSecond(1_900_000_000), Instant.ofEpochSecond(1_700_000_000));
+    meters.certificateExpires(
+        Instant.ofEpochSecond(1_900_000_000), Instant.ofEpochSecond(1_700_000_000));
     assertThat(registry.scrape())
-        .contains("setkeeper_certificate_expiry_timestamp_seconds 1.9E9", "setkeeper_certificate_renewal_deadline_timestamp_seconds 1.7E9")
+        .contains(
+            "setkeeper_certificate_expiry_timestamp_seconds 1.9E9",
+            "setkeeper_certificate_renewal_deadline_timestamp_seconds 1.7E9")
         .doesNotContain("1.8E9");
   }
 

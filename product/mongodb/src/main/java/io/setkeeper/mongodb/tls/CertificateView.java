@@ -1,9 +1,9 @@
 package io.setkeeper.mongodb.tls;
 
-import java.util.List;
-import java.util.Collections;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,14 +26,19 @@ public record CertificateView(
     Instant from,
     Instant until) {
   /** How long before its creation a certificate from Setkeeper becomes valid. */
-public static final Duration BACKDATING = Duration.ofHours(1);
+  public static final Duration BACKDATING = Duration.ofHours(1);
 
   public CertificateView {
-    names = Set.copyOf(names); }
+    names = Set.copyOf(names);
+  }
 
-/** When a renewal is late: a sixth of its life before it expires, and at most two weeks. Maintenance and cert-manager renew it when a third is left. */
-public Instant renewalDeadline() {
-Duration validity = Duration.between(from, until);
-Duration life = validity.compareTo(BACKDATING) > 0 ? validity.minus(BACKDATING) : validity;
-return until.minus(Collections.min(List.of(life.dividedBy(6), Duration.ofDays(14)))); }
+  /**
+   * When a renewal is late: a sixth of its life before it expires, and at most two weeks.
+   * Maintenance and cert-manager renew it when a third is left.
+   */
+  public Instant renewalDeadline() {
+    Duration validity = Duration.between(from, until);
+    Duration life = validity.compareTo(BACKDATING) > 0 ? validity.minus(BACKDATING) : validity;
+    return until.minus(Collections.min(List.of(life.dividedBy(6), Duration.ofDays(14))));
+  }
 }

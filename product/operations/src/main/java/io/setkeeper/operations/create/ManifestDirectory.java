@@ -11,6 +11,7 @@ import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.ShellWord;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -60,15 +61,31 @@ public record ManifestDirectory(Path path) {
    */
   public void write(SetFiles files) {
     checkFree(files);
+    complete(files);
+  }
+
+  /**
+   * Writes the files that an interrupted command has not written yet.
+   *
+   * @throws Refusal if one of them has other content, or can't be written
+   */
+  public void complete(SetFiles files) {
     Deque<Path> made = new ArrayDeque<>();
     try {
       Files.createDirectories(path);
-      made.push(Files.createDirectory(privateFolder(), mode("rwx------")));
-      write(privateFolder().resolve(".gitignore"), "*\n!.gitignore\n", made);
-      write(secrets(), files.secrets(), made, mode("rw-------"));
-      for (Source file : files.manifests()) {
-        write(path.resolve(file.name()), file.text(), made);
+      if (!Files.isDirectory(privateFolder())) {
+        made.push(Files.createDirectory(privateFolder(), mode("rwx------")));
       }
+      writeUnlessSame(privateFolder().resolve(".gitignore"), "*\n!.gitignore\n", made);
+      writeUnlessSame(secrets(), files.secrets(), made, mode("rw-------"));
+      for (Source file : files.manifests()) {
+        writeUnlessSame(path.resolve(file.name()), file.text(), made);
+      }
+    } catch (FileAlreadyExistsException e) {
+      made.stream().map(Path::toFile).forEach(File::delete);
+      throw new Refusal(
+          e.getFile() + " already exists, with other content",
+          "Move it away, and run the same command again");
     } catch (IOException e) {
       made.stream().map(Path::toFile).forEach(File::delete);
       throw new Refusal(
@@ -206,6 +223,13 @@ public record ManifestDirectory(Path path) {
       throws IOException {
     made.push(Files.createFile(file, mode));
     Files.writeString(file, text);
+  }
+
+  private static void writeUnlessSame(
+      Path file, String text, Deque<Path> made, FileAttribute<?>... mode) throws IOException {
+    if (!Files.isRegularFile(file) || !Files.readString(file).equals(text)) {
+      write(file, text, made, mode);
+    }
   }
 
   private static FileAttribute<?> mode(String permissions) {

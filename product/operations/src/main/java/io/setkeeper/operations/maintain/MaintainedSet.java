@@ -1,9 +1,8 @@
 package io.setkeeper.operations.maintain;
 
-import java.util.function.IntPredicate;
-import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.maintenance.MaintenancePolicy;
 import io.setkeeper.core.maintenance.MaintenanceState.Health;
+import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.maintenance.MaintenanceState.Replica;
 import io.setkeeper.core.maintenance.MaintenanceState.ReplicaSet;
 import io.setkeeper.core.maintenance.MaintenanceState.Volume;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
@@ -57,7 +57,7 @@ record MaintainedSet(
         set.name(),
         policy(),
         isPaused(set.statefulSet()),
-operation(it -> new RebuildRecord(set, it).stage(claims) == RebuildStage.NONE),
+        operation(it -> new RebuildRecord(set, it).stage(claims) == RebuildStage.NONE),
         set.status().primary().flatMap(this::pod).map(it -> DiskGrowth.of(it).orElse(0)).orElse(0L),
         replicas());
   }

@@ -134,14 +134,24 @@ public final class ReplaceProcedure implements SetProcedure {
     }
     if (state.stage() == Stage.NOT_BEGUN) {
       deletion.askForSuccessors(set.statefulSet(), member.name());
-ExpandedStorage.of(set.statefulSet()).ifPresent(it -> checkExpansion(member, it)); } return plan.notes(); }
+      ExpandedStorage.of(set.statefulSet()).ifPresent(it -> checkExpansion(member, it));
+    }
+    return plan.notes();
+  }
 
-/** The new PVC has the old one's name, so it can be expanded only when the old data is gone. */
-private void checkExpansion(MemberObjects member, ExpandedStorage storage) {
-if (member.claims().stream().filter(it -> Json.name(it).equals(storage.claimOf(member.name())))
-.map(ClaimExpansion::new).filter(ClaimExpansion::isPossible)
-.anyMatch(it -> !it.allowsSuccessor(patches.kube(), patches.statefulSet().namespace(), storage.size()))) {
-throw new BlockedException(ReplaceReason.CANT_EXPAND.with(member.name(), storage.size())); } }
+  /** The new PVC has the old one's name, so it can be expanded only when the old data is gone. */
+  private void checkExpansion(MemberObjects member, ExpandedStorage storage) {
+    if (member.claims().stream()
+        .filter(it -> Json.name(it).equals(storage.claimOf(member.name())))
+        .map(ClaimExpansion::new)
+        .filter(ClaimExpansion::isPossible)
+        .anyMatch(
+            it ->
+                !it.allowsSuccessor(
+                    patches.kube(), patches.statefulSet().namespace(), storage.size()))) {
+      throw new BlockedException(ReplaceReason.CANT_EXPAND.with(member.name(), storage.size()));
+    }
+  }
 
   @Override
   public StepResult step(ObservedSet set) {

@@ -1,11 +1,11 @@
 package io.setkeeper.operations.replace;
 
-import java.util.function.IntPredicate;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.progress.ProgressReason;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
@@ -14,9 +14,11 @@ public final class ReplaceUnderWay {
   private ReplaceUnderWay() {}
 
   /** The replacements that have begun, given the claims of the namespace. */
-  public static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims, IntPredicate ordinals) {
+  public static List<OperationProgress> of(
+      ObservedSet set, List<JsonNode> claims, IntPredicate ordinals) {
     int first = set.view().firstOrdinal();
-    return IntStream.range(first, first + set.pods()).filter(ordinals)
+    return IntStream.range(first, first + set.pods())
+        .filter(ordinals)
         .filter(ordinal -> set.annotation(UnfinishedPlans.REPLACED_MEMBER + ordinal).isPresent())
         .mapToObj(ordinal -> of(set, ordinal, claims))
         .toList();

@@ -66,28 +66,38 @@ public record ClaimExpansion(JsonNode claim) {
       if (isUnsupported(e)) {
         throw new BlockedException(Requirements.cantGrow(claim, forRemedy.asFact()));
       }
-      throw Quotas.refusal(e); } }
+      throw Quotas.refusal(e);
+    }
+  }
 
-/**
- * Asks whether a successor of this PVC could be expanded to a size. A dry run needs no permission to read the StorageClass.
- *
- * @throws BlockedException if a quota does not allow it
- */
-public boolean allowsSuccessor(Kube kube, String namespace, Quantity size) {
-long requested = WantedVolume.requested(claim).bytes();
-ObjectNode patch = Json.object();
-// Kubernetes checks the StorageClass only if the request grows.
-Json.with(patch, "spec", "resources", "requests").put("storage", Long.toString(Math.max(size.bytes(), requested + 1)));
-try {
-kube.askToPatch(Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, Json.name(claim)), patch);
-return true;
-} catch (ApiRefusal e) {
-if (isUnsupported(e)) { return false; }
-RuntimeException refusal = Quotas.refusal(e);
-if (refusal instanceof BlockedException && size.bytes() <= requested) {
-return true; // the successor gets this PVC's share of the quota
-}
-throw refusal; } }
+  /**
+   * Asks whether a successor of this PVC could be expanded to a size. A dry run needs no permission
+   * to read the StorageClass.
+   *
+   * @throws BlockedException if a quota does not allow it
+   */
+  public boolean allowsSuccessor(Kube kube, String namespace, Quantity size) {
+    long requested = WantedVolume.requested(claim).bytes();
+    ObjectNode patch = Json.object();
+    // Kubernetes checks the StorageClass only if the request grows.
+    Json.with(patch, "spec", "resources", "requests")
+        .put("storage", Long.toString(Math.max(size.bytes(), requested + 1)));
+    try {
+      kube.askToPatch(Ref.to(Kind.PERSISTENT_VOLUME_CLAIM, namespace, Json.name(claim)), patch);
+      return true;
+    } catch (ApiRefusal e) {
+      if (isUnsupported(e)) {
+        return false;
+      }
+      RuntimeException refusal = Quotas.refusal(e);
+      if (refusal instanceof BlockedException && size.bytes() <= requested) {
+        return true; // the successor gets this PVC's share of the quota
+      }
+      throw refusal;
+    }
+  }
 
-private static boolean isUnsupported(ApiRefusal e) { return String.valueOf(e.getMessage()).contains("must support resize"); }
+  private static boolean isUnsupported(ApiRefusal e) {
+    return String.valueOf(e.getMessage()).contains("must support resize");
+  }
 }

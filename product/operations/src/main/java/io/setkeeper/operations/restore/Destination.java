@@ -132,6 +132,9 @@ final class Destination {
   synchronized List<String> create(List<RestoredPart> parts) {
     checkNotStopped();
     RestoreState own = state.orElseThrow();
+    // A restore whose StatefulSets exist is resumed without creating anything, so they come last.
+    List<String> maintenance = new ArrayList<>();
+    parts.forEach(part -> maintenance.addAll(createMaintenance(part.manifests(), own)));
     List<String> report = new ArrayList<>();
     for (RestoredPart part : parts) {
       RestoreManifests restored = part.requested().withoutMaintenance();
@@ -147,7 +150,7 @@ final class Destination {
                     .toList());
       }
     }
-    parts.forEach(part -> report.addAll(createMaintenance(part.manifests(), own)));
+    report.addAll(maintenance);
     new RestoreStore(kube()).markStarted(own);
     return report;
   }

@@ -30,8 +30,9 @@ import tools.jackson.databind.node.ObjectNode;
  * The repair of a TLS Secret that was deleted or overwritten, from the CA that Setkeeper has
  * generated for the set.
  *
- * <p>It applies only while a member still uses a certificate from that CA, or if no member runs and the Secret does not belong to another CA. The new certificate has the same subject and names, so those members
- * accept it. It does not wait for a healthy set, and restarts no pod.
+ * <p>It applies only while a member still uses a certificate from that CA, or if no member runs and
+ * the Secret does not belong to another CA. The new certificate has the same subject and names, so
+ * those members accept it. It does not wait for a healthy set, and restarts no pod.
  *
  * @param damaged empty if the Secret does not exist
  */
@@ -118,24 +119,37 @@ record SecretRepair(
         .filter(ca::hasIssued)
         .findFirst()
         .map(it -> CertificateSecrets.ofMembers(names, ca, ca.renew(it, names.hosts(), now)))
-        .or(
-            () ->
-                served.isEmpty() ? withoutMembers(names, secret, ca, now)
-                    : Optional.empty())
+        .or(() -> served.isEmpty() ? withoutMembers(names, secret, ca, now) : Optional.empty())
         .map(it -> new SecretRepair(target, sets.getFirst(), names, secret, it));
   }
 
-/** The new Secret if no member shows its CA; empty if the intact entries are another CA's. */
-static Optional<ObjectNode> withoutMembers(SetNames names, Optional<SetSecret> secret, CertificateAuthority ca, Instant now) {
-Optional<CertificateText> certificate = secret.flatMap(it -> readable(it, CertificateSecrets.COMBINED));
-if (certificate.filter(ca::hasIssued).isPresent()) {
-return certificate.map(it -> CertificateSecrets.ofMembers(names, ca, ca.renew(it, names.hosts(), now))); }
-boolean isOwn = secret.flatMap(it -> readable(it, CertificateSecrets.TRUSTED)).map(it -> it.contains(ca.certificate())).orElse(certificate.isEmpty());
-return isOwn ? Optional.of(CertificateSecrets.ofMembers(names, ca, now)) : Optional.empty(); }
+  /** The new Secret if no member shows its CA; empty if the intact entries are another CA's. */
+  static Optional<ObjectNode> withoutMembers(
+      SetNames names, Optional<SetSecret> secret, CertificateAuthority ca, Instant now) {
+    Optional<CertificateText> certificate =
+        secret.flatMap(it -> readable(it, CertificateSecrets.COMBINED));
+    if (certificate.filter(ca::hasIssued).isPresent()) {
+      return certificate.map(
+          it -> CertificateSecrets.ofMembers(names, ca, ca.renew(it, names.hosts(), now)));
+    }
+    boolean isOwn =
+        secret
+            .flatMap(it -> readable(it, CertificateSecrets.TRUSTED))
+            .map(it -> it.contains(ca.certificate()))
+            .orElse(certificate.isEmpty());
+    return isOwn ? Optional.of(CertificateSecrets.ofMembers(names, ca, now)) : Optional.empty();
+  }
 
-private static Optional<CertificateText> readable(SetSecret secret, String key) {
-try { return secret.text(key).map(it -> new CertificateText(key, it)).filter(it -> !it.certificates().isEmpty());
-} catch (IllegalArgumentException garbled) { return Optional.empty(); } }
+  private static Optional<CertificateText> readable(SetSecret secret, String key) {
+    try {
+      return secret
+          .text(key)
+          .map(it -> new CertificateText(key, it))
+          .filter(it -> !it.certificates().isEmpty());
+    } catch (IllegalArgumentException garbled) {
+      return Optional.empty();
+    }
+  }
 
   @Override
   public ObservedSet read() {

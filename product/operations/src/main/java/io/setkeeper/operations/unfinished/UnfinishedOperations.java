@@ -1,6 +1,5 @@
 package io.setkeeper.operations.unfinished;
 
-import java.util.function.IntPredicate;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StepReason;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -52,11 +52,13 @@ public final class UnfinishedOperations {
 
   /** The operations that a set and the claims of its namespace show. Pure. */
   public static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims) {
-return of(set, claims, _ -> true); }
+    return of(set, claims, _ -> true);
+  }
 
-/** The same, with the replacements of only some ordinals. */
-public static List<OperationProgress> of(ObservedSet set, List<JsonNode> claims, IntPredicate replaced) {
-TemplateChange change = new TemplateChange(set);
+  /** The same, with the replacements of only some ordinals. */
+  public static List<OperationProgress> of(
+      ObservedSet set, List<JsonNode> claims, IntPredicate replaced) {
+    TemplateChange change = new TemplateChange(set);
     // UnfinishedClusterOperations has the upgrade and the rotations of a sharded cluster.
     boolean isAlone = set.view().cluster().isEmpty();
     List<OperationProgress> all =

@@ -1,7 +1,5 @@
 package io.setkeeper.operations.replace;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.maintenance.MaintenanceReason;
@@ -24,11 +22,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplaceProcedureTest {
@@ -199,23 +199,32 @@ class ReplaceProcedureTest {
     set.bytes = 20L << 30;
     set.annotations.put(ExpandedStorage.KEY, "data=35Gi");
     List<String> requests = new CopyOnWriteArrayList<>();
-trial.api().with("PATCH " + DeadNodeSet.CLAIM, "{}").reacting((request, body) -> requests.add(request + body));
+    trial
+        .api()
+        .with("PATCH " + DeadNodeSet.CLAIM, "{}")
+        .reacting((request, body) -> requests.add(request + body));
 
     assertThat(run(false)).endsWith(DONE);
 
-    assertThat(requests).filteredOn(it -> it.startsWith("PATCH " + DeadNodeSet.CLAIM) && !it.contains("dryRun=All"))
+    assertThat(requests)
+        .filteredOn(it -> it.startsWith("PATCH " + DeadNodeSet.CLAIM) && !it.contains("dryRun=All"))
         .singleElement()
         .asString()
-        .contains("35Gi"); }
+        .contains("35Gi");
+  }
 
-@ParameterizedTest
-@CsvSource({"35Gi, the storageclass must support resize, CANT_EXPAND", "50Gi, exceeded quota, QUOTA_EXCEEDED"})
-void aVolumeStaysIfItsSuccessorCouldNotBeExpanded(String size, String refusal, String code) {
-set.annotations.put(ExpandedStorage.KEY, "data=" + size);
-trial.api().forbidding("PATCH " + DeadNodeSet.CLAIM, refusal);
+  @ParameterizedTest
+  @CsvSource({
+    "35Gi, the storageclass must support resize, CANT_EXPAND",
+    "50Gi, exceeded quota, QUOTA_EXCEEDED"
+  })
+  void aVolumeStaysIfItsSuccessorCouldNotBeExpanded(String size, String refusal, String code) {
+    set.annotations.put(ExpandedStorage.KEY, "data=" + size);
+    trial.api().forbidding("PATCH " + DeadNodeSet.CLAIM, refusal);
 
-assertThat(run(false)).singleElement().asString().contains(code);
-assertThat(deletions()).isEmpty(); }
+    assertThat(run(false)).singleElement().asString().contains(code);
+    assertThat(deletions()).isEmpty();
+  }
 
   @Test
   void anAutomaticRebuildChangesNothingWithTheEvidenceOfAnEarlierPod() {

@@ -147,6 +147,9 @@ class DestinationTest {
             destination.create(parts(new RestoreManifests("mine", statefulSet, List.of(cronJob)))))
         .contains("statefulset.apps/mongo created")
         .anyMatch(it -> it.contains("mongo-maintain was refused"));
+    assertThat(paths("POST"))
+        .as("a resumed restore creates nothing after the StatefulSet")
+        .endsWith(SETS);
   }
 
   @Test

@@ -1,12 +1,11 @@
 package io.setkeeper.operations.rotate;
 
-import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.manifests.model.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.CertificateText;
@@ -25,6 +24,7 @@ import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -263,19 +263,21 @@ class RenewalTest {
         .isInstanceOf(StepResult.Blocked.class);
   }
 
-@ParameterizedTest
-@ValueSource(strings = {CertificateSecrets.COMBINED, CertificateSecrets.TRUSTED})
-void withoutARunningMemberAGarbledSecretIsRepairedUnlessItIsAnotherCas(String garbled) {
-CertificateAuthority ca = CertificateAuthority.create(now);
-ObjectNode object = CertificateSecrets.ofMembers(NAMES, ca, now);
-Json.with(object, "data").put(garbled, "AAAA");
-Ref ref = Ref.to(Kind.SECRET, "shop", "db-tls");
-Optional<SetSecret> secret = Optional.of(new SetSecret(target.kube(), ref, object));
+  @ParameterizedTest
+  @ValueSource(strings = {CertificateSecrets.COMBINED, CertificateSecrets.TRUSTED})
+  void withoutARunningMemberAGarbledSecretIsRepairedUnlessItIsAnotherCas(String garbled) {
+    CertificateAuthority ca = CertificateAuthority.create(now);
+    ObjectNode object = CertificateSecrets.ofMembers(NAMES, ca, now);
+    Json.with(object, "data").put(garbled, "AAAA");
+    Ref ref = Ref.to(Kind.SECRET, "shop", "db-tls");
+    Optional<SetSecret> secret = Optional.of(new SetSecret(target.kube(), ref, object));
 
-ObjectNode repaired = SecretRepair.withoutMembers(NAMES, secret, ca, now).orElseThrow();
+    ObjectNode repaired = SecretRepair.withoutMembers(NAMES, secret, ca, now).orElseThrow();
 
-assertThat(SecretRepair.isIntact(new SetSecret(target.kube(), ref, repaired), ca)).isTrue();
-assertThat(SecretRepair.withoutMembers(NAMES, secret, CertificateAuthority.create(now), now)).isEmpty(); }
+    assertThat(SecretRepair.isIntact(new SetSecret(target.kube(), ref, repaired), ca)).isTrue();
+    assertThat(SecretRepair.withoutMembers(NAMES, secret, CertificateAuthority.create(now), now))
+        .isEmpty();
+  }
 
   private void assertRefused(ObedientObjects objects, StepReason why) {
     assertThatThrownBy(() -> call(objects, false))

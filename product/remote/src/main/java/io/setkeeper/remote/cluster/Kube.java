@@ -144,10 +144,11 @@ public final class Kube implements AutoCloseable {
   }
 
   /** Asks whether the server would accept a patch, and changes nothing. */
-public void askToPatch(Ref ref, JsonNode patch) {
-PatchContext dryRun = PatchContext.of(PatchType.STRATEGIC_MERGE);
-dryRun.setDryRun(List.of("All"));
-patch(ref, patch, dryRun); }
+  public void askToPatch(Ref ref, JsonNode patch) {
+    PatchContext dryRun = PatchContext.of(PatchType.STRATEGIC_MERGE);
+    dryRun.setDryRun(List.of("All"));
+    patch(ref, patch, dryRun);
+  }
 
   /** An empty patch that the server refuses once the object has changed since it was read. */
   public static ObjectNode patchOf(JsonNode seen) {
@@ -162,9 +163,10 @@ patch(ref, patch, dryRun); }
    * server refuses it once the object has another one (409).
    */
   public void patch(Ref ref, JsonNode patch) {
-patch(ref, patch, PatchContext.of(PatchType.STRATEGIC_MERGE)); }
+    patch(ref, patch, PatchContext.of(PatchType.STRATEGIC_MERGE));
+  }
 
-private void patch(Ref ref, JsonNode patch, PatchContext merge) {
+  private void patch(Ref ref, JsonNode patch, PatchContext merge) {
     ResourceDefinitionContext type =
         new ResourceDefinitionContext.Builder()
             .withGroup(ref.type().group())

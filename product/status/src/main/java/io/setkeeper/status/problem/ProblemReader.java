@@ -11,6 +11,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
@@ -93,8 +94,10 @@ public final class ProblemReader {
   }
 
   private List<Problem> stopped(SetObjects set, List<Claim> claims) {
+    Commands commands = new Commands(place, namespace);
     return List.of(
-        StoppedSets.of(set.statefulSet(), history(set), claims, new Commands(place, namespace)));
+        InPlaceSwitch.read(kube, new StatefulSetObject(set.statefulSet()), commands)
+            .orElseGet(() -> StoppedSets.of(set.statefulSet(), history(set), claims, commands)));
   }
 
   private History history(SetObjects set) {

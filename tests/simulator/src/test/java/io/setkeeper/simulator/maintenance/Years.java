@@ -52,7 +52,8 @@ final class Years {
                 this::faultPasses,
                 this::badDisk,
                 this::powerFailure,
-                this::badUpgrade, this::upgradeDuringRebuild,
+                this::badUpgrade,
+                this::upgradeDuringRebuild,
                 this::pause,
                 this::scaleUp));
     Collections.shuffle(incidents, random);
@@ -132,12 +133,13 @@ final class Years {
     set.isUpgrading = false;
   }
 
-private void upgradeDuringRebuild() {
-anyMember().fault = Optional.of(DataFault.Kind.DAMAGED);
-var _ = set.maintain();
-set.isUpgrading = true;
-pass(DAY);
-set.isUpgrading = false; }
+  private void upgradeDuringRebuild() {
+    anyMember().fault = Optional.of(DataFault.Kind.DAMAGED);
+    var _ = set.maintain();
+    set.isUpgrading = true;
+    pass(DAY);
+    set.isUpgrading = false;
+  }
 
   private void pause() {
     set.isPaused = true;

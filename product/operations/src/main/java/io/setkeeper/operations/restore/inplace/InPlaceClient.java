@@ -18,6 +18,7 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.problem.InPlaceSwitch;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.HashMap;
@@ -167,6 +168,8 @@ final class InPlaceClient {
 
   private void save(InPlaceState state) {
     ObjectNode map = describe(state).toConfigMap(deployment.namespace());
+    Json.with(map, "data")
+        .put(InPlaceSwitch.KEY, state.phase().isMovingVolumes() ? state.goal().word() : "");
     if (stored.isPresent()) {
       kube.patch(stateRef(), Kube.patchOf(stored.get()).set("data", map.path("data")));
     } else {

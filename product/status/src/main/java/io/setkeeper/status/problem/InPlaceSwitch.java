@@ -1,0 +1,44 @@
+package io.setkeeper.status.problem;
+
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import java.util.Optional;
+
+/**
+ * The problem of a StatefulSet that an in-place restore has stopped. Scaling it up would start no
+ * member.
+ */
+public final class InPlaceSwitch {
+  /** The key in the restore's ConfigMap. Its value is blank unless volumes are being switched. */
+  public static final String KEY = "switchingTo";
+
+  private InPlaceSwitch() {}
+
+  /** The problem; empty if no switch is in progress, or if the user may not read its state. */
+  static Optional<Problem> read(Kube kube, StatefulSetObject set, Commands commands) {
+    String name = set.cluster().orElse(set.name());
+    String object = (set.cluster().isPresent() ? "cluster/" : "statefulset/") + name;
+    try {
+      return kube.find(
+              Ref.to(Kind.CONFIG_MAP, commands.namespace(), "setkeeper-restore-in-place-" + name))
+          .map(it -> Json.text(it, "data", KEY))
+          .filter(it -> !it.isEmpty())
+          .map(it -> problem(object, it.equals("previous"), commands));
+    } catch (ApiRefusal notAllowed) {
+      return Optional.empty();
+    }
+  }
+
+  private static Problem problem(String object, boolean isBack, Commands commands) {
+    return Problem.of(
+            object,
+            "it is stopped while an in-place restore switches its volumes. All volumes are retained, even if their PVCs are Terminating or Lost",
+            "If the restore was interrupted, resume it: "
+                + commands.setkeeper("restore", object + " --in-place" + (isBack ? " --back" : "")))
+        .about(Problem.Topic.STOPPED);
+  }
+}
