@@ -80,7 +80,8 @@ record ControllerWiring(
       ArbiterRule arbiterRule,
       Health health,
       PodTermination podTermination,
-      PreStopHook hook)
+      PreStopHook hook,
+      ForeignMemberRequests foreignMembers)
       throws UnusableSettings {
     SetScope scope = set.scope();
     HostPort self = scope.host(settings.pod());
@@ -153,6 +154,7 @@ record ControllerWiring(
               () -> cluster.hasBackup(settings.pod()),
               inUse -> mongods.endBackupLock(settings.ownMongod(), inUse)));
       listeners.add((_, _) -> expectBackups(cluster));
+      listeners.add(foreignMembers);
       listeners.add(new BackupEvents(backups::latest, setEvents::record, clock));
       shutdown.onHalt(history.start()::interrupt);
       HistoryObserver observer =

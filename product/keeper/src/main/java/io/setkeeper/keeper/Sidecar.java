@@ -75,6 +75,7 @@ final class Sidecar {
   private final StatefulSetRequests statefulSet = new StatefulSetRequests();
   private final StatefulSetRequests related = new StatefulSetRequests();
   private final StatefulSetRequests copyOrder = new StatefulSetRequests();
+  private final ForeignMemberRequests foreignMembers = new ForeignMemberRequests();
   private String lastProblem = "";
 
   Sidecar(SidecarSettings settings, KubernetesClient client, Shutdown shutdown) {
@@ -156,6 +157,8 @@ final class Sidecar {
             related,
             SidecarPaths.COPY_ORDER,
             copyOrder,
+            SidecarPaths.FOREIGN_MEMBERS,
+            foreignMembers,
             SetShutdown.PATH,
             _ -> EndpointResponse.ok(finalArchive.notice()),
             FinalArchiveResult.PATH,
@@ -254,7 +257,15 @@ final class Sidecar {
             copyOrder);
     try {
       wiring.run(
-          memory, shutdown, ownPod, meters, arbiterRule, health, podTermination, preStopHook);
+          memory,
+          shutdown,
+          ownPod,
+          meters,
+          arbiterRule,
+          health,
+          podTermination,
+          preStopHook,
+          foreignMembers);
       return 0;
     } catch (UnusableSettings e) {
       log.error(e.getMessage());

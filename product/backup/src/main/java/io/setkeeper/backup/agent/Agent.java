@@ -90,7 +90,8 @@ public record Agent(BackupSettings settings, Path work) {
     Path restored = DataFiles.empty(work.resolve("proof"));
     try (MongoClient mongod = client(access);
         Mongods mongods = new Mongods(access, HostPort::host, () -> {})) {
-      Role role = new Role(mongods, settings.mongod());
+      ForeignMembers foreign = new ForeignMembers(settings);
+      Role role = new Role(mongods, settings.mongod(), foreign);
       BackupCatalog catalog = new BackupCatalog(reports, Optional.of(settings.keep().period()));
       OplogSource source =
           new OplogSource(mongod, role::ahead, it -> remote(it, settings.access()));
@@ -113,6 +114,7 @@ public record Agent(BackupSettings settings, Path work) {
       List<Thread> archiving =
           List.of(start("role", () -> watch(mongods, role)), start("archive", archiver::run));
       try {
+        threads.add(start("members", foreign::run));
         threads.add(start("copy", copier::run));
         Describer describer =
             new Describer(
@@ -138,7 +140,7 @@ public record Agent(BackupSettings settings, Path work) {
         Backups known = archiver.active().isPresent() ? catalog.backups() : Backups.NONE;
         archiving.forEach(Thread::interrupt);
         if (shutdown.isPresent()) {
-          termination.archive(shutdown.get(), mongods, known);
+          termination.archive(shutdown.get(), mongods, known, foreign);
         }
         join(threads);
         join(archiving);

@@ -41,6 +41,11 @@ record FinalArchive(MongoClient mongod, Repository repository, String set, Path 
    * @param known what this process knew of the repository, for the message if it is unavailable
    */
   FinalArchiveResult run(WriteStop.Result stop, Backups known) throws InterruptedException {
+    return run(stop, known, "this member and a majority did not confirm the last write");
+  }
+
+  private FinalArchiveResult run(WriteStop.Result stop, Backups known, String whyUnconfirmed)
+      throws InterruptedException {
     Backups backups = known;
     try {
       backups = repository.list();
@@ -69,11 +74,18 @@ record FinalArchive(MongoClient mongod, Repository repository, String set, Path 
       if (committed.compareTo(archived) > 0) {
         backups = upload(backups, archived, committed, OptionalLong.empty());
       }
-      return incomplete(
-          backups, stop.newest(), "this member and a majority did not confirm the last write");
+      return incomplete(backups, stop.newest(), whyUnconfirmed);
     } catch (BackupFailure | MongoException e) {
       return incomplete(backups, stop.newest(), FailureReason.of(e));
     }
+  }
+
+  /** Uploads the committed entries of a replica set that keeps its majority without the pods. */
+  FinalArchiveResult runWithoutStop(Backups known) throws InterruptedException {
+    return run(
+        new WriteStop.Result(OpTime.NONE, Optional.empty()),
+        known,
+        "the replica set keeps running on its members outside the StatefulSet");
   }
 
   /** The freeze guarantees that nothing is written until the end of this second. */

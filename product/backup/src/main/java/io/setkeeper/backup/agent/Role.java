@@ -22,13 +22,15 @@ final class Role {
 
   private final Mongods mongods;
   private final HostPort mongod;
+  private final ForeignMembers foreign;
   private volatile Optional<Mongod.InSet> seen = Optional.empty();
   private volatile Optional<String> duty = Optional.empty();
   private String reported = "";
 
-  Role(Mongods mongods, HostPort mongod) {
+  Role(Mongods mongods, HostPort mongod, ForeignMembers foreign) {
     this.mongods = mongods;
     this.mongod = mongod;
+    this.foreign = foreign;
   }
 
   /** Reads the set again. */
@@ -37,13 +39,13 @@ final class Role {
     // A mongod that does not answer for a moment changes nothing.
     if (seen.isPresent()) {
       duty =
-          seen.filter(in -> BackupSource.of(in).filter(this::isOwn).isPresent())
+          seen.filter(in -> BackupSource.of(in, foreign.in(in)).filter(this::isOwn).isPresent())
               .flatMap(in -> in.config().replicaSetId());
     }
     String now =
         seen.map(
                 in ->
-                    BackupSource.of(in)
+                    BackupSource.of(in, foreign.in(in))
                         .map(this::named)
                         .orElseGet(() -> "No member can take backups: " + obstacle()))
             .orElse("Waiting for this pod's mongod to be a member of a replica set");
@@ -75,7 +77,8 @@ final class Role {
 
   /** Whether this pod's mongod is primary, and no process can make backups. */
   boolean isBackupImpossible() {
-    return seen.filter(in -> in.writable() && BackupSource.of(in).isEmpty()).isPresent();
+    return seen.filter(in -> in.writable() && BackupSource.of(in, foreign.in(in)).isEmpty())
+        .isPresent();
   }
 
   /** Why no member can be copied. */
@@ -85,7 +88,7 @@ final class Role {
 
   /** The set's primary if the files of this pod's mongod may be copied now; otherwise empty. */
   Optional<HostPort> primary() {
-    return seen.filter(Role::mayCopy).flatMap(Mongod.InSet::primary).map(Member::host);
+    return seen.filter(this::mayCopy).flatMap(Mongod.InSet::primary).map(Member::host);
   }
 
   /**
@@ -94,7 +97,7 @@ final class Role {
    */
   boolean mayBeLocked() {
     refresh();
-    return seen.filter(Role::mayCopy).isPresent();
+    return seen.filter(this::mayCopy).isPresent();
   }
 
   /** The last entry that this pod's mongod is known to have applied. */
@@ -119,7 +122,9 @@ final class Role {
         .orElse(0L);
   }
 
-  private static boolean mayCopy(Mongod.InSet in) {
-    return BackupSource.toCopy(in).filter(member -> member.id() == in.selfId()).isPresent();
+  private boolean mayCopy(Mongod.InSet in) {
+    return BackupSource.toCopy(in, foreign.in(in))
+        .filter(member -> member.id() == in.selfId())
+        .isPresent();
   }
 }

@@ -57,18 +57,24 @@ record Termination(BackupSettings settings, MongoClient mongod, Repository repos
    *
    * @param known what this process knows of the repository
    */
-  void archive(SetShutdown shutdown, Mongods mongods, Backups known) throws InterruptedException {
+  void archive(SetShutdown shutdown, Mongods mongods, Backups known, ForeignMembers foreign)
+      throws InterruptedException {
     LOG.info(
         "The replica set is shutting down: stopping writes, and archiving the rest of the oplog");
     FinalArchiveResult result =
         switch (ownMongod(mongods)) {
-          case Mongod.InSet in ->
-              new FinalArchive(
-                      mongod,
-                      repository,
-                      in.config().replicaSetId().orElse(""),
-                      work.resolve("final-oplog"))
-                  .run(stopWrites(shutdown, in.config()), known);
+          case Mongod.InSet in -> {
+            FinalArchive archive =
+                new FinalArchive(
+                    mongod,
+                    repository,
+                    in.config().replicaSetId().orElse(""),
+                    work.resolve("final-oplog"));
+            yield in.config().voters().stream().filter(foreign.in(in)).count()
+                    >= in.config().majority()
+                ? archive.runWithoutStop(known)
+                : archive.run(stopWrites(shutdown, in.config()), known);
+          }
           case Mongod.Uninitiated _ -> FinalArchive.noBaseBackup();
           case Mongod.Unknown _, Mongod.Removed _ ->
               new FinalArchiveResult(

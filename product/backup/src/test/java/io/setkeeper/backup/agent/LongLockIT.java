@@ -61,7 +61,7 @@ class LongLockIT {
       BackupSettings settings =
           new BackupSettings(
               Map.of(BackupSettings.PORT, ports.get(2).toString(), "HOSTNAME", "mongo-2"));
-      Role role = new Role(mongods, settings.mongod());
+      Role role = new Role(mongods, settings.mongod(), new ForeignMembers(settings));
       initiate(primary, role);
       SOON.ignoreExceptions().until(() -> write(primary, 1), _ -> true);
       Repository repository =

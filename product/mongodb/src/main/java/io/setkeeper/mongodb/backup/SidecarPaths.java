@@ -11,5 +11,8 @@ public final class SidecarPaths {
   /** The text of the StatefulSet's {@link CopyOrder}. */
   public static final String COPY_ORDER = "/copy-order";
 
+  /** The hosts of the members that are not pods of the StatefulSet, one per line. */
+  public static final String FOREIGN_MEMBERS = "/foreign-members";
+
   private SidecarPaths() {}
 }

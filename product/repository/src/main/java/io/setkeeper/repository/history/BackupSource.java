@@ -6,6 +6,9 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The choice of the member beside which the backups are made. Pure.
@@ -20,6 +23,8 @@ import java.util.Optional;
  *   {0* 1}     → 1, which archives the oplog, but is not copied
  * </pre>
  *
+ * <p>A member that is not a pod of the StatefulSet has no backup process, so it is never chosen.
+ *
  * <p>All backup processes choose by the same rule. If they see the set differently for a moment,
  * two of them may archive the oplog, which does no harm.
  */
@@ -30,18 +35,45 @@ public final class BackupSource {
           .thenComparingDouble(Member::priority)
           .thenComparing(Comparator.comparingInt(Member::id).reversed());
 
+  /** A pod's host: the StatefulSet's name, an ordinal, and the domain. */
+  private static final Pattern POD = Pattern.compile("([^.]+-)[0-9]+(\\..+)");
+
   private BackupSource() {}
 
   /** The member; empty if the set has no healthy secondary, or no primary. */
-  public static Optional<Member> of(Mongod.InSet seen) {
+  public static Optional<Member> of(Mongod.InSet seen, Predicate<Member> isForeign) {
     return seen.config().members().stream()
         .filter(member -> seen.primary().isPresent() && isSecondary(seen, member))
+        .filter(isForeign.negate())
         .min(LEAST_NEEDED);
   }
 
   /** The member if its files may be copied now. */
-  public static Optional<Member> toCopy(Mongod.InSet seen) {
-    return of(seen).filter(member -> !member.voting() || hasSpareVoter(seen));
+  public static Optional<Member> toCopy(Mongod.InSet seen, Predicate<Member> isForeign) {
+    return of(seen, isForeign).filter(member -> !member.voting() || hasSpareVoter(seen));
+  }
+
+  /**
+   * The members whose names do not fit the StatefulSet of this mongod. If the names can't be
+   * compared, as with IP addresses, every voter counts as a pod: otherwise two processes could each
+   * lock a voter.
+   */
+  public static Predicate<Member> foreignByName(Mongod.InSet seen) {
+    Optional<String> own = seen.self().flatMap(BackupSource::withoutOrdinal);
+    return member ->
+        member.id() != seen.selfId()
+            && own.flatMap(
+                    ours ->
+                        withoutOrdinal(member)
+                            .map(it -> !it.startsWith(ours) && !ours.startsWith(it)))
+                .orElse(!member.voting());
+  }
+
+  /** Ends with a dot, so that a shortened domain is a prefix of the full one. */
+  private static Optional<String> withoutOrdinal(Member member) {
+    return Optional.of(POD.matcher(member.host().host()))
+        .filter(Matcher::matches)
+        .map(it -> it.group(1) + it.group(2) + ".");
   }
 
   private static boolean isSecondary(Mongod.InSet seen, Member member) {

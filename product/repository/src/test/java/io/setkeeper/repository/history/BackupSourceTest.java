@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupSourceTest {
   /** A member in short. */
@@ -64,6 +66,43 @@ class BackupSourceTest {
     assertThat(source(VOTER, VOTER, VOTER)).isEmpty();
   }
 
+  @Test
+  void aMemberOutsideTheStatefulSetIsNeverChosen() {
+    assertThat(
+            BackupSource.toCopy(set(PRIMARY, VOTER, VOTER, SPARE), it -> it.id() == 3)
+                .map(Member::id))
+        .contains(2);
+  }
+
+  @Test
+  void aJoiningMemberIsCopiedAlthoughTheSourceHasNoVoterToSpare() {
+    assertThat(
+            BackupSource.toCopy(set(PRIMARY, VOTER, ARBITER, SPARE), it -> it.id() < 3)
+                .map(Member::id))
+        .contains(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "db-0.db.shop.svc, db-1.db.shop.svc, 0, false",
+    "db-0.db.shop.svc, db-1.db, 1, false",
+    "db-0.db.shop.svc, db-1.db.shop2.svc, 1, true",
+    "db-0.db.shop.svc, old-1.db.shop.svc, 0, true",
+    "db-0.db.shop.svc, reports.example.org, 0, true",
+    "db-0.db.shop.svc, 10.0.0.2, 1, false",
+    "10.0.0.1, db-1.db.shop.svc, 1, false"
+  })
+  void withoutTheSidecarNamesShowWhichMembersAreForeign(
+      String own, String host, int votes, boolean isForeign) {
+    Mongod.InSet seen = set(PRIMARY);
+    Member other = Member.voter(1, HostPort.parse(host)).with(votes, votes);
+    List<Member> members = List.of(Member.voter(0, HostPort.parse(own)), other);
+
+    assertThat(
+            BackupSource.foreignByName(seen.with(seen.config().withMembers(members))).test(other))
+        .isEqualTo(isForeign);
+  }
+
   private static Seen other(Any any) {
     List<MemberState> states =
         List.of(
@@ -103,11 +142,11 @@ class BackupSourceTest {
   }
 
   private static Optional<Integer> source(Seen... members) {
-    return BackupSource.toCopy(set(members)).map(Member::id);
+    return BackupSource.toCopy(set(members), _ -> false).map(Member::id);
   }
 
   private static Optional<Integer> archiver(Seen... members) {
-    return BackupSource.of(set(members)).map(Member::id);
+    return BackupSource.of(set(members), _ -> false).map(Member::id);
   }
 
   private static Mongod.InSet set(Seen... members) {

@@ -1,0 +1,51 @@
+package io.setkeeper.keeper;
+
+import io.setkeeper.core.loop.Reconciliation;
+import io.setkeeper.core.quorum.MemberNames;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.keeper.http.EndpointResponse;
+import io.setkeeper.keeper.http.Endpoints;
+import io.setkeeper.keeper.loop.ControlLoop;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The answer to this pod's backup process at {@link SidecarPaths#FOREIGN_MEMBERS}. */
+final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Listener {
+  private volatile Optional<Snapshot> latest = Optional.empty();
+
+  @Override
+  public void taken(Reconciliation step, Instant begun) {
+    latest = Optional.of(step.snapshot());
+  }
+
+  @Override
+  public EndpointResponse receive(String ignored) {
+    return latest
+        .flatMap(ForeignMemberRequests::hosts)
+        .map(EndpointResponse::ok)
+        .orElseGet(() -> EndpointResponse.unavailable("the members are not known"));
+  }
+
+  /** Empty while the config names this pod in an unknown way, as it may then name the others. */
+  private static Optional<String> hosts(Snapshot snapshot) {
+    if (!(snapshot.ownMongod() instanceof Mongod.InSet own
+        && snapshot.statefulSet() instanceof StatefulSetView.Known set)) {
+      return Optional.empty();
+    }
+    List<HostPort> foreign =
+        own.config().members().stream()
+            .map(Member::host)
+            .filter(host -> MemberNames.ordinal(snapshot, set, host).isEmpty())
+            .filter(host -> snapshot.pods().stream().noneMatch(pod -> pod.isAt(host)))
+            .toList();
+    return own.self()
+        .filter(self -> !foreign.contains(self.host()))
+        .map(_ -> foreign.stream().map(HostPort::toString).collect(Collectors.joining("\n")));
+  }
+}
