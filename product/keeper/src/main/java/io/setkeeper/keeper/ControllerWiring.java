@@ -306,6 +306,7 @@ record ControllerWiring(
     return new UserCreation(
         () -> mongods.lacksUser(settings.ownMongod()),
         () -> mongods.ensureUser(settings.ownMongod()),
+        primary -> Optional.of(primary).filter(mongods::lacksUser).map(mongods::addUser),
         text ->
             podEvents.record(
                 new EventRecorder.Note(

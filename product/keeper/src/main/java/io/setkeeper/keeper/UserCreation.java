@@ -1,14 +1,19 @@
 package io.setkeeper.keeper;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.loop.Reconciliation;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.mongodb.connection.AccessFailure;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,21 +22,30 @@ import org.slf4j.LoggerFactory;
  * A listener that creates the first user of a new set that requires login, as soon as this pod's
  * mongod is primary. Until the user exists, nobody can log in. From then on, nobody gets in without
  * a login.
+ *
+ * <p>During a migration, it creates the sidecar's user on the source's primary instead.
  */
 final class UserCreation implements ControlLoop.Listener {
   private static final Logger log = LoggerFactory.getLogger(UserCreation.class);
 
   private final BooleanSupplier lacksUser;
   private final Supplier<Outcome> create;
+  private final Function<HostPort, Optional<Outcome>> addToSource;
   private final Consumer<String> writeEvent;
   private String lastReported = "";
 
   /**
    * @param lacksUser whether this pod's mongod requires login and has no user at all
    * @param create creates the user from the settings on this pod's mongod
+   * @param addToSource creates that user on a primary; empty if the primary accepts it already
    * @param writeEvent writes the Event about a rejected password; it does not block
    */
-  UserCreation(BooleanSupplier lacksUser, Supplier<Outcome> create, Consumer<String> writeEvent) {
+  UserCreation(
+      BooleanSupplier lacksUser,
+      Supplier<Outcome> create,
+      Function<HostPort, Optional<Outcome>> addToSource,
+      Consumer<String> writeEvent) {
+    this.addToSource = addToSource;
     this.writeEvent = writeEvent;
     this.lacksUser = lacksUser;
     this.create = create;
@@ -39,8 +53,17 @@ final class UserCreation implements ControlLoop.Listener {
 
   @Override
   public void taken(Reconciliation step, Instant begun) {
-    if (mayBePrimary(step.snapshot().ownMongod()) && lacksUser.getAsBoolean() && mayAct(step)) {
-      report(create.get());
+    Optional<Join> join = step.snapshot().join();
+    if (join.isPresent()
+        && !(step.snapshot().ownMongod() instanceof Mongod.InSet own && own.writable())) {
+      SourcePrimary.managedBy(step.snapshot())
+          .filter(_ -> mayAct(step) && !join.get().added().isEmpty())
+          .flatMap(primary -> addToSource.apply(primary.address()))
+          .ifPresent(outcome -> report(outcome, "the sidecar's user on the source"));
+    } else if (mayBePrimary(step.snapshot().ownMongod())
+        && lacksUser.getAsBoolean()
+        && mayAct(step)) {
+      report(create.get(), "the first user of this set");
     }
   }
 
@@ -57,18 +80,18 @@ final class UserCreation implements ControlLoop.Listener {
     return step.snapshot().statefulSet() instanceof StatefulSetView.Known set && !set.paused();
   }
 
-  private void report(Outcome outcome) {
+  private void report(Outcome outcome, String user) {
     boolean isRejected =
         outcome instanceof Outcome.Refused(String why) && AccessFailure.kindOf(why).isPresent();
     String text =
         switch (outcome) {
           case Outcome.Refused(String why) when isRejected ->
               "MongoDB rejects the sidecar's password: " + why;
-          case Outcome.Done done -> "Created the first user of this set";
-          case Outcome.Stale(String why) -> "Waiting to create the first user of this set: " + why;
-          case Outcome.Refused(String why) -> "Can't create the first user of this set: " + why;
+          case Outcome.Done done -> "Created " + user;
+          case Outcome.Stale(String why) -> "Waiting to create " + user + ": " + why;
+          case Outcome.Refused(String why) -> "Can't create " + user + ": " + why;
           case Outcome.Unknown(String why) ->
-              "No answer when creating the first user of this set, it may exist now: " + why;
+              "No answer when creating " + user + ", it may exist now: " + why;
         };
     if (!text.equals(lastReported)) {
       lastReported = text;

@@ -32,6 +32,7 @@ class UserCreationTest {
             created++;
             return outcome;
           },
+          _ -> Optional.empty(),
           events::add);
 
   private void pass(StatefulSetView set, Mongod own) {

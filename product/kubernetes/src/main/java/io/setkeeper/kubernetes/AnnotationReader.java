@@ -6,6 +6,7 @@ import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.CompatibilityOrder;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.RecoveryOrder;
@@ -14,7 +15,6 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,10 +76,11 @@ public final class AnnotationReader {
     Map<Integer, MemberSpec> members = members();
     Optional<RecoveryOrder> recoverFrom = recoverFrom();
     Optional<String> startAfresh = startAfresh();
-    Set<HostPort> removals = removals();
+    Set<HostPort> removals = Set.copyOf(hosts(Annotations.REMOVE_MEMBERS));
     CompatibilityOrder compatibility = compatibility();
     Optional<Duration> electionTimeout = electionTimeout();
     Optional<ExternalAccess> external = external();
+    Join.Request join = join();
     clusterOrders();
     unknownNames();
     return new AnnotationSpec(
@@ -92,6 +93,7 @@ public final class AnnotationReader {
         compatibility,
         electionTimeout,
         external,
+        join,
         faults);
   }
 
@@ -184,24 +186,52 @@ public final class AnnotationReader {
     return text.filter(identity -> !identity.isEmpty());
   }
 
-  private Set<HostPort> removals() {
-    Optional<String> text = text(Annotations.REMOVE_MEMBERS);
-    Set<HostPort> removals = new HashSet<>();
+  private Join.Request join() {
+    return new Join.Request(
+        hosts(Annotations.JOIN_SEEDS),
+        matching(
+            Annotations.JOIN_ID,
+            "[0-9a-f]{24}",
+            "the 24 hexadecimal digits of rs.conf().settings.replicaSetId"),
+        matching(
+                Annotations.JOIN_PHASE,
+                "follow|announce|take-over|finish|leave",
+                "follow, announce, take-over, finish or leave")
+            .flatMap(Join.Phase::parse),
+        matching(Annotations.JOIN_RETRY, "[0-9]{1,9}", "the number that the sidecar's log prints")
+            .stream()
+            .mapToInt(Integer::parseInt)
+            .findFirst());
+  }
+
+  private Optional<String> matching(String annotation, String pattern, String expected) {
+    Optional<String> text = text(annotation);
+    text.filter(it -> !it.matches(pattern))
+        .ifPresent(it -> fault(annotation, "'%s' is invalid; write %s".formatted(it, expected)));
+    return text.filter(it -> it.matches(pattern));
+  }
+
+  private List<HostPort> hosts(String annotation) {
+    Optional<String> text = text(annotation);
+    List<HostPort> hosts = new ArrayList<>();
     for (String host : text.map(t -> t.split(",", -1)).orElse(new String[0])) {
       try {
+        if (text.orElse("").contains("/") || host.contains("@")) {
+          // It is not quoted, because it may have a password.
+          throw new IllegalArgumentException("it looks like a connection string");
+        }
         if (!host.strip().matches("\\S+")) {
           throw new IllegalArgumentException("no host and port: '" + host + "'");
         }
-        removals.add(HostPort.parse(host.strip()));
+        hosts.add(HostPort.parse(host.strip()));
       } catch (IllegalArgumentException e) {
         fault(
-            Annotations.REMOVE_MEMBERS,
-            e.getMessage() + "; write HOST:PORT[,HOST:PORT...] as the config has them");
+            annotation, e.getMessage() + "; write HOST:PORT[,HOST:PORT...] as the config has them");
         // One invalid entry makes the whole list invalid: which members it means is not guessed.
-        return Set.of();
+        return List.of();
       }
     }
-    return removals;
+    return hosts;
   }
 
   private CompatibilityOrder compatibility() {

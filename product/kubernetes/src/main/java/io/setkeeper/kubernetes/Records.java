@@ -1,6 +1,8 @@
 package io.setkeeper.kubernetes;
 
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -13,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -53,6 +56,18 @@ final class Records {
    */
   private static final String REPLACES = "setkeeper.io/replaces";
 
+  /** The phase of a migration. The other keys of a migration exist only with this one. */
+  private static final String JOIN = "join";
+
+  private static final String JOIN_SEEDS = "joinSeeds";
+
+  /** The source's voters, each as {@code HOST:PORT=PRIORITY} or {@code HOST:PORT=arbiter}. */
+  private static final String JOIN_VOTERS = "joinVoters";
+
+  private static final String ARBITER = "arbiter";
+  private static final String JOIN_ADDED = "joinAdded";
+  private static final String JOIN_REMOVALS = "joinRemovals";
+
   private Records() {}
 
   static SetRecord read(JsonNode configMap) {
@@ -82,6 +97,14 @@ final class Records {
     if (id.isEmpty()) {
       return broken(configMap, REPLICA_SET_ID + " is missing");
     }
+    Optional<Join> join;
+    try {
+      join = data(configMap, JOIN).isEmpty() ? Optional.empty() : Optional.of(join(configMap));
+    } catch (IllegalArgumentException e) {
+      return broken(
+          configMap,
+          "a key that starts with %s can't be read (%s)".formatted(JOIN, e.getMessage()));
+    }
     return isId(highest)
         ? new SetRecord.Initiated(
             version,
@@ -90,8 +113,50 @@ final class Records {
             reserved(configMap),
             orders(configMap),
             oldestVersion(configMap),
-            Set.copyOf(list(configMap, DEPARTURES)))
+            Set.copyOf(list(configMap, DEPARTURES)),
+            join)
         : broken(configMap, "%s is '%s', not a number".formatted(HIGHEST_ID, highest));
+  }
+
+  private static Join join(JsonNode configMap) {
+    String phase = data(configMap, JOIN);
+    return new Join(
+        Join.Phase.parse(phase)
+            .orElseThrow(() -> new IllegalArgumentException("unknown phase '" + phase + "'")),
+        list(configMap, JOIN_SEEDS).stream().map(HostPort::parse).toList(),
+        list(configMap, JOIN_VOTERS).stream().map(Records::voter).toList(),
+        list(configMap, JOIN_ADDED).stream().map(Integer::valueOf).collect(Collectors.toSet()),
+        list(configMap, JOIN_REMOVALS).stream().mapToInt(Integer::parseInt).sum());
+  }
+
+  private static Join.Voter voter(String text) {
+    int equals = text.indexOf('=');
+    String value = text.substring(equals + 1);
+    boolean arbiter = value.equals(ARBITER);
+    return new Join.Voter(
+        HostPort.parse(text.substring(0, Math.max(0, equals))),
+        arbiter ? 0 : Double.parseDouble(value),
+        arbiter);
+  }
+
+  private static Map<String, String> joinData(Join join) {
+    return Map.of(
+        JOIN, join.phase().text(),
+        JOIN_SEEDS, commaSeparated(join.seeds().stream()),
+        JOIN_VOTERS,
+            commaSeparated(
+                join.voters().stream()
+                    .map(
+                        it ->
+                            it.host()
+                                + "="
+                                + (it.arbiter() ? ARBITER : Double.toString(it.priority())))),
+        JOIN_ADDED, commaSeparated(join.added().stream().sorted()),
+        JOIN_REMOVALS, Integer.toString(join.removals()));
+  }
+
+  private static String commaSeparated(Stream<?> values) {
+    return values.map(Object::toString).collect(Collectors.joining(","));
   }
 
   /** The reserved {@code _id}s. Empty if they can't be read: they count as used then. */
@@ -182,6 +247,7 @@ final class Records {
               data.put(SET_APART_FROM, Integer.toString(ids.firstId()));
               data.put(SET_APART_FOR, "%d/%d".formatted(ids.base().term(), ids.base().version()));
             });
+    record.join().map(Records::joinData).ifPresent(data::putAll);
     return data;
   }
 

@@ -305,8 +305,16 @@ public final class Mongods implements AutoCloseable {
    * login is accepted already. Stale if there is no primary yet.
    */
   public Outcome ensureUser(HostPort address) {
-    Connection mongod = connection(address);
-    Optional<Outcome> outcome = credentials.map(user -> Users.ensure(mongod, user));
+    return createUser(user -> Users.ensure(connection(address), user));
+  }
+
+  /** Creates that user on the primary of a migration's source, which has other users. */
+  public Outcome addUser(HostPort address) {
+    return createUser(user -> Users.add(connection(address), user));
+  }
+
+  private Outcome createUser(Function<Credentials, Outcome> create) {
+    Optional<Outcome> outcome = credentials.map(create);
     if (outcome.filter(o -> o instanceof Outcome.Done).isPresent()) {
       connections.values().forEach(Connection::userIsCreated);
     }

@@ -72,7 +72,11 @@ final class ReplSetCommands {
       ReplicaSetConfig from,
       ReplicaSetConfig to,
       boolean force) {
-    ConfigVersion now = Replies.config(current, Set.of()).version();
+    ReplicaSetConfig installed = Replies.config(current, Set.of());
+    if (from.replicaSetId().isPresent() && !installed.replicaSetId().equals(from.replicaSetId())) {
+      return new Outcome.Stale("the mongod now belongs to another set");
+    }
+    ConfigVersion now = installed.version();
     if (!now.equals(from.version())) {
       return new Outcome.Stale("the config is now %s, not %s".formatted(now, from.version()));
     }

@@ -66,6 +66,24 @@ final class Users {
     return create(mongod, credentials);
   }
 
+  /**
+   * Creates the user in a set that the sidecar was asked to join. An existing user is not changed.
+   */
+  static Outcome add(Commands primary, Credentials credentials) {
+    if (!credentials.canBeCreated()) {
+      return new Outcome.Refused(
+          "the sidecar can't create %s: create it on the source".formatted(credentials));
+    }
+    return primary.attempt(
+        command(credentials),
+        e ->
+            e.getCode() == ErrorCodes.USER_ALREADY_EXISTS
+                ? new Outcome.Refused(
+                    "the source already has %s with another password, so %s: put that password or another username into the sidecar's Secret, and delete the pods"
+                        .formatted(credentials, AccessFailure.KEY_INSTEAD))
+                : Failures.outcome(e));
+  }
+
   /** Creates the user, with the role root. Stale if it exists. */
   static Outcome create(Commands mongod, Credentials credentials) {
     return mongod.attempt(

@@ -15,10 +15,16 @@ public final class ParallelProbes {
 
   /** The state of each pod's mongod, by pod name. */
   public static Map<String, Mongod> ask(Collection<Pod> pods, Function<Pod, Mongod> probe) {
-    Map<String, Mongod> answers = new ConcurrentHashMap<>();
+    return ask(pods, Pod::name, probe);
+  }
+
+  /** The state of each target's mongod, by the target's key. */
+  public static <T, K> Map<K, Mongod> ask(
+      Collection<T> targets, Function<T, K> key, Function<T, Mongod> probe) {
+    Map<K, Mongod> answers = new ConcurrentHashMap<>();
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Pod pod : pods) {
-        each.execute(() -> answers.put(pod.name(), probe.apply(pod)));
+      for (T target : targets) {
+        each.execute(() -> answers.put(key.apply(target), probe.apply(target)));
       }
     }
     return answers;

@@ -1,5 +1,6 @@
 package io.setkeeper.core.decision;
 
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
@@ -70,4 +71,10 @@ public sealed interface Action {
    * if a fresh reading still calls for that.
    */
   record ChangeUser(UserChange change) implements Action {}
+
+  /**
+   * Sends a {@link Reconfig}, {@link StepDown} or {@link ChangeUser} to the primary of a
+   * migration's source, instead of this sidecar's mongod.
+   */
+  record OnSource(HostPort primary, Action action) implements Action {}
 }

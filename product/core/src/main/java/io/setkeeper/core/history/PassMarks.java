@@ -73,6 +73,7 @@ public final class PassMarks {
 
   private static boolean isReconfig(Action action) {
     return action instanceof Action.Reconfig
+        || action instanceof Action.OnSource(_, Action.Reconfig _)
         || action instanceof Action.ForceReconfig
         || action instanceof Action.Initiate;
   }

@@ -113,10 +113,12 @@ public record DryRun(
   }
 
   private static List<String> diff(Decision decision) {
-    if (!(decision instanceof Decision.Act act)) {
-      return List.of();
-    }
-    return switch (act.action()) {
+    return decision instanceof Decision.Act act ? diff(act.action()) : List.of();
+  }
+
+  private static List<String> diff(Action action) {
+    return switch (action) {
+      case Action.OnSource(var primary, Action sent) -> diff(sent);
       case Action.Reconfig(var from, var to) -> ConfigDiff.between(from, to);
       case Action.ForceReconfig(var from, var to) -> ConfigDiff.between(from, to);
       case Action.Initiate(var record, var config) ->

@@ -1,10 +1,12 @@
 package io.setkeeper.core.loop;
 
+import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +38,11 @@ public record ProbeTargets(
       // Perhaps no pod is a member any more, and only a person can help.
       case Mongod.Removed removed -> others(pod -> true);
     };
+  }
+
+  /** As above. The sidecar that manages the primary of a migration's source asks all pods. */
+  public List<Pod> others(Mongod own, Snapshot withSources) {
+    return SourcePrimary.managedBy(withSources).isPresent() ? others(pod -> true) : others(own);
   }
 
   /** The primary's pod, as a secondary sees it. */

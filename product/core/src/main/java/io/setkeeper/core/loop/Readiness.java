@@ -1,6 +1,10 @@
 package io.setkeeper.core.loop;
 
+import io.setkeeper.core.join.SourceMembers;
+import io.setkeeper.core.join.SourcePrimary;
+import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.reconcile.Fencing;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -10,8 +14,6 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -43,6 +45,9 @@ import java.util.stream.IntStream;
  * <p>Whether another pod has the primary is read from Kubernetes, where that pod's sidecar has
  * written it. A member that can't join can't ask the other mongods either.
  *
+ * <p>A primary outside the StatefulSet counts like one in another pod. The source of a migration
+ * never waits for pods, so a joining pod is ready only when it has caught up.
+ *
  * <p>A failover leaves a gap between the label of the old primary and that of the new one. A member
  * that was held back before the gap stays held back, or a rolling update would go on in it.
  *
@@ -53,12 +58,6 @@ import java.util.stream.IntStream;
 public record Readiness(
     Optional<String> objection, Optional<Instant> primarySeen, Optional<Instant> unreadSince) {
   private static final String NO_MEMBER = "this pod's mongod is not a member of the set yet";
-
-  /**
-   * After so many heartbeats that did not come, the primary counts as unable to reach this pod.
-   * Heartbeats that are more frequent than MongoDB's default don't shorten that time.
-   */
-  private static final int MISSED_HEARTBEATS = 5;
 
   /** How long a set may be between two primaries: an election, and the new primary's label. */
   static final Duration FAILOVER = Duration.ofSeconds(30);
@@ -103,11 +102,19 @@ public record Readiness(
     if (snapshot.selfPod().filter(Pod::terminating).isPresent()) {
       return with(objection);
     }
+    if (isSpareArbiter(snapshot, set)) {
+      return with(Optional.empty());
+    }
+    if (isJoining(snapshot, set)) {
+      return with(objectionOfMember(snapshot, allowedLag));
+    }
     if (!isNeeded(snapshot, set)) {
       return with(Optional.empty());
     }
     boolean hasPrimary =
-        snapshot.pods().stream().anyMatch(p -> p.isPrimary() && !p.name().equals(snapshot.self()));
+        snapshot.pods().stream().anyMatch(p -> p.isPrimary() && !p.name().equals(snapshot.self()))
+            || SourceMembers.primarySeenBy(snapshot, snapshot.ownMongod()).isPresent()
+            || SourcePrimary.of(snapshot).isPresent();
     if (hasPrimary) {
       return new Readiness(
           objectionOfMember(snapshot, allowedLag), Optional.of(now), Optional.empty());
@@ -119,6 +126,24 @@ public record Readiness(
 
   private Readiness with(Optional<String> reason) {
     return new Readiness(reason, primarySeen, Optional.empty());
+  }
+
+  /** Whether this pod is to replicate from a source that does not depend on it. */
+  private static boolean isJoining(Snapshot snapshot, StatefulSetView.Known set) {
+    return snapshot.join().filter(Join::isPassive).isPresent()
+        && !(snapshot.ownMongod() instanceof Mongod.InSet own
+            && own.self().filter(Member::voting).isPresent())
+        && snapshot.selfPod().filter(pod -> set.wants(pod.ordinal())).isPresent();
+  }
+
+  /** Whether this pod is an arbiter, which is added only after a migration's take-over. */
+  private static boolean isSpareArbiter(Snapshot snapshot, StatefulSetView.Known set) {
+    return snapshot.join().isPresent()
+        && !(snapshot.ownMongod() instanceof Mongod.InSet)
+        && snapshot
+            .selfPod()
+            .filter(pod -> set.annotations().member(pod.ordinal()).arbiter())
+            .isPresent();
   }
 
   /** Whether this pod stays, and Kubernetes has no pod to create after it. */
@@ -158,10 +183,7 @@ public record Readiness(
           : Optional.of("the set has a primary, but this pod's mongod does not reach it");
     }
     Optional<PeerView> seen = own.peer(primary.get().id());
-    Duration longest =
-        Collections.max(List.of(own.heartbeatInterval(), Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL))
-            .multipliedBy(MISSED_HEARTBEATS);
-    if (seen.filter(p -> p.unheard().compareTo(longest) > 0).isPresent()) {
+    if (seen.filter(p -> !Quorum.sendsHeartbeats(p, own)).isPresent()) {
       return Optional.of("the set has a primary that can't reach this pod's mongod");
     }
     long behind = own.secondsBehindPrimary().orElse(0);

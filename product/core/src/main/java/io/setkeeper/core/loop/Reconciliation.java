@@ -92,8 +92,15 @@ public record Reconciliation(
 
     /** Returns the invariant that the action would violate; empty if it violates none. */
     static Optional<Violation> violation(Snapshot snapshot, Action action) {
+      return action instanceof Action.OnSource(var primary, Action sent)
+          ? Optional.ofNullable(snapshot.sources().get(primary))
+              .flatMap(it -> violationOn(it, sent))
+          : violationOn(snapshot.ownMongod(), action);
+    }
+
+    private static Optional<Violation> violationOn(Mongod primary, Action action) {
       return action instanceof Action.Reconfig(var from, var to)
-              && snapshot.ownMongod() instanceof Mongod.InSet own
+              && primary instanceof Mongod.InSet own
           ? OneVotingChange.asked(from, to, own.committed())
               .or(() -> HealthyMajority.asked(to, own))
           : Optional.empty();

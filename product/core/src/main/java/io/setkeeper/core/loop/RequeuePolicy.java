@@ -1,9 +1,10 @@
 package io.setkeeper.core.loop;
 
-import static io.setkeeper.core.reconcile.Durations.shorter;
+import static io.setkeeper.core.state.Durations.shorter;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.reconcile.Fencing;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -110,7 +111,9 @@ public final class RequeuePolicy {
   }
 
   private static boolean isSecondary(Snapshot snapshot) {
-    return snapshot.ownMongod() instanceof Mongod.InSet own && !own.writable();
+    return snapshot.ownMongod() instanceof Mongod.InSet own
+        && !own.writable()
+        && SourcePrimary.managedBy(snapshot).isEmpty();
   }
 
   private static boolean isFresh(Snapshot snapshot) {

@@ -5,6 +5,8 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -18,6 +20,8 @@ import java.util.function.Predicate;
  */
 public record Quorum(int voters, int healthy) {
   private static final Duration SLACK = Duration.ofSeconds(1);
+
+  private static final int MISSED_HEARTBEATS = 5;
 
   /** The quorum of a config, with the health that this member sees. */
   public static Quorum of(ReplicaSetConfig config, Mongod.InSet seenBy) {
@@ -58,6 +62,17 @@ public record Quorum(int voters, int healthy) {
   public static boolean isRunningArbiter(Member member, Mongod.InSet seenBy) {
     return member.arbiterOnly()
         && seenBy.peer(member.id()).filter(p -> hasRecentHeartbeat(p, seenBy)).isPresent();
+  }
+
+  /**
+   * Whether a member reaches the mongod that sees it. Heartbeats that are more frequent than
+   * MongoDB's default don't shorten the time after which it counts as unable to.
+   */
+  public static boolean sendsHeartbeats(PeerView peer, Mongod.InSet seenBy) {
+    Duration interval =
+        Collections.max(
+            List.of(seenBy.heartbeatInterval(), Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL));
+    return peer.unheard().compareTo(interval.multipliedBy(MISSED_HEARTBEATS)) <= 0;
   }
 
   /** The number of votes that elect a primary, and that acknowledge a majority write. */

@@ -1,6 +1,7 @@
 package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
@@ -52,7 +53,8 @@ final class ConvergenceStatus {
     int end = wanted.firstOrdinal() + wanted.size();
     for (int ordinal = wanted.firstOrdinal(); ordinal < end; ordinal++) {
       Optional<Decision> missing = missing(view, ordinal);
-      if (missing.isPresent()) {
+      if (missing.isPresent()
+          && !(view.sourceVotes() && wanted.annotations().member(ordinal).arbiter())) {
         return missing;
       }
     }
@@ -63,7 +65,7 @@ final class ConvergenceStatus {
         .or(() -> pendingVote(view));
   }
 
-  private static String describe(PrimaryView view, Member member) {
+  static String describe(PrimaryView view, Member member) {
     MemberState state = view.state(member);
     String seen = "the primary sees it as " + state;
     if (view.ordinal(member).isEmpty()) {
@@ -72,6 +74,10 @@ final class ConvergenceStatus {
               seen,
               KubectlCommands.annotate(
                   view.wanted(), Annotations.REMOVE_MEMBERS, member.host().toString()));
+    }
+    if (state == MemberState.DOWN && view.sourceMembers().stream().anyMatch(view::isSelf)) {
+      return "%s; if its mongod runs, check that the source can resolve and reach %s, and that the key file and TLS match"
+          .formatted(seen, member.host());
     }
     return switch (state) {
       case RECOVERING ->
@@ -88,7 +94,7 @@ final class ConvergenceStatus {
   /** Waits for a member that should vote, but lags. The primary sees such a member as healthy. */
   private static Optional<Decision> pendingVote(PrimaryView view) {
     return VoteAssignment.holders(view, VoteAssignment.managed(view)).stream()
-        .filter(m -> !m.voting())
+        .filter(m -> !m.voting() && !view.sourceVotes())
         .findFirst()
         .map(
             m ->
@@ -123,7 +129,7 @@ final class ConvergenceStatus {
    * Reports annotations that can't be understood. Their meaning is not guessed. All changes that
    * are due are made before this is reported.
    */
-  private static Decision faulty(AnnotationSpec annotations) {
+  static Decision faulty(AnnotationSpec annotations) {
     return new Decision.Refuse(
         Reason.of(
             "annotations",

@@ -3,6 +3,7 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.users.UserChange;
 import io.setkeeper.core.users.UserStatus;
@@ -32,12 +33,13 @@ final class DeclaredUsers {
   static Decision decide(PrimaryView view, Decision otherwise) {
     List<UserStatus> all = UserStatus.of(view.snapshot().users());
     if (all.isEmpty()
+        || view.snapshot().join().filter(it -> it.phase() == Join.Phase.LEAVE).isPresent()
         || PrimaryReconciler.isDue(otherwise)
         || view.snapshot().selfPod().filter(Pod::terminating).isPresent()) {
       return otherwise;
     }
     for (UserStatus status : all) {
-      if (status.change().isPresent()) {
+      if (status.change().isPresent() && !isPostponed(view, status)) {
         UserChange change = status.change().get();
         return new Decision.Act(
             new Action.ChangeUser(change), Reason.of(RULE, change.what(), status.detail()));
@@ -45,6 +47,14 @@ final class DeclaredUsers {
     }
     if (!(otherwise instanceof Decision.Converged)) {
       return otherwise;
+    }
+    Optional<UserStatus> postponed = all.stream().filter(it -> isPostponed(view, it)).findFirst();
+    if (postponed.isPresent()) {
+      return new Decision.Converged(
+          Reason.of(
+              RULE,
+              "Not changing existing users and roles until the migration has finished",
+              postponed.get().text()));
     }
     return first(all, UserStatus.State.PENDING)
         .<Decision>map(
@@ -61,6 +71,15 @@ final class DeclaredUsers {
                                     "Nothing to do, but a declared user or role has a problem",
                                     why))))
         .orElse(otherwise);
+  }
+
+  /** The source of a migration may have declared the same user, and its clients still use it. */
+  private static boolean isPostponed(PrimaryView view, UserStatus status) {
+    return view.snapshot().join().isPresent()
+        && status
+            .change()
+            .filter(it -> it.type() == UserChange.Type.UPDATE || it.type() == UserChange.Type.DROP)
+            .isPresent();
   }
 
   private static Optional<String> first(List<UserStatus> all, UserStatus.State state) {

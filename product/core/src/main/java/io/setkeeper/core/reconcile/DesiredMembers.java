@@ -50,6 +50,9 @@ public record DesiredMembers(List<Wanted> members) {
       return new Wanted(
           member, "kept: it is not a pod of this StatefulSet, and no annotation removes it");
     }
+    if (end.snapshot().join().filter(it -> !it.phase().takesOver()).isPresent()) {
+      return new Wanted(member.with(0, 0), "wanted, without a vote until the take-over");
+    }
     if (member.arbiterOnly()) {
       return new Wanted(member, "an arbiter, kept as it is");
     }

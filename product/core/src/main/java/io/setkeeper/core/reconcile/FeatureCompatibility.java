@@ -2,6 +2,7 @@ package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Compatibility;

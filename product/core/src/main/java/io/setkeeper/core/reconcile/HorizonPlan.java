@@ -1,5 +1,6 @@
 package io.setkeeper.core.reconcile;
 
+import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.Annotations;

@@ -3,6 +3,7 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -11,6 +12,7 @@ import io.setkeeper.core.state.SetRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -46,10 +48,25 @@ final class MemberAddition {
 
   private MemberAddition() {}
 
+  /**
+   * Adds pods to a migration's source: hidden from its clients, and without arbiters, which vote.
+   */
+  static Optional<Decision> hidden(PrimaryView view) {
+    return decide(
+        view,
+        missing(view).stream().filter(pod -> !isArbiter(view, pod)).toList(),
+        AnnotatedSettings::hide);
+  }
+
   static Optional<Decision> decide(PrimaryView view) {
+    return decide(view, missing(view), UnaryOperator.identity());
+  }
+
+  private static Optional<Decision> decide(
+      PrimaryView view, List<Pod> missing, UnaryOperator<Member> settings) {
     List<Pod> ready = new ArrayList<>();
     List<String> refused = new ArrayList<>();
-    for (Pod pod : missing(view)) {
+    for (Pod pod : missing) {
       switch (view.snapshot().mongod(pod.name())) {
         case Mongod.Uninitiated other when other.empty() -> ready.add(pod);
         case Mongod.Uninitiated other when other.contents() == Mongod.Contents.UNSEEN -> {} // waits
@@ -66,7 +83,7 @@ final class MemberAddition {
       }
     }
     if (!ready.isEmpty()) {
-      return Optional.of(addThoseWithHorizons(view, ready));
+      return Optional.of(addThoseWithHorizons(view, ready, settings));
     }
     return refused.isEmpty() ? Optional.empty() : Optional.of(refuse(refused));
   }
@@ -96,7 +113,8 @@ final class MemberAddition {
             .noneMatch(m -> in.config().member(m.host()).isPresent());
   }
 
-  private static Decision addThoseWithHorizons(PrimaryView view, List<Pod> ready) {
+  private static Decision addThoseWithHorizons(
+      PrimaryView view, List<Pod> ready, UnaryOperator<Member> settings) {
     HorizonPlan horizons = HorizonPlan.of(view);
     ReplicaSetConfig config = horizons.beforeAddition();
     List<Pod> addressed = new ArrayList<>();
@@ -118,10 +136,10 @@ final class MemberAddition {
                 RULE,
                 "Can't add %s without its external address".formatted(ready.getFirst().name()),
                 faults.getFirst()))
-        : add(view, addressed);
+        : add(view, addressed, settings);
   }
 
-  private static Decision add(PrimaryView view, List<Pod> ready) {
+  private static Decision add(PrimaryView view, List<Pod> ready, UnaryOperator<Member> settings) {
     List<Pod> data = ready.stream().filter(pod -> !isArbiter(view, pod)).toList();
     if (data.isEmpty() && view.config().voters().size() >= Policy.MAX_VOTERS) {
       return new Decision.Refuse(
@@ -141,7 +159,9 @@ final class MemberAddition {
     }
     HorizonPlan horizons = HorizonPlan.of(view);
     ReplicaSetConfig config =
-        horizons.beforeAddition().plus(added.stream().map(horizons::joining).toList());
+        horizons
+            .beforeAddition()
+            .plus(added.stream().map(settings).map(horizons::joining).toList());
     String how = data.isEmpty() ? "as an arbiter" : "without a vote";
     return view.reconfig(
         config,

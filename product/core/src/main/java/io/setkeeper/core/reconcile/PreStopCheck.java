@@ -3,6 +3,8 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.quorum.Quorum;
+import io.setkeeper.core.state.Durations;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -81,6 +83,11 @@ public final class PreStopCheck {
     if (allPodsEnd(snapshot)) {
       return new Open("the whole StatefulSet shuts down, so no member can take over");
     }
+    if (snapshot.join().filter(Join::isPassive).isPresent()
+        && own.self().filter(it -> !it.voting()).isPresent()
+        && snapshot.selfPod().filter(pod -> isScaledAway(snapshot, pod)).isEmpty()) {
+      return new Open("it only replicates from the source, and has no vote");
+    }
     if (changesNothing(snapshot.statefulSet())) {
       // Nobody steps a primary down or removes a member now. mongod steps down by itself as it
       // ends.
@@ -124,13 +131,15 @@ public final class PreStopCheck {
   }
 
   /**
-   * Whether the primary itself reports that it accepts writes. If it is not a pod, it can't be
-   * asked, and counts as if it did.
+   * Whether the primary itself reports that it accepts writes. If it is not a pod and was not
+   * asked, it counts as if it did.
    */
   private static boolean takesWrites(Snapshot snapshot, Member primary) {
     return snapshot
         .pod(primary.host())
-        .map(pod -> snapshot.mongod(pod.name()) instanceof Mongod.InSet in && in.writable())
+        .map(pod -> snapshot.mongod(pod.name()))
+        .or(() -> Optional.ofNullable(snapshot.sources().get(primary.host())))
+        .map(it -> it instanceof Mongod.InSet in && in.writable())
         .orElseGet(() -> !MemberPods.isGone(snapshot, primary));
   }
 
@@ -172,7 +181,7 @@ public final class PreStopCheck {
     Optional<Pod> pod = MemberPods.of(snapshot, own.config(), member);
     boolean saysSo =
         member.arbiterOnly()
-            || pod.isEmpty()
+            || (pod.isEmpty() && !(snapshot.sources().get(member.host()) instanceof Mongod.Unknown))
             || MemberPods.answer(snapshot, own.config(), member)
                 .filter(in -> in.state().readable())
                 .isPresent();

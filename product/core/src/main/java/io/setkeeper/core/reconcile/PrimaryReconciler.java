@@ -2,6 +2,7 @@ package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The rules for an initiated set, which the sidecar of the writable primary applies. The first rule
@@ -66,19 +68,51 @@ final class PrimaryReconciler {
       Instant now) {
     PrimaryView view = new PrimaryView(snapshot, wanted, own, policy);
     Optional<Decision> handOver = GracefulStepDown.decide(view, now);
-    Decision next =
-        handOver
-            .filter(PrimaryReconciler::isDue)
-            .or(() -> RecordMaintenance.decide(view))
-            .or(() -> ConfigCommitment.decide(view))
-            .orElseGet(() -> DeclaredUsers.decide(view, then(view, now)));
+    Decision next = handOver.filter(PrimaryReconciler::isDue).orElseGet(() -> apply(view, now));
     return isDue(next) ? next : handOver.orElse(next);
   }
 
-  private static Decision then(PrimaryView view, Instant now) {
+  /** Applies the rules that hold for any primary, also for one in a migration's source. */
+  static Decision apply(PrimaryView view, Instant now) {
+    return RecordMaintenance.decide(view)
+        .or(() -> ConfigCommitment.decide(view))
+        .or(() -> JoinRecording.of(view).flatMap(JoinRecording::decide))
+        .orElseGet(
+            () ->
+                DeclaredUsers.decide(
+                    view,
+                    view.snapshot()
+                        .join()
+                        .map(
+                            join ->
+                                view.afterFreshRead(
+                                    then(
+                                        view,
+                                        whileJoining(view, join),
+                                        () -> JoinRules.atRest(view, join))))
+                        .orElseGet(() -> then(view, THEN, () -> whole(view, now)))));
+  }
+
+  private static List<Function<PrimaryView, Optional<Decision>>> whileJoining(
+      PrimaryView view, Join join) {
+    List<Function<PrimaryView, Optional<Decision>>> rules =
+        new ArrayList<>(
+            List.of(WipedVoters::decide, MemberRemoval::decide, MemberRenaming::decide));
+    rules.addAll(JoinRules.of(view, join));
+    rules.add(RecordMaintenance::noteConfig);
+    if (join.phase() != Join.Phase.LEAVE) {
+      rules.add(ConvergenceStatus::decide);
+    }
+    return rules;
+  }
+
+  private static Decision then(
+      PrimaryView view,
+      List<Function<PrimaryView, Optional<Decision>>> rules,
+      Supplier<Decision> atRest) {
     List<Decision> waiting = new ArrayList<>();
     Optional<Decision> last = Optional.empty();
-    for (Function<PrimaryView, Optional<Decision>> rule : THEN) {
+    for (Function<PrimaryView, Optional<Decision>> rule : rules) {
       Optional<Decision> checked =
           rule.apply(view).map(decision -> ReconfigPreconditions.check(view, decision));
       boolean mayBeRefused =
@@ -93,7 +127,7 @@ final class PrimaryReconciler {
         said.ifPresent(waiting::add);
       }
     }
-    return last.orElseGet(() -> waiting.isEmpty() ? whole(view, now) : waiting.getFirst());
+    return last.orElseGet(() -> waiting.isEmpty() ? atRest.get() : waiting.getFirst());
   }
 
   /** What is left to do, or to report, when the set is whole. */

@@ -4,6 +4,7 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.quorum.Quorum;
@@ -37,7 +38,7 @@ final class PrimaryView {
   private final List<Member> podMembers;
 
   /**
-   * @param own this sidecar's mongod, which is the writable primary
+   * @param own the writable primary
    */
   PrimaryView(Snapshot snapshot, StatefulSetView.Known wanted, Mongod.InSet own, Policy policy) {
     this.snapshot = snapshot;
@@ -62,7 +63,7 @@ final class PrimaryView {
     return wanted;
   }
 
-  /** This sidecar's mongod, which is the writable primary. */
+  /** The writable primary: this sidecar's mongod, or a member of a migration's source. */
   Mongod.InSet own() {
     return own;
   }
@@ -130,6 +131,27 @@ final class PrimaryView {
   /** The members that are not pods of this StatefulSet, as far as their names show. */
   List<Member> otherMembers() {
     return config().members().stream().filter(m -> ordinal(m).isEmpty()).toList();
+  }
+
+  /** The members of the source; empty unless a migration is in progress. */
+  List<Member> sourceMembers() {
+    return snapshot.join().isPresent() ? SourceMembers.of(snapshot, config()) : List.of();
+  }
+
+  /** Whether a member of a migration's source has a vote. */
+  boolean sourceVotes() {
+    return sourceMembers().stream().anyMatch(m -> m.votes() > 0);
+  }
+
+  /** The decision, unless it is an action that is based on a cached view. */
+  Decision afterFreshRead(Decision decision) {
+    return wanted.fresh() || !(decision instanceof Decision.Act)
+        ? decision
+        : new Decision.ReadAgain(
+            Reason.of(
+                decision.reason().rule(),
+                "Reading everything again before the migration continues",
+                "the cached phase may be out of date"));
   }
 
   /** The ordinal of a member that is a pod of this StatefulSet; empty for every other member. */

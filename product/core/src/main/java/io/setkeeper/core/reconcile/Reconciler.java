@@ -3,7 +3,9 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Instant;
@@ -25,6 +27,8 @@ import java.util.Optional;
  *       and later that it is back ({@link TerminationGrants}).
  *   <li><b>The set is not initiated:</b> the sidecar of the lowest ordinal initiates it, in durable
  *       steps ({@link Initiation}).
+ *   <li><b>The pods join a running set:</b> nobody initiates, and one sidecar acts for a primary
+ *       that is not a pod ({@link Joining}).
  *   <li><b>The majority is lost for good:</b> the sidecar of the survivor that a person's order
  *       names forces the config ({@link Recovery}).
  * </ul>
@@ -76,6 +80,22 @@ public final class Reconciler {
 
   private static Decision withoutOrder(
       Snapshot snapshot, StatefulSetView.Known wanted, Policy policy, Instant now) {
+    Optional<Join> join =
+        snapshot
+            .join()
+            .filter(
+                _ ->
+                    !snapshot.pods().isEmpty()
+                        || !(snapshot.ownMongod() instanceof Mongod.Unknown));
+    Optional<Decision> begun =
+        join.filter(_ -> snapshot.record() instanceof SetRecord.None)
+            .flatMap(it -> Joining.begin(snapshot, wanted, it));
+    if (begun.isPresent()) {
+      return begun.get();
+    }
+    if (join.isPresent() && !(snapshot.ownMongod() instanceof Mongod.InSet)) {
+      return Joining.decide(snapshot, wanted, policy, now);
+    }
     return switch (snapshot.ownMongod()) {
       case Mongod.Unknown _ when snapshot.pods().isEmpty() ->
           wanted.replicas() == 0
@@ -94,14 +114,22 @@ public final class Reconciler {
                   () ->
                       own.writable()
                           ? PrimaryReconciler.decide(snapshot, wanted, own, policy, now)
-                          : withoutPrimary(snapshot, wanted, own, now));
+                          : withoutPrimary(snapshot, wanted, own, policy, now));
     };
   }
 
   private static Decision withoutPrimary(
-      Snapshot snapshot, StatefulSetView.Known wanted, Mongod.InSet own, Instant now) {
+      Snapshot snapshot,
+      StatefulSetView.Known wanted,
+      Mongod.InSet own,
+      Policy policy,
+      Instant now) {
     return ElectionTrigger.decide(snapshot, own, now)
-        .orElseGet(() -> SecondaryReconciler.follow(snapshot, wanted, own));
+        .orElseGet(
+            () ->
+                snapshot.join().isPresent()
+                    ? Joining.decide(snapshot, wanted, policy, now)
+                    : SecondaryReconciler.follow(snapshot, wanted, own));
   }
 
   private static Decision waits(String rule, String what, String why) {

@@ -1,6 +1,7 @@
 package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;

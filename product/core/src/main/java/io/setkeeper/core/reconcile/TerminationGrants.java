@@ -6,6 +6,7 @@ import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.loop.PreStopWait;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
+import io.setkeeper.core.state.Durations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;

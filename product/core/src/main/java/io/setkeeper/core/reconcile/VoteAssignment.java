@@ -32,7 +32,7 @@ final class VoteAssignment {
    * <p>First come members that an annotation gives a vote, then the primary, then members that
    * already vote (so a vote does not move without need), then the lowest ordinals. Members that
    * were scaled down don't count: their votes are removed with them, and a member that stays may be
-   * needed to take over from them.
+   * needed to take over from them. The same holds for the members of a migration's source.
    *
    * @param candidates members of the StatefulSet, by ordinal
    */
@@ -42,6 +42,7 @@ final class VoteAssignment {
     long others =
         view.config().voters().stream()
             .filter(m -> !isManaged(view, m) && !view.isScaledDown(m))
+            .filter(m -> !view.sourceMembers().contains(m))
             .count();
     long votes = wanted((int) (willing.size() + others)) - others;
     return willing.stream()

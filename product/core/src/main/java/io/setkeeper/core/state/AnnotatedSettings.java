@@ -90,4 +90,26 @@ public record AnnotatedSettings(Set<String> names) {
     }
     return next;
   }
+
+  /** A non-voting member, hidden until the settings of its annotation are applied. */
+  public static Member hide(Member member) {
+    if (member.hidden()) {
+      return member;
+    }
+    Set<String> names = new TreeSet<>(of(member).names);
+    names.add(HIDDEN);
+    Map<String, String> tags = new HashMap<>(member.tags());
+    tags.put(TAG, String.join(",", names));
+    return new Member(
+        member.id(),
+        member.host(),
+        0,
+        0,
+        true,
+        member.delaySecs(),
+        false,
+        false,
+        tags,
+        member.horizons());
+  }
 }

@@ -20,6 +20,7 @@ import java.util.Set;
  * @param compatibility the FCV that the set should have
  * @param electionTimeout how long the set waits for a silent primary
  * @param external the horizons that the members should have
+ * @param join the replica set to join, and the requested phase
  * @param faults annotations that can't be understood, each with the reason and the remedy. Their
  *     meaning is not guessed: see {@link #sizeIsKnown} and {@link #isKnown}
  */
@@ -33,6 +34,7 @@ public record AnnotationSpec(
     CompatibilityOrder compatibility,
     Optional<Duration> electionTimeout,
     Optional<ExternalAccess> external,
+    Join.Request join,
     List<Fault> faults) {
 
   /** No annotations. */
@@ -47,6 +49,7 @@ public record AnnotationSpec(
           new CompatibilityOrder.Unasked(),
           Optional.empty(),
           Optional.empty(),
+          Join.Request.NONE,
           List.of());
 
   /**
@@ -82,6 +85,7 @@ public record AnnotationSpec(
         new CompatibilityOrder.Unasked(),
         Optional.empty(),
         Optional.empty(),
+        Join.Request.NONE,
         faults);
   }
 
@@ -103,6 +107,29 @@ public record AnnotationSpec(
   /** The same annotations with other horizons, or without that annotation. */
   public AnnotationSpec withExternal(Optional<ExternalAccess> access) {
     return copy(paused, compatibility, electionTimeout, access);
+  }
+
+  /** The same annotations with another request to join. */
+  public AnnotationSpec with(Join.Request request) {
+    return new AnnotationSpec(
+        paused,
+        size,
+        members,
+        recoverFrom,
+        startAfresh,
+        removals,
+        compatibility,
+        electionTimeout,
+        external,
+        request,
+        faults);
+  }
+
+  /** Whether the pods are meant to join a running set, even if its seeds are invalid. */
+  public boolean joins() {
+    return !join.seeds().isEmpty()
+        || join.replicaSetId().isPresent()
+        || !isUnderstood(Annotations.JOIN_SEEDS);
   }
 
   /** The settings of the member with this ordinal. */
@@ -127,7 +154,8 @@ public record AnnotationSpec(
     return isUnderstood(Annotations.ELECTION_TIMEOUT);
   }
 
-  private boolean isUnderstood(String annotation) {
+  /** Whether the annotation is valid or absent. */
+  public boolean isUnderstood(String annotation) {
     for (Fault fault : faults) {
       if (fault.annotation().equals(annotation)) {
         return false;
@@ -142,6 +170,16 @@ public record AnnotationSpec(
       Optional<Duration> timeout,
       Optional<ExternalAccess> access) {
     return new AnnotationSpec(
-        pause, size, members, recoverFrom, startAfresh, removals, order, timeout, access, faults);
+        pause,
+        size,
+        members,
+        recoverFrom,
+        startAfresh,
+        removals,
+        order,
+        timeout,
+        access,
+        join,
+        faults);
   }
 }

@@ -48,5 +48,20 @@ public final class Annotations {
   /** The members' addresses for clients outside the cluster: see {@link ExternalAccess}. */
   public static final String EXTERNAL = "setkeeper.io/external";
 
+  /** Members of a running replica set that the pods join: {@code host:port[,host:port...]}. */
+  public static final String JOIN_SEEDS = "join.setkeeper.io/seeds";
+
+  /** The {@code replicaSetId} of the set to join. Without it, the seeds are asked. */
+  public static final String JOIN_ID = "join.setkeeper.io/replica-set-id";
+
+  /** The requested {@link Join.Phase}. Without it, the recorded phase stays. */
+  public static final String JOIN_PHASE = "join.setkeeper.io/phase";
+
+  /**
+   * The request to add pods again that the source keeps removing. Its value is the highest {@code
+   * _id} so far, so it applies once.
+   */
+  public static final String JOIN_RETRY = "join.setkeeper.io/retry";
+
   private Annotations() {}
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The parser of durations such as {@code 90s}, {@code 1h30m} or {@code 2w}. */
+/** Parsing and comparison of durations such as {@code 90s}, {@code 1h30m} or {@code 2w}. */
 public final class Durations {
   private static final Pattern FORM =
       Pattern.compile(
@@ -25,5 +25,9 @@ public final class Durations {
       seconds += parts.group(i + 1) == null ? 0 : Long.parseLong(parts.group(i + 1)) * SECONDS[i];
     }
     return Optional.of(Duration.ofSeconds(seconds));
+  }
+
+  public static Duration shorter(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
   }
 }

@@ -60,6 +60,7 @@ public sealed interface SetRecord {
    *     version has been replaced, whatever its term. It is 0 if none was recorded, as in the
    *     record's first format.
    * @param departures the pods whose mongods may end, or have ended, and are not back yet
+   * @param join the migration by which the pods have joined the set; empty if they initiated it
    */
   record Initiated(
       String resourceVersion,
@@ -68,11 +69,32 @@ public sealed interface SetRecord {
       Optional<SetApart> reserved,
       List<String> orders,
       long oldestVersion,
-      Set<String> departures)
+      Set<String> departures,
+      Optional<Join> join)
       implements SetRecord {
     public Initiated {
       orders = List.copyOf(orders);
       departures = Set.copyOf(departures);
+    }
+
+    /** The record of a set that was not migrated. */
+    public Initiated(
+        String resourceVersion,
+        String replicaSetId,
+        int highestId,
+        Optional<SetApart> reserved,
+        List<String> orders,
+        long oldestVersion,
+        Set<String> departures) {
+      this(
+          resourceVersion,
+          replicaSetId,
+          highestId,
+          reserved,
+          orders,
+          oldestVersion,
+          departures,
+          Optional.empty());
     }
 
     /** A record without orders and without reserved {@code _id}s. */
@@ -80,10 +102,23 @@ public sealed interface SetRecord {
       this(resourceVersion, replicaSetId, highestId, Optional.empty(), List.of(), 0, Set.of());
     }
 
+    /** This record with another state of the migration. */
+    public Initiated with(Join other) {
+      return new Initiated(
+          resourceVersion,
+          replicaSetId,
+          highestId,
+          reserved,
+          orders,
+          oldestVersion,
+          departures,
+          Optional.of(other));
+    }
+
     /** This record with another {@code resourceVersion}. */
     public Initiated withResourceVersion(String version) {
       return new Initiated(
-          version, replicaSetId, highestId, reserved, orders, oldestVersion, departures);
+          version, replicaSetId, highestId, reserved, orders, oldestVersion, departures, join);
     }
 
     /** This record with another highest {@code _id}, and without reserved ones. */
@@ -95,7 +130,8 @@ public sealed interface SetRecord {
           Optional.empty(),
           orders,
           oldestVersion,
-          departures);
+          departures,
+          join);
     }
 
     /** This record after a majority has installed the config. */
@@ -106,7 +142,7 @@ public sealed interface SetRecord {
     /** This record with another version below which all configs have been replaced. */
     public Initiated withOldestVersion(long version) {
       return new Initiated(
-          resourceVersion, replicaSetId, highestId, reserved, orders, version, departures);
+          resourceVersion, replicaSetId, highestId, reserved, orders, version, departures, join);
     }
 
     /** Whether the config belongs to this set, and a majority has had a newer one. */
@@ -136,7 +172,8 @@ public sealed interface SetRecord {
           Optional.of(new SetApart(highestIdBefore(base) + 1, base)),
           orders,
           oldestVersion,
-          departures);
+          departures,
+          join);
     }
 
     /** Whether a reconfig of this base may use all {@code _id}s up to this one. */
@@ -174,7 +211,14 @@ public sealed interface SetRecord {
 
     private Initiated withOrders(List<String> others) {
       return new Initiated(
-          resourceVersion, replicaSetId, highestId, reserved, others, oldestVersion, departures);
+          resourceVersion,
+          replicaSetId,
+          highestId,
+          reserved,
+          others,
+          oldestVersion,
+          departures,
+          join);
     }
 
     /** This record after the mongod of this pod got permission to end. */
@@ -193,7 +237,7 @@ public sealed interface SetRecord {
 
     private Initiated withDepartures(Set<String> others) {
       return new Initiated(
-          resourceVersion, replicaSetId, highestId, reserved, orders, oldestVersion, others);
+          resourceVersion, replicaSetId, highestId, reserved, orders, oldestVersion, others, join);
     }
   }
 

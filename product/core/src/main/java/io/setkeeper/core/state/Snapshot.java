@@ -4,6 +4,7 @@ import io.setkeeper.core.users.UsersView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param protections how the mongods protect themselves, by pod name. They are asked only while
  *     horizons are to be set; one that is missing is unknown.
  * @param users the declared users and roles, as the primary's sidecar knows them
+ * @param sources what the members of a migration's source answered, by the address that was asked
  */
 public record Snapshot(
     String self,
@@ -28,7 +30,8 @@ public record Snapshot(
     Map<String, Mongod> mongods,
     SidecarMemory memory,
     Map<String, Protection> protections,
-    UsersView users) {
+    UsersView users,
+    Map<HostPort, Mongod> sources) {
   private static final Mongod NOT_ASKED = new Mongod.Unknown("it was not asked yet", false);
 
   public Snapshot {
@@ -36,6 +39,7 @@ public record Snapshot(
     claims = List.copyOf(claims);
     mongods = Map.copyOf(mongods);
     protections = Map.copyOf(protections);
+    sources = Map.copyOf(sources);
   }
 
   /** A snapshot for which no mongod was asked for its protection. */
@@ -48,7 +52,18 @@ public record Snapshot(
       LeaseView lease,
       Map<String, Mongod> mongods,
       SidecarMemory memory) {
-    this(self, statefulSet, pods, claims, record, lease, mongods, memory, Map.of(), UsersView.NONE);
+    this(
+        self,
+        statefulSet,
+        pods,
+        claims,
+        record,
+        lease,
+        mongods,
+        memory,
+        Map.of(),
+        UsersView.NONE,
+        Map.of());
   }
 
   /** A snapshot without a history, as it is read. */
@@ -66,49 +81,141 @@ public record Snapshot(
   /** This snapshot with what the sidecar remembers. */
   public Snapshot remembering(SidecarMemory known) {
     return new Snapshot(
-        self, statefulSet, pods, claims, record, lease, mongods, known, protections, users);
+        self,
+        statefulSet,
+        pods,
+        claims,
+        record,
+        lease,
+        mongods,
+        known,
+        protections,
+        users,
+        sources);
   }
 
   /** The same snapshot as the sidecar of another pod would take it. */
   public Snapshot seenFrom(String pod) {
     return new Snapshot(
-        pod, statefulSet, pods, claims, record, lease, mongods, memory, protections, users);
+        pod,
+        statefulSet,
+        pods,
+        claims,
+        record,
+        lease,
+        mongods,
+        memory,
+        protections,
+        users,
+        sources);
   }
 
   /** The same snapshot with another StatefulSet. */
   public Snapshot with(StatefulSetView other) {
     return new Snapshot(
-        self, other, pods, claims, record, lease, mongods, memory, protections, users);
+        self, other, pods, claims, record, lease, mongods, memory, protections, users, sources);
   }
 
   /** The same snapshot with these users. */
   public Snapshot withUsers(UsersView known) {
     return new Snapshot(
-        self, statefulSet, pods, claims, record, lease, mongods, memory, protections, known);
+        self,
+        statefulSet,
+        pods,
+        claims,
+        record,
+        lease,
+        mongods,
+        memory,
+        protections,
+        known,
+        sources);
   }
 
   /** The same snapshot with other pods. */
   public Snapshot withPods(List<Pod> others) {
     return new Snapshot(
-        self, statefulSet, others, claims, record, lease, mongods, memory, protections, users);
+        self,
+        statefulSet,
+        others,
+        claims,
+        record,
+        lease,
+        mongods,
+        memory,
+        protections,
+        users,
+        sources);
   }
 
   /** The same snapshot with other answers of the mongods, by pod name. */
   public Snapshot withMongods(Map<String, Mongod> answers) {
     return new Snapshot(
-        self, statefulSet, pods, claims, record, lease, answers, memory, protections, users);
+        self,
+        statefulSet,
+        pods,
+        claims,
+        record,
+        lease,
+        answers,
+        memory,
+        protections,
+        users,
+        sources);
   }
 
   /** The same snapshot with the protections of the mongods, by pod name. */
   public Snapshot withProtections(Map<String, Protection> answers) {
     return new Snapshot(
-        self, statefulSet, pods, claims, record, lease, mongods, memory, answers, users);
+        self, statefulSet, pods, claims, record, lease, mongods, memory, answers, users, sources);
+  }
+
+  /** The same snapshot with other answers of the source's members. */
+  public Snapshot withSources(Map<HostPort, Mongod> answers) {
+    return new Snapshot(
+        self,
+        statefulSet,
+        pods,
+        claims,
+        record,
+        lease,
+        mongods,
+        memory,
+        protections,
+        users,
+        answers);
+  }
+
+  /**
+   * The migration in progress. The annotations start one only while there is no record, so it does
+   * not matter if they are lost later, or applied again after the migration.
+   */
+  public Optional<Join> join() {
+    if (record instanceof SetRecord.Initiated initiated) {
+      return initiated.join().filter(it -> it.phase() != Join.Phase.FINISHED);
+    }
+    return record instanceof SetRecord.None
+            && statefulSet instanceof StatefulSetView.Known set
+            && set.annotations().joins()
+        ? Optional.of(
+            new Join(Join.Phase.FOLLOW, set.annotations().join().seeds(), List.of(), Set.of()))
+        : Optional.empty();
   }
 
   /** This snapshot with another record. */
   public Snapshot recorded(SetRecord other) {
     return new Snapshot(
-        self, statefulSet, pods, claims, other, lease, mongods, memory, protections, users);
+        self,
+        statefulSet,
+        pods,
+        claims,
+        other,
+        lease,
+        mongods,
+        memory,
+        protections,
+        users,
+        sources);
   }
 
   /**

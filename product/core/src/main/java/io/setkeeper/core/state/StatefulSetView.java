@@ -4,6 +4,7 @@ import io.setkeeper.core.users.UserAnnotations;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** What is known of the StatefulSet. */
 public sealed interface StatefulSetView {
@@ -113,6 +114,12 @@ public sealed interface StatefulSetView {
      */
     public boolean definesMembers() {
       return !removesAllPods() && annotations.sizeIsKnown();
+    }
+
+    /** The ordinals of the wanted members, except for arbiters. */
+    public IntStream dataOrdinals() {
+      return IntStream.range(firstOrdinal, firstOrdinal + size())
+          .filter(ordinal -> !annotations.member(ordinal).arbiter());
     }
 
     /** Whether the pod with this ordinal is wanted as a member. */

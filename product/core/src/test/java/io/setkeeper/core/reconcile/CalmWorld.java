@@ -128,6 +128,7 @@ public final class CalmWorld implements ClusterAccess {
       case Action.StepDown() -> primary = successor();
       case Action.Freeze freeze -> throw new AssertionError("there was no recovery: " + freeze);
       case Action.ChangeUser user -> throw new AssertionError("no user is declared: " + user);
+      case Action.OnSource sent -> throw new AssertionError("there is no source: " + sent);
       case Action.RaiseCompatibility raise ->
           throw new AssertionError("there was no upgrade: " + raise);
     }

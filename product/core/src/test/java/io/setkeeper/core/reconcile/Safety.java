@@ -78,6 +78,7 @@ public final class Safety {
       case Action.TakeLease lease -> {}
       case Action.Freeze freeze -> {}
       case Action.ChangeUser user -> {}
+      case Action.OnSource sent -> throw new AssertionError("there is no source: " + sent);
       case Action.RaiseCompatibility raise -> {}
     }
   }

@@ -5,6 +5,7 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.loop.ClusterAccess;
 import io.setkeeper.core.loop.PrimaryConnection;
 import io.setkeeper.core.loop.ProbeTargets;
+import io.setkeeper.core.loop.SourceTargets;
 import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The sidecar's access to the cluster from inside its pod. */
@@ -103,19 +105,21 @@ public final class SidecarClusterAccess implements ClusterAccess {
         new ProbeTargets(self.pod(), view.statefulSet(), pods, this::hasLostConnection);
     Optional<HostPort> primary = targets.primary(ownMongod).flatMap(this::address);
     primary.ifPresent(mongods::watch);
-    List<Pod> others = targets.others(ownMongod);
+    Snapshot known =
+        withSources(
+            new Snapshot(
+                self.pod(),
+                view.statefulSet(),
+                pods,
+                view.claims(),
+                view.record(),
+                view.lease(),
+                Map.of(self.pod(), ownMongod)));
+    List<Pod> others = targets.others(ownMongod, known);
     Map<String, Mongod> answers = new HashMap<>(ParallelProbes.ask(others, this::ask));
     answers.put(self.pod(), ownMongod);
-    mongods.keepOnly(addresses(others, primary));
-    Snapshot read =
-        new Snapshot(
-            self.pod(),
-            view.statefulSet(),
-            pods,
-            view.claims(),
-            view.record(),
-            view.lease(),
-            ExitedMongods.explained(answers, view.ends()));
+    mongods.keepOnly(addresses(others, primary, known.sources().keySet()));
+    Snapshot read = known.withMongods(ExitedMongods.explained(answers, view.ends()));
     return Horizons.withProtections(read.withUsers(users.view(read)), this::protection);
   }
 
@@ -129,16 +133,10 @@ public final class SidecarClusterAccess implements ClusterAccess {
               record,
               () -> initiated.apply(mongods.initiate(self.mongod(), config, self.configServer())));
       case Action.Reconfig(var from, var to) ->
-          cluster
-              .outdated(lastStatefulSet)
-              .<Outcome>map(Outcome.Stale::new)
-              .orElseGet(() -> mongods.reconfig(self.mongod(), from, to));
+          unlessOutdated(() -> mongods.reconfig(self.mongod(), from, to));
+      case Action.OnSource(var primary, var sent) -> unlessOutdated(() -> performOn(primary, sent));
       case Action.ForceReconfig(var from, var to) -> mongods.forceReconfig(self.mongod(), from, to);
-      case Action.ChangeUser(var change) ->
-          cluster
-              .outdated(lastStatefulSet)
-              .<Outcome>map(Outcome.Stale::new)
-              .orElseGet(() -> users.perform(change));
+      case Action.ChangeUser(var change) -> unlessOutdated(() -> users.perform(change));
       case Action.StepUp stepUp -> mongods.stepUp(self.mongod());
       case Action.StepDown stepDown -> handOver.stepDown(last.orElseThrow());
       case Action.Freeze(var period, var until) -> mongods.freeze(self.mongod(), period);
@@ -146,12 +144,37 @@ public final class SidecarClusterAccess implements ClusterAccess {
     };
   }
 
+  private Outcome performOn(HostPort source, Action action) {
+    return switch (action) {
+      case Action.Reconfig(var from, var to) -> mongods.reconfig(source, from, to);
+      case Action.StepDown _ -> handOver.stepDownReversibly(source);
+      case Action.ChangeUser(var change) -> users.perform(change);
+      default -> throw new IllegalArgumentException("not an action for the source: " + action);
+    };
+  }
+
+  private Outcome unlessOutdated(Supplier<Outcome> action) {
+    return cluster.outdated(lastStatefulSet).<Outcome>map(Outcome.Stale::new).orElseGet(action);
+  }
+
+  /** Adds the answers of a migration's source. */
+  private Snapshot withSources(Snapshot snapshot) {
+    List<HostPort> next = SourceTargets.next(snapshot);
+    if (next.isEmpty()) {
+      return snapshot;
+    }
+    Map<HostPort, Mongod> answers = new HashMap<>(snapshot.sources());
+    answers.putAll(ParallelProbes.ask(next, host -> host, mongods::ask));
+    return withSources(snapshot.withSources(answers));
+  }
+
   private boolean hasLostConnection(Pod primary) {
     return address(primary).filter(primaryConnection::isBroken).isPresent();
   }
 
-  private Set<HostPort> addresses(List<Pod> pods, Optional<HostPort> primary) {
-    Set<HostPort> addresses = new HashSet<>();
+  private Set<HostPort> addresses(
+      List<Pod> pods, Optional<HostPort> primary, Set<HostPort> sources) {
+    Set<HostPort> addresses = new HashSet<>(sources);
     addresses.add(self.mongod());
     primary.ifPresent(addresses::add);
     pods.forEach(pod -> address(pod).ifPresent(addresses::add));

@@ -10,6 +10,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.WriteDrain;
 import io.setkeeper.observe.AddressResolver;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -27,7 +28,24 @@ import org.slf4j.LoggerFactory;
 record Switchover(Mongods mongods, HostPort own, Consumer<String> warn) {
   private static final Logger log = LoggerFactory.getLogger(Switchover.class);
 
+  /**
+   * Steps a primary down during a migration, and lets it run for election again. If the migration
+   * were reversed within the step-down period, MongoDB could otherwise choose a successor that
+   * refuses, and writes would wait for the election timeout.
+   */
+  Outcome stepDownReversibly(HostPort primary) {
+    Outcome outcome = mongods.stepDown(primary);
+    if (outcome instanceof Outcome.Done) {
+      var _ = mongods.freeze(primary, Duration.ZERO);
+    }
+    return outcome;
+  }
+
   Outcome stepDown(Snapshot snapshot) {
+    if (snapshot.join().filter(it -> !it.phase().takesOver()).isPresent()
+        && snapshot.selfPod().filter(Pod::terminating).isEmpty()) {
+      return stepDownReversibly(own);
+    }
     SessionLoss loss =
         snapshot.selfPod().filter(Pod::terminating).isPresent() ? loss(snapshot) : SessionLoss.NONE;
     if (loss == SessionLoss.NONE) {

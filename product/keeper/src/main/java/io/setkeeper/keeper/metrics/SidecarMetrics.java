@@ -257,6 +257,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         case Action.StepDown down -> "step-down";
         case Action.Freeze freeze -> "freeze";
         case Action.RaiseCompatibility raise -> "raise-compatibility";
+        case Action.OnSource onSource -> of(onSource.action());
         case Action.ChangeUser user -> "change-user";
       };
     }

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -177,7 +178,9 @@ public final class SidecarUserAccess implements UserAccess {
         }
       }
     }
-    StoredUsers stored = mongods().users(mongod, declarations, passwords);
+    HostPort primary = task.source().orElse(mongod);
+    mongods().keepOnly(Set.of(primary));
+    StoredUsers stored = mongods().users(primary, declarations, passwords);
     ConnectionSecrets connections =
         new ConnectionSecrets(
             secrets, statefulSet, task.address(), mongods().trustedCertificates());

@@ -1,5 +1,6 @@
 package io.setkeeper.keeper.users;
 
+import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
@@ -16,22 +17,26 @@ import java.util.stream.IntStream;
 /**
  * All that the work on users takes from a snapshot. When it changes, the users are read again.
  *
- * @param term the election term in which this pod's mongod is primary
+ * @param term the election term of the primary
+ * @param source the primary of a migration's source; empty if this pod's mongod is primary
  */
-public record UserTask(UserAnnotations annotations, long term, SetAddress address) {
+public record UserTask(
+    UserAnnotations annotations, long term, SetAddress address, Optional<HostPort> source) {
   private static final int SEEDS = 3;
 
   /**
-   * The task; empty unless this pod's mongod is the primary of a set that declares users.
+   * The task; empty unless this sidecar manages the primary of a set that declares users.
    *
    * <p>The seeds are the first three pods, whether they exist or not, so scaling never changes a
    * connection string. Their names come from this sidecar's own StatefulSet and not from the
    * config, which a copied volume brings along from its original.
    */
   public static Optional<UserTask> of(Snapshot snapshot, SetScope scope, boolean tls) {
+    Optional<SourcePrimary> source = SourcePrimary.managedBy(snapshot);
     if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set
         && !set.users().isAbsent()
-        && snapshot.ownMongod() instanceof Mongod.InSet own
+        && source.<Mongod>map(SourcePrimary::answer).orElse(snapshot.ownMongod())
+            instanceof Mongod.InSet own
         && own.writable())) {
       return Optional.empty();
     }
@@ -52,7 +57,8 @@ public record UserTask(UserAnnotations annotations, long term, SetAddress addres
         new UserTask(
             set.users(),
             own.term(),
-            new SetAddress(own.config().setName(), seeds, primary, scope.port(), outside, tls)));
+            new SetAddress(own.config().setName(), seeds, primary, scope.port(), outside, tls),
+            source.map(SourcePrimary::address)));
   }
 
   /**
@@ -65,6 +71,7 @@ public record UserTask(UserAnnotations annotations, long term, SetAddress addres
         term,
         routers.isEmpty()
             ? address.withoutSeeds()
-            : SetAddress.ofRouters(routers, external, address.tls()));
+            : SetAddress.ofRouters(routers, external, address.tls()),
+        source);
   }
 }

@@ -288,6 +288,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
       case Action.StepDown down -> {}
       case Action.Freeze freeze -> {}
       case Action.ChangeUser user -> {} // see UserInvariants
+      case Action.OnSource sent -> {}
       case Action.RaiseCompatibility(var to) -> found(raised(snapshot, to));
     }
   }

@@ -3,6 +3,7 @@ package io.setkeeper.simulator.fault;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.RecoveryOrder;
 import io.setkeeper.core.state.StatefulSetView;
@@ -86,6 +87,7 @@ public final class StatefulSetEdits {
           before.compatibility(),
           before.electionTimeout(),
           before.external(),
+          Join.Request.NONE,
           draft.faults);
     };
   }

@@ -56,6 +56,7 @@ record ActionExecutor(
       case Action.StepDown stepDown -> command(SimulatedMongod::stepDown, then);
       case Action.Freeze(var period, var until) ->
           command((m, answer) -> m.freeze(period.toMillis(), answer), then);
+      case Action.OnSource sent -> throw new IllegalStateException("there is no source: " + sent);
       case Action.RaiseCompatibility(var to) ->
           command((m, answer) -> m.raiseFeatures(to, answer), then);
     }

@@ -1,4 +1,4 @@
-package io.setkeeper.core.reconcile;
+package io.setkeeper.core.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.setkeeper.core.reconcile;
+package io.setkeeper.core.decision;
 
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
@@ -7,31 +7,31 @@ import java.util.List;
  * The kubectl commands that Setkeeper prints for people to paste. They name the namespace, because
  * the current context may have another one, and they can be run twice.
  */
-final class KubectlCommands {
+public final class KubectlCommands {
   private KubectlCommands() {}
 
   /**
    * Sets an annotation on the StatefulSet. Flux removes what kubectl has written, unless it has
    * this field manager. Without Flux the name has no effect.
    */
-  static String annotate(StatefulSetView.Known set, String annotation, String value) {
+  public static String annotate(StatefulSetView.Known set, String annotation, String value) {
     String quote = value.matches("[\\w.:,@/=+-]*") ? "" : "'";
     return "kubectl annotate --overwrite --field-manager=flux-client-side-apply -n %s statefulset/%s %s=%s%s%s"
         .formatted(
             set.namespace(), set.name(), annotation, quote, value.replace("'", "'\\''"), quote);
   }
 
-  static String scale(StatefulSetView.Known set) {
+  public static String scale(StatefulSetView.Known set) {
     return "kubectl scale -n %s statefulset/%s --replicas=N".formatted(set.namespace(), set.name());
   }
 
-  static String deleteClaims(StatefulSetView.Known set, List<String> claims) {
+  public static String deleteClaims(StatefulSetView.Known set, List<String> claims) {
     return "kubectl delete -n %s --wait=false pvc %s"
         .formatted(set.namespace(), String.join(" ", claims));
   }
 
   /** Frees a pod and its volumes from a node that is off: from Kubernetes 1.28 on, and before. */
-  static String forget(StatefulSetView.Known set, String pod) {
+  public static String forget(StatefulSetView.Known set, String pod) {
     return "kubectl taint node NODE node.kubernetes.io/out-of-service=off:NoExecute, or before Kubernetes 1.28 kubectl delete -n %s pod/%s --force --grace-period=0"
         .formatted(set.namespace(), pod);
   }

@@ -1,0 +1,156 @@
+package io.setkeeper.core.reconcile;
+
+import io.setkeeper.core.decision.Action;
+import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.KubectlCommands;
+import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.Plural;
+import io.setkeeper.core.state.SetRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The rule that records the state of a migration, from a committed config and before the next
+ * reconfig. So the source's votes and priorities are recorded before the first one changes, and
+ * stay recorded until all are restored.
+ */
+record JoinRecording(PrimaryView view, SetRecord.Initiated record, Join join) {
+
+  /** After so many removals by somebody else, the pods are not added again. */
+  private static final int MAX_REMOVALS = 3;
+
+  static Optional<JoinRecording> of(PrimaryView view) {
+    return view.snapshot().record() instanceof SetRecord.Initiated record
+        ? view.snapshot().join().map(join -> new JoinRecording(view, record, join))
+        : Optional.empty();
+  }
+
+  Optional<Decision> decide() {
+    if (view.snapshot().selfPod().isEmpty()) {
+      return Optional.of(
+          new Decision.Wait(
+              Reason.of(
+                  Joining.RULE,
+                  "Waiting for the API server to show this pod",
+                  "its name distinguishes the pods from the source's members")));
+    }
+    Join next = next();
+    return next.equals(join)
+        ? Optional.empty()
+        : Optional.of(
+            view.afterFreshRead(
+                new Decision.Act(
+                    new Action.WriteRecord(
+                        record, record.with(next).havingCommitted(view.config())),
+                    reason(next))));
+  }
+
+  /** The refusal to add pods to a source whose automation removes them. */
+  Optional<Decision> refusalToAdd() {
+    if (join.removals() < MAX_REMOVALS) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Decision.Refuse(
+            Reason.of(
+                Joining.RULE,
+                "Not adding the pods to the source again",
+                "something else keeps removing them from the config; stop the operator or script that manages the source's members, then run: "
+                    + KubectlCommands.annotate(
+                        view.wanted(),
+                        Annotations.JOIN_RETRY,
+                        Integer.toString(record.highestId())))));
+  }
+
+  private Join next() {
+    Join.Phase phase = phase();
+    if (phase == Join.Phase.FINISHED) {
+      return new Join(phase, List.of(), List.of(), Set.of());
+    }
+    Set<Integer> added =
+        view.podMembers().stream()
+            .filter(it -> phase == Join.Phase.LEAVE || !(it.arbiterOnly() || view.isScaledDown(it)))
+            .map(it -> view.ordinal(it).orElseThrow())
+            .collect(Collectors.toSet());
+    return new Join(
+        phase,
+        request().seeds().isEmpty() ? join.seeds() : request().seeds(),
+        voters(phase),
+        added,
+        removals(added));
+  }
+
+  private Join.Phase phase() {
+    if (view.sourceMembers().isEmpty()) {
+      return Join.Phase.FINISHED;
+    }
+    if (join.phase() == Join.Phase.FINISH) {
+      return join.phase();
+    }
+    Join.Phase requested = request().phase().orElse(join.phase());
+    return requested == Join.Phase.FINISH && view.sourceVotes() ? Join.Phase.TAKE_OVER : requested;
+  }
+
+  private List<Join.Voter> voters(Join.Phase phase) {
+    if (!phase.takesOver()) {
+      boolean restored =
+          view.podMembers().stream().allMatch(it -> it.hidden() && it.votes() == 0)
+              && VoteTransfer.toSource(view, join).decide().isEmpty();
+      return restored ? List.of() : join.voters();
+    }
+    return Stream.concat(
+            join.voters().stream(),
+            view.sourceMembers().stream()
+                .filter(
+                    it ->
+                        it.votes() > 0
+                            && join.voters().stream()
+                                .noneMatch(known -> known.host().equals(it.host())))
+                .map(it -> new Join.Voter(it.host(), it.priority(), it.arbiterOnly())))
+        .toList();
+  }
+
+  private int removals(Set<Integer> added) {
+    if (join.phase() == Join.Phase.LEAVE || !view.sourceVotes()) {
+      return 0;
+    }
+    if (join.removals() >= MAX_REMOVALS
+        && request().retry().equals(OptionalInt.of(record.highestId()))) {
+      return 0;
+    }
+    boolean removed =
+        join.added().stream().anyMatch(it -> view.wanted().wants(it) && !added.contains(it));
+    return join.removals() + (removed ? 1 : 0);
+  }
+
+  private Join.Request request() {
+    return view.wanted().annotations().join();
+  }
+
+  private Reason reason(Join next) {
+    if (next.phase() == Join.Phase.FINISHED) {
+      return Reason.of(
+          JoinRules.FINISH,
+          "Recording that the migration has finished",
+          "no member of the source is left");
+    }
+    if (next.phase() != join.phase()) {
+      return Reason.of(
+          Joining.RULE,
+          "Starting the migration's phase " + next.phase().text(),
+          Annotations.JOIN_PHASE + " requests it");
+    }
+    return Reason.of(
+        Joining.RULE,
+        "Recording the state of the migration",
+        next.removals() > join.removals()
+            ? "something else has removed pods from the config"
+            : "the config has " + Plural.of(next.added().size(), "pod"));
+  }
+}

@@ -1,0 +1,175 @@
+package io.setkeeper.core.reconcile;
+
+import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.state.AnnotatedSettings;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The rules of {@link PrimaryReconciler} during a migration. With a source {@code a b c}:
+ *
+ * <pre>
+ *   follow      {a* b c | 0 1 2}, where the pods are hidden
+ *   announce    {a* b c | 0 1 2}
+ *   take-over   {0* 1 2 | a b c}
+ *   finish      {0* 1 2}
+ *   leave       {a* b c}
+ * </pre>
+ *
+ * <p>{@link VoteTransfer} moves the votes. The rules here change only members without votes, so no
+ * majority changes. The set's settings, horizons and FCV stay as the source has them until the
+ * migration has finished.
+ */
+final class JoinRules {
+
+  static final String FINISH = "finish-migration";
+  private static final String LEAVE = "leave-source";
+
+  private JoinRules() {}
+
+  /** The rules that add members and assign votes, in their order. */
+  static List<Function<PrimaryView, Optional<Decision>>> of(PrimaryView view, Join join) {
+    if (join.phase().takesOver()) {
+      return view.sourceVotes()
+          ? List.of(JoinRules::add, JoinRules::takeOver)
+          : withOwnVotes(it -> finish(it, join));
+    }
+    VoteTransfer back = VoteTransfer.toSource(view, join);
+    if (!back.hasCandidate() && !view.sourceVotes()) {
+      return withOwnVotes(_ -> back.decide());
+    }
+    return join.phase() == Join.Phase.LEAVE
+        ? List.of(_ -> back.decide().or(() -> leave(view)))
+        : List.of(
+            JoinRules::add,
+            _ ->
+                back.decide()
+                    .or(() -> join.phase() == Join.Phase.ANNOUNCE ? announce(view) : hide(view)));
+  }
+
+  private static List<Function<PrimaryView, Optional<Decision>>> withOwnVotes(
+      Function<PrimaryView, Optional<Decision>> last) {
+    return List.of(MemberAddition::decide, Promotion::decide, MemberAttributes::decide, last);
+  }
+
+  /** The decision when the phase is complete. */
+  static Decision atRest(PrimaryView view, Join join) {
+    return new Decision.Converged(
+        Reason.of(
+            Joining.RULE,
+            "Nothing to do",
+            switch (join.phase()) {
+              case FOLLOW, ANNOUNCE ->
+                  "the pods replicate from the source without votes; setkeeper migrate moves the votes and the primary to them";
+              case LEAVE -> "the pods have left the source, so the StatefulSet can be deleted";
+              case TAKE_OVER, FINISH, FINISHED ->
+                  "the pods have the primary and all votes; setkeeper migrate --finish removes "
+                      + names(view, view.sourceMembers());
+            }));
+  }
+
+  private static Optional<Decision> add(PrimaryView view) {
+    return MemberAddition.hidden(view)
+        .map(it -> JoinRecording.of(view).flatMap(JoinRecording::refusalToAdd).orElse(it));
+  }
+
+  /** The take-over starts only if it can be completed. Clients discover the pods first. */
+  private static Optional<Decision> takeOver(PrimaryView view) {
+    VoteTransfer transfer = VoteTransfer.toPods(view);
+    List<Member> managed = VoteAssignment.managed(view);
+    Reason reason = Reason.of(transfer.rule(), "Taking over from the source", "it was requested");
+    OptionalInt missing =
+        view.wanted()
+            .dataOrdinals()
+            .filter(
+                ordinal ->
+                    managed.stream()
+                        .noneMatch(it -> view.ordinal(it).equals(OptionalInt.of(ordinal))))
+            .findFirst();
+    if (!view.wanted().definesMembers()) {
+      return Optional.empty();
+    }
+    if (missing.isPresent() && managed.stream().noneMatch(Member::voting)) {
+      return Optional.of(
+          transfer.waits(
+              "%s-%d is not a member yet, or its settings can't be applied"
+                  .formatted(view.wanted().name(), missing.getAsInt())));
+    }
+
+    return ImplicitWriteConcern.refusal(
+            view, view.config(), view.config().without(Member::arbiterOnly), reason)
+        .or(transfer::obstacle)
+        .or(() -> announce(view))
+        .or(transfer::decide);
+  }
+
+  private static Optional<Decision> announce(PrimaryView view) {
+    ReplicaSetConfig next = view.config();
+    for (Member member : VoteAssignment.managed(view)) {
+      if (!member.voting() && view.isCaughtUp(member)) {
+        next = next.change(member.id(), it -> MemberAttributes.desired(view, it));
+      }
+    }
+    return change(
+        view,
+        next,
+        VoteTransfer.TAKE_OVER,
+        "Making the pods visible to clients",
+        "clients must discover them before the primary moves");
+  }
+
+  private static Optional<Decision> hide(PrimaryView view) {
+    ReplicaSetConfig next = view.config();
+    for (Member member : view.podMembers()) {
+      next = next.change(member.id(), AnnotatedSettings::hide);
+    }
+    return change(
+        view,
+        next,
+        VoteTransfer.HAND_BACK,
+        "Hiding the pods from clients",
+        "the source has the primary and all votes");
+  }
+
+  private static Optional<Decision> leave(PrimaryView view) {
+    return remove(view, view.podMembers(), LEAVE, "the migration was aborted");
+  }
+
+  private static Optional<Decision> finish(PrimaryView view, Join join) {
+    return join.phase() == Join.Phase.FINISH
+        ? remove(
+            view,
+            view.sourceMembers(),
+            FINISH,
+            "the pods have taken over, and the end of the migration was requested")
+        : Optional.empty();
+  }
+
+  private static Optional<Decision> remove(
+      PrimaryView view, List<Member> members, String rule, String why) {
+    return change(
+        view,
+        view.config().without(members::contains),
+        rule,
+        "Removing " + names(view, members),
+        why);
+  }
+
+  private static Optional<Decision> change(
+      PrimaryView view, ReplicaSetConfig next, String rule, String what, String why) {
+    return next.equals(view.config())
+        ? Optional.empty()
+        : Optional.of(view.reconfig(next, rule, what, why));
+  }
+
+  private static String names(PrimaryView view, List<Member> members) {
+    return members.stream().map(view::name).collect(Collectors.joining(", "));
+  }
+}
