@@ -6,6 +6,7 @@ import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.CompatibilityOrder;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.RecoveryOrder;
@@ -319,5 +320,36 @@ class AnnotationReaderTest {
     AnnotationSpec spec = AnnotationReader.read(Map.of(MEMBER, json));
     assertThat(spec.faults()).isEmpty();
     return spec.member(2);
+  }
+
+  @Test
+  void aRequestToJoinIsRead() {
+    assertThat(
+            AnnotationReader.read(
+                    Map.of(
+                        "join.setkeeper.io/seeds",
+                        "b:1, a",
+                        "join.setkeeper.io/phase",
+                        "take-over",
+                        "join.setkeeper.io/retry",
+                        "7"))
+                .join())
+        .isEqualTo(
+            new Join.Request(
+                List.of(new HostPort("b", 1), new HostPort("a", 27017)),
+                Optional.empty(),
+                Optional.of(Join.Phase.TAKE_OVER),
+                OptionalInt.of(7)));
+    assertThat(AnnotationReader.read(Map.of("join.setkeeper.io/phase", "finished")).faults())
+        .hasSize(1);
+  }
+
+  @Test
+  void invalidSeedsStillMeanToJoinAndShowNoPassword() {
+    for (String seeds : List.of("", "a:x", "mongodb://root:secret,1@a:1")) {
+      AnnotationSpec read = AnnotationReader.read(Map.of("join.setkeeper.io/seeds", seeds));
+      assertThat(read.joins()).isTrue();
+      assertThat(read.faults()).singleElement().asString().doesNotContain("secret");
+    }
   }
 }

@@ -3,6 +3,8 @@ package io.setkeeper.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.RecoveryOrder;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.manifests.json.Json;
@@ -176,5 +178,27 @@ class RecordsTest {
   void theHighestIdThatMongodTakesIsReadAsItWasWritten() {
     SetRecord record = new SetRecord.Initiated("7", "6b03c22a14e4d20dd11d7ab4", Integer.MAX_VALUE);
     assertThat(readBack(record)).isEqualTo(record);
+  }
+
+  @Test
+  void aMigrationIsReadAsItWasWrittenAndIsNotGuessed() {
+    HostPort host = HostPort.parse("[fd00::1]:27018");
+    SetRecord record =
+        new SetRecord.Initiated("7", "id", 4)
+            .with(
+                new Join(
+                    Join.Phase.TAKE_OVER,
+                    List.of(host),
+                    List.of(
+                        new Join.Voter(host, 0.5, false),
+                        new Join.Voter(HostPort.parse("c"), 0, true)),
+                    Set.of(0, 2),
+                    1));
+    assertThat(readBack(record)).isEqualTo(record);
+    for (String key : List.of("join", "joinVoters", "joinAdded")) {
+      ObjectNode damaged = Records.write(SCOPE, record, Optional.empty());
+      damaged.withObjectProperty("data").put(key, "x");
+      assertThat(Records.read(damaged)).isInstanceOf(SetRecord.Unknown.class);
+    }
   }
 }

@@ -45,12 +45,16 @@ public record SourcePrimary(HostPort address, Mongod.InSet answer) {
     return of(snapshot).filter(it -> it.manager(snapshot).equals(snapshot.selfPod()));
   }
 
-  /** The lowest ordinal, preferring pods that stay, and then those that this primary reaches. */
+  /**
+   * The lowest ordinal, preferring pods that stay, then those that this primary reaches, and then
+   * those that run.
+   */
   private Optional<Pod> manager(Snapshot snapshot) {
     return snapshot.pods().stream()
         .min(
             Comparator.comparing(Pod::terminating)
                 .thenComparing(pod -> !reaches(pod))
+                .thenComparing(pod -> !pod.running())
                 .thenComparingInt(Pod::ordinal));
   }
 
