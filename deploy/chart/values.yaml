@@ -20,6 +20,18 @@ confirm: ""
 # The name of the replica set, which is also in the connection string. It can't change after the set was initiated.
 replicaSet: rs0
 
+# A running replica set that the members join, instead of initiating one (docs/deploy/migrate.md). `replicaSet`, `mongod.image`, `auth` and
+# `tls` must match it: `setkeeper create NAME --join SOURCE --chart-values` writes them. Remove this after `setkeeper migrate --finish`.
+join:
+  # Its members, as HOST:PORT.
+  seeds: []
+  # Its settings.replicaSetId. With it, the members refuse any other set at these addresses.
+  replicaSetId: ""
+  # Its workload, such as old/statefulset/mongodb. `setkeeper migrate --finish` prints how to remove it.
+  source: ""
+  # Its members outside this namespace, as in the `from` of a NetworkPolicy.
+  from: []
+
 # The labels that select the pods of this set and no others. Empty: `role: NAME, environment: test`. They can't
 # change after the StatefulSet was created.
 labels: {}

@@ -6,11 +6,14 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.KnownImages;
+import io.setkeeper.operations.create.JoinValues;
 import io.setkeeper.operations.create.ManifestDirectory;
 import io.setkeeper.operations.create.Monitoring;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.NextSteps;
 import io.setkeeper.operations.create.SetFiles;
+import io.setkeeper.operations.join.JoinRequest;
+import io.setkeeper.operations.join.JoiningSet;
 import io.setkeeper.remote.Refusal;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -92,9 +95,20 @@ public final class CreateCommand implements Callable<Integer> {
   @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
   @Mixin private RuleOptions rules = new RuleOptions();
 
+  @Mixin private JoinOptions join = new JoinOptions();
+
+  @Option(
+      names = "--chart-values",
+      description = "With --join, writes values for the Helm chart instead of manifests.")
+  private boolean writesValues;
+
   @Override
   public Integer call() {
-    NewSet set = request();
+    NewSet asked = request();
+    Optional<JoinRequest> source = join.request(asked.namespace());
+    if (writesValues) {
+      join.given().forEach(JoinValues::requireSupported);
+    }
     if (output.filter(path -> path.toString().matches("-|yaml|json|")).isPresent()) {
       throw new Refusal(
           "--output-dir names a directory, because the Secrets need a file of their own",
@@ -102,6 +116,12 @@ public final class CreateCommand implements Callable<Integer> {
     }
     ManifestDirectory folder = new ManifestDirectory(output.orElseGet(() -> Path.of(name)));
     Optional<Monitoring> monitored = monitoring.request();
+    NewSet set =
+        source
+            .map(
+                it ->
+                    JoiningSet.read(it, asked, rules.kubeContext(), rules.cluster(), Instant.now()))
+            .orElse(asked);
     SetFiles own = SetFiles.of(set, Instant.now());
     SetFiles files = monitored.map(it -> it.addTo(own, set)).orElse(own);
     if (!files.findings().isEmpty()) {
@@ -111,6 +131,13 @@ public final class CreateCommand implements Callable<Integer> {
           first.remedy());
     }
     requireFreeNames(set, files);
+    if (writesValues) {
+      JoinValues values = new JoinValues(set, set.join().orElseThrow());
+      SetFiles written = values.files(Instant.now());
+      folder.write(written);
+      streams.print(new NextSteps(set, folder, rules.cluster()).text(written, values));
+      return ExitCode.OK;
+    }
     folder.write(files);
     streams.print(new NextSteps(set, folder, rules.cluster()).text(files));
     monitored.map(Monitoring::notes).ifPresent(streams::print);

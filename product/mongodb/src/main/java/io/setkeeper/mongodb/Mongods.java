@@ -14,6 +14,7 @@ import io.setkeeper.mongodb.connection.KeyFile;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.mongodb.connection.Timeouts;
+import io.setkeeper.mongodb.survey.SurveyProbe;
 import io.setkeeper.mongodb.tls.CertificateReader;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.CertificateView;
@@ -106,6 +107,11 @@ public final class Mongods implements AutoCloseable {
   /** Asks a mongod for the {@code _id} of each member's sync source, by the member's own. */
   public Optional<Map<Integer, Integer>> syncSources(HostPort address) {
     return SyncSource.all(connection(address));
+  }
+
+  /** The probe of a server that new members are to join. */
+  public SurveyProbe survey(HostPort address) {
+    return new SurveyProbe(connection(address));
   }
 
   /** Asks a mongod for the size of its data; empty if it does not report it. */

@@ -39,7 +39,8 @@ final class InitiatorCheck implements Check {
                     "container %s forms the replica set, too, and so there can be two sets"
                         .formatted(container.name()),
                     container.hasVariable(Mongod.BITNAMI)
-                        ? "Use the official image, mongo, with the command mongod --replSet NAME"
+                        ? "Migrate it with %s. Or use the official image, mongo, with the command mongod --replSet NAME"
+                            .formatted(UnmanagedSets.joinCommand(set.item()))
                         : "Remove that container, or what initiates the set in it"));
   }
 

@@ -4,6 +4,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,12 +23,13 @@ public final class OperatorCheck implements Check {
           "Component",
           "InstanceSet");
 
-  /** What a person can do about it. */
-  public static final String REMEDY =
-      "Change the custom resource of that operator instead. Setkeeper manages only StatefulSets"
-          + " that nobody else writes";
-
   private static final String MANAGER = "app.kubernetes.io/managed-by";
+
+  /** What a person can do about it. */
+  public static String remedy(Item statefulSet) {
+    return "Change the custom resource of that operator instead. For the steps to leave the operator, run "
+        + UnmanagedSets.joinCommand(statefulSet);
+  }
 
   @Override
   public Stream<Finding> findings(DeclaredSet set, Scope scope) {
@@ -40,7 +42,7 @@ public final class OperatorCheck implements Check {
                     ("it belongs to %s, which reverts changes to it and manages the replica set"
                             + " itself")
                         .formatted(operator),
-                    REMEDY));
+                    remedy(set.item())));
   }
 
   /** The operator that a StatefulSet belongs to. */

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.check;
 
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -55,6 +57,24 @@ public final class UnmanagedSets {
         findings.add(scripted(group));
       }
     }
+  }
+
+  /** The command that migrates a workload which can't be adopted. */
+  public static String joinCommand(Item workload) {
+    String namespace = Json.namespace(workload.tree());
+    String source =
+        workload.is("StatefulSet") || workload.is("Deployment")
+            ? (namespace.isEmpty() ? "" : namespace + "/")
+                + workload.kind().toLowerCase(Locale.ROOT)
+                + "/"
+                + workload.name()
+            : "mongodb://HOST:PORT";
+    return "setkeeper create NAME --join %s --context CONTEXT".formatted(source);
+  }
+
+  /** A sentence with that command, to append to another remedy. */
+  public static String orJoin(Item workload) {
+    return ". If it already runs, you can migrate it instead: " + joinCommand(workload);
   }
 
   /** What keeps a sidecar from each of these sets. */
@@ -106,7 +126,8 @@ public final class UnmanagedSets {
         "its replica set has more members in %s, and the sidecar maintains those of one StatefulSet only"
             .formatted(part.item()),
         "Give %s an odd number of replicas. Then remove the other members with rs.remove, and delete %s"
-            .formatted(main.item(), part.item()));
+                .formatted(main.item(), part.item())
+            + orJoin(main.item()));
   }
 
   private static Finding scripted(Group group) {
@@ -115,6 +136,7 @@ public final class UnmanagedSets {
         group.item(),
         "the scripts of image %s start mongod and form the replica set, and a sidecar would work against them"
             .formatted(group.mongod().image()),
-        "Use the official image, mongo, with the command mongod --replSet NAME: the sidecar forms the set");
+        "Use the official image, mongo, with the command mongod --replSet NAME: the sidecar forms the set"
+            + orJoin(group.item()));
   }
 }

@@ -26,8 +26,7 @@ public record Item(String file, int fileIndex, ObjectText text) {
           parsed,
           "this is not a Kubernetes object, but a file of Docker Compose",
           "Name files with Kubernetes objects only. For a new replica set, start from the Helm chart"
-              + " or from deploy/manifests (docs/deploy/kustomize.md), and move the data with mongodump and"
-              + " mongorestore");
+              + " or from deploy/manifests (docs/deploy/kustomize.md), or migrate the running one with setkeeper create NAME --join mongodb://HOST:PORT");
     }
     for (String field : List.of("apiVersion", "kind")) {
       if (Json.text(tree(), field).isEmpty()) {

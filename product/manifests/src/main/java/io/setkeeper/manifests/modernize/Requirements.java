@@ -94,7 +94,7 @@ public final class Requirements {
                               ("%s in %s belongs to %s, which reverts changes to it and manages"
                                       + " the replica set itself")
                                   .formatted(item, item.file(), operator),
-                              OperatorCheck.REMEDY);
+                              OperatorCheck.remedy(item));
                         }));
   }
 
@@ -131,7 +131,8 @@ public final class Requirements {
                   ? new UnusableManifest(
                       "%s in %s runs mongod without --replSet, so it is not a replica set"
                           .formatted(item, item.file()),
-                      "Add --replSet NAME to mongod's command line to make it one. Its data stays")
+                      "Add --replSet NAME to mongod's command line to make it one. Its data stays"
+                          + UnmanagedSets.orJoin(item))
                   : new UnusableManifest(
                       "%s in %s may be a replica set, but the files do not show it: container %s: %s"
                           .formatted(
@@ -178,8 +179,7 @@ public final class Requirements {
               new UnusableManifest(
                   "%s in %s is the resource of an operator, which manages the replica set itself"
                       .formatted(item, item.file()),
-                  "To leave the operator, install a new set (docs/deploy/create.md), and move the data with"
-                      + " mongodump and mongorestore"))
+                  "For the steps to leave the operator, name its StatefulSet: setkeeper create NAME --join statefulset/STATEFULSET --context CONTEXT"))
           : Optional.empty();
     }
 
@@ -206,7 +206,8 @@ public final class Requirements {
               + " serviceName, and a volumeClaimTemplate for %s%s"
                   .formatted(
                       mongod.dataFolder(),
-                      mongod.mayBeMember() ? "" : ". Add --replSet NAME to mongod's command line"));
+                      mongod.mayBeMember() ? "" : ". Add --replSet NAME to mongod's command line")
+              + UnmanagedSets.orJoin(item));
     }
   }
 }

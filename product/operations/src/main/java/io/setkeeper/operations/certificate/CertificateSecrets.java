@@ -49,8 +49,19 @@ public final class CertificateSecrets {
   /** The members' Secret, with a certificate that the CA has issued. */
   public static ObjectNode ofMembers(
       SetNames names, CertificateAuthority ca, CertificateText certificate) {
-    ObjectNode secret = secret(names, names.secret(), entries(certificate, ca));
+    ObjectNode secret = secret(names, names.secret(), entries(certificate, ca.certificate()));
     Json.with(secret, "metadata", "annotations").put(CA_SECRET, names.caSecret());
+    return secret;
+  }
+
+  /** The members' Secret, with a certificate that somebody else has issued. */
+  static ObjectNode ofGiven(SetNames names, CertificateText certificate, CertificateText trusted) {
+    return secret(names, names.secret(), entries(certificate, trusted));
+  }
+
+  /** Replaces the trusted CAs in the members' Secret, and returns it. */
+  static ObjectNode trusting(ObjectNode secret, CertificateText trusted) {
+    fill(secret, entries(new CertificateText(Json.name(secret), text(secret, COMBINED)), trusted));
     return secret;
   }
 
@@ -66,14 +77,14 @@ public final class CertificateSecrets {
     for (ObjectNode secret : ofMembers) {
       CertificateText former =
           new CertificateText("Secret " + Json.name(secret), text(secret, COMBINED));
-      fill(secret, entries(ca.renew(former, List.of(), now), ca));
+      fill(secret, entries(ca.renew(former, List.of(), now), ca.certificate()));
     }
   }
 
-  private static Map<String, String> entries(CertificateText certificate, CertificateAuthority ca) {
+  private static Map<String, String> entries(CertificateText certificate, CertificateText trusted) {
     Map<String, String> entries = new HashMap<>(apart(certificate));
     entries.put(COMBINED, certificate.text());
-    entries.put(TRUSTED, ca.certificate().text());
+    entries.put(TRUSTED, trusted.text());
     return entries;
   }
 

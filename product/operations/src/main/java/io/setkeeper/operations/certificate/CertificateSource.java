@@ -1,6 +1,7 @@
 package io.setkeeper.operations.certificate;
 
 import io.setkeeper.core.maintenance.MaintenancePolicy;
+import io.setkeeper.mongodb.tls.CertificateText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -10,6 +11,13 @@ import tools.jackson.databind.node.ObjectNode;
 public sealed interface CertificateSource {
   /** Setkeeper, with a new CA. */
   record OwnCa() implements CertificateSource {}
+
+  /** Setkeeper, with a CA that exists. The members trust all CAs in {@code trusted}. */
+  record ExistingCa(CertificateAuthority ca, CertificateText trusted)
+      implements CertificateSource {}
+
+  /** The user, who has a certificate with its key. */
+  record Given(CertificateText certificate, CertificateText trusted) implements CertificateSource {}
 
   /** cert-manager, with a new CA. */
   record ManagedCa() implements CertificateSource {}
@@ -37,6 +45,13 @@ public sealed interface CertificateSource {
         yield List.of(
             CertificateSecrets.ofCa(names, ca), CertificateSecrets.ofMembers(names, ca, now));
       }
+      case ExistingCa(var ca, var trusted) ->
+          List.of(
+              CertificateSecrets.ofCa(names, ca),
+              CertificateSecrets.trusting(
+                  CertificateSecrets.ofMembers(names, ca.issuingFor(lifetime), now), trusted));
+      case Given(var certificate, var trusted) ->
+          List.of(CertificateSecrets.ofGiven(names, certificate, trusted));
       case ManagedCa _ -> CertManagerObjects.withNewCa(names);
       case Issuer issuer -> List.of(CertManagerObjects.ofMembers(names, issuer));
     };

@@ -1,7 +1,6 @@
 package io.setkeeper.operations.create;
 
 import io.setkeeper.core.plan.LoginMode;
-import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.manifests.model.ToolAnnotations;
 import io.setkeeper.manifests.pod.KeyDelivery;
@@ -16,6 +15,7 @@ import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.ObjectText;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Scalars;
+import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.operations.certificate.CertificateSource;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +31,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
 
 /**
@@ -74,10 +75,29 @@ record BaseManifest(NewSet set) {
         : yaml;
   }
 
+  /** Adds the annotations of a set that joins another, and removes what its source rules out. */
+  private String forSource(String yaml) {
+    String text =
+        set.declaresUser() ? yaml : yaml.replaceFirst(" +#.*\\R +setkeeper.io/users: .*\\R", "");
+    if (set.loginMode() == LoginMode.OFF) {
+      text = text.replaceFirst(" +initContainers:\\R.*\\R.*\\R", "");
+    }
+    String annotations =
+        set.join()
+            .map(
+                it ->
+                    "    # The members join this running replica set, and never initiate one. setkeeper migrate continues from there.\n"
+                        + Yaml.map(it.annotations(), 4)
+                        + "\n")
+            .orElse("");
+    return text.replace("  annotations:\n", "  annotations:\n" + annotations);
+  }
+
   /** The Service and the StatefulSet, for the rules. */
   String text() {
     Map<String, String> values = new HashMap<>();
     values.put("name", set.name());
+    values.put("setName", set.join().map(Joining::setName).orElse(set.name()));
     values.put("namespace", set.namespace());
     values.put("domain", set.domain());
     values.put("labels", "app.kubernetes.io/name=mongodb,app.kubernetes.io/instance=" + set.name());
@@ -92,7 +112,7 @@ record BaseManifest(NewSet set) {
     values.put("uid", Integer.toString(uid()));
     String text =
         PLACEHOLDER
-            .matcher(forPlatform(template()))
+            .matcher(forPlatform(forSource(template())))
             .replaceAll(
                 found ->
                     Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
@@ -101,11 +121,20 @@ record BaseManifest(NewSet set) {
 
   private List<Edit.Within> security(PodTemplate pod) {
     PodEditor editor = PodEditor.ofCopy(pod);
-    // The file only has the name of the init container, to hold its place and its comment.
-    editor.initContainers().set(List.of());
-    new PodAuthentication(set.authSecret(), KeyDelivery.COPY).applyTo(editor, LoginMode.REQUIRED);
+    if (set.loginMode() != LoginMode.OFF) {
+      // The file only has the name of the init container, to hold its place and its comment.
+      editor.initContainers().set(List.of());
+      new PodAuthentication(set.authSecret(), KeyDelivery.COPY).applyTo(editor, set.loginMode());
+    }
+    if (!set.hasTls()) {
+      return editor.edits();
+    }
     TlsSecret secret = new TlsSecret(set.names().secret(), TlsSecret.CERTIFICATE, TlsSecret.CA);
-    new PodTls(TlsUse.of(TlsMode.REQUIRE), Optional.of(secret), true).applyTo(editor);
+    new PodTls(
+            TlsUse.of(set.tlsMode()),
+            Optional.of(secret),
+            set.join().map(Joining::anyClient).orElse(true))
+        .applyTo(editor);
     if (set.certificates() instanceof CertificateSource.Issuer) {
       PodTls.mountActiveSecret(editor);
     }
@@ -113,10 +142,18 @@ record BaseManifest(NewSet set) {
   }
 
   /** Adds the comments, unquotes the paths, and puts the init container's command on one line. */
-  private static String readable(String generated) {
+  private String readable(String generated) {
     String text = generated.replaceAll("\"(/etc/[\\w/.-]+)\"", "$1");
     for (Map.Entry<String, String> it : COMMENTS.entrySet()) {
-      text = text.replaceFirst("( +)- " + it.getKey(), "$1# " + it.getValue() + "\n$0");
+      boolean isInherited = set.join().isPresent() && it.getKey().startsWith("\"--");
+      text =
+          text.replaceFirst(
+              "( +)- " + it.getKey(),
+              "$1# "
+                  + (isInherited
+                      ? "This must match the source until the migration is finished."
+                      : it.getValue())
+                  + "\n$0");
     }
     return Pattern.compile("command:\n +- (install(\n +- .*)+)")
         .matcher(text)
@@ -131,7 +168,8 @@ record BaseManifest(NewSet set) {
   private List<Edit.Within> additions(PodTemplate pod) {
     List<Edit.Within> edits = new ArrayList<>();
     for (Container container :
-        List.of(pod.initContainers().getFirst(), pod.containers().getFirst())) {
+        Stream.concat(pod.initContainers().stream(), Stream.of(pod.containers().getFirst()))
+            .toList()) {
       edits.add(PodEditor.addFields(container, securityContext()));
     }
     if (!set.members().platform().env().isEmpty()) {

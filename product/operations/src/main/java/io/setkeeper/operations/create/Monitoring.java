@@ -56,9 +56,7 @@ public record Monitoring(
   /** The label of a sharded cluster also selects the shards that are added later. */
   private Source own(NewSet set) {
     Map<String, String> pods =
-        set.sharding().isPresent()
-            ? Map.of(ClusterAnnotations.LABEL, set.name())
-            : Map.of("app.kubernetes.io/name", "mongodb", "app.kubernetes.io/instance", set.name());
+        set.sharding().isPresent() ? Map.of(ClusterAnnotations.LABEL, set.name()) : set.podLabels();
     return new Source(
         OWN_FILE,
         """

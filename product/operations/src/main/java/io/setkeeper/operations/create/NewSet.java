@@ -1,5 +1,7 @@
 package io.setkeeper.operations.create;
 
+import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ModernizeOptions;
@@ -7,7 +9,9 @@ import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.certificate.SetNames;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,6 +23,7 @@ import java.util.stream.Stream;
  * @param pullSecrets the Secrets with which the nodes pull the images
  * @param options the namespace, and what the rules of {@code modernize} add
  * @param sharding makes it a sharded cluster of that name, whose shards each have these members
+ * @param join makes the members join a running replica set
  */
 public record NewSet(
     String name,
@@ -28,7 +33,8 @@ public record NewSet(
     CertificateSource certificates,
     List<String> pullSecrets,
     ModernizeOptions options,
-    Optional<Sharding> sharding) {
+    Optional<Sharding> sharding,
+    Optional<Joining> join) {
 
   public static final String DEFAULT_DOMAIN = "cluster.local";
 
@@ -59,6 +65,56 @@ public record NewSet(
 
   public NewSet {
     pullSecrets = List.copyOf(pullSecrets);
+  }
+
+  /** A set that joins no other. */
+  public NewSet(
+      String name,
+      String domain,
+      Members members,
+      User user,
+      CertificateSource certificates,
+      List<String> pullSecrets,
+      ModernizeOptions options,
+      Optional<Sharding> sharding) {
+    this(
+        name,
+        domain,
+        members,
+        user,
+        certificates,
+        pullSecrets,
+        options,
+        sharding,
+        Optional.empty());
+  }
+
+  /** The labels that select the pods of a replica set. */
+  public Map<String, String> podLabels() {
+    return new TreeMap<>(
+        Map.of("app.kubernetes.io/name", "mongodb", "app.kubernetes.io/instance", name));
+  }
+
+  LoginMode loginMode() {
+    return join.map(
+            it -> it.authentication().map(Joining.Authentication::mode).orElse(LoginMode.OFF))
+        .orElse(LoginMode.REQUIRED);
+  }
+
+  TlsMode tlsMode() {
+    return join.map(Joining::tlsMode).orElse(TlsMode.REQUIRE);
+  }
+
+  boolean hasTls() {
+    return tlsMode() != TlsMode.DISABLED;
+  }
+
+  /** Whether a Secret declares the application's user. */
+  boolean declaresUser() {
+    return join.isEmpty()
+        || join.flatMap(Joining::authentication)
+            .filter(Joining.Authentication::declaresUser)
+            .isPresent();
   }
 
   public String namespace() {

@@ -11,6 +11,7 @@ import io.setkeeper.remote.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What {@code create} tells its user. Pure.
@@ -19,8 +20,61 @@ import java.util.stream.Collectors;
  */
 public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
   public String text(SetFiles files) {
-    return String.join("\n", written(files), commands(), application())
-        + notes().stream().collect(Collectors.joining("\n- ", "\nBefore you continue:\n- ", "\n"));
+    if (set.join().isPresent()) {
+      String path = ShellWord.of(folder.path().toString());
+      return joining(files, List.of("kubectl apply -f " + path + cluster), " -f " + path, notes());
+    }
+    return String.join("\n", written(files), commands(), application()) + listed(notes().stream());
+  }
+
+  /** The text for the chart's values. */
+  public String text(SetFiles files, JoinValues values) {
+    return joining(
+        files,
+        values.commands(folder.path(), cluster),
+        "",
+        List.of("Add your other values, such as backup.secret: docs/deploy/helm.md"));
+  }
+
+  private String joining(
+      SetFiles files, List<String> install, String manifests, List<String> notes) {
+    Joining join = set.join().orElseThrow();
+    List<String> commands = new ArrayList<>();
+    if (!set.namespace().equals("default")
+        && !join.annotations().getOrDefault(Joining.SOURCE, "").startsWith(set.namespace() + "/")) {
+      commands.add("kubectl create namespace " + set.namespace() + cluster);
+    }
+    if (files.hasSecrets()) {
+      commands.add("kubectl create -f " + ShellWord.of(folder.secrets().toString()) + cluster);
+    }
+    commands.addAll(install);
+    commands.add(
+        "kubectl rollout status statefulset/%s -n %s%s"
+            .formatted(set.name(), set.namespace(), cluster));
+    commands.add(onCluster("status"));
+    return """
+    Wrote %s for the namespace %s: %s of %s with %s each, to join the replica set %s.
+    %s
+    Start the new members. They sync hidden and without votes, so the source does not depend on them:
+    %s
+    When they have synced, move the primary to them:
+      %s
+    """
+            .formatted(
+                set.name(),
+                set.namespace(),
+                pods(),
+                set.members().image(),
+                set.members().storage(),
+                join.setName(),
+                paths(files),
+                String.join("\n", commands).indent(2),
+                onCluster("migrate") + manifests)
+        + listed(Stream.concat(join.notes().stream(), notes.stream()));
+  }
+
+  private static String listed(Stream<String> notes) {
+    return notes.collect(Collectors.joining("\n- ", "\nBefore you continue:\n- ", "\n"));
   }
 
   private String written(SetFiles files) {
@@ -32,7 +86,11 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
                 set.namespace(),
                 pods(),
                 members.image())
-        + files.manifests().stream()
+        + paths(files);
+  }
+
+  private String paths(SetFiles files) {
+    return files.manifests().stream()
             .map(file -> "  " + folder.path().resolve(file.name()) + "\n")
             .collect(Collectors.joining())
         + "  %s (passwords and keys; Git ignores it)\n".formatted(folder.secrets());
@@ -156,19 +214,23 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
       notes.add(
           "To let the volumes grow before they fill: %s --max-storage SIZE".formatted(modernize));
     }
-    notes.add(
-        switch (set.certificates()) {
-          case CertificateSource.OwnCa _ ->
-              isMaintained
-                  ? "The CronJob %s renews the certificate before it expires."
-                      .formatted(MaintenanceCronJob.nameFor(set.name()))
-                  : "Nothing renews the certificate. Before it expires, run:\n  "
-                      + onCluster("rotate certificates");
-          case CertificateSource.ManagedCa _ -> "The cluster needs cert-manager.";
-          case CertificateSource.Issuer(String kind, String name) ->
-              "The cluster needs cert-manager, and a private CA as the %s %s."
-                  .formatted(kind, name);
-        });
+    if (set.hasTls()) {
+      notes.add(
+          switch (set.certificates()) {
+            case CertificateSource.Given _ ->
+                "Nothing renews your certificate: docs/security/tls.md";
+            case CertificateSource.OwnCa _, CertificateSource.ExistingCa _ ->
+                isMaintained
+                    ? "The CronJob %s renews the certificate before it expires."
+                        .formatted(MaintenanceCronJob.nameFor(set.name()))
+                    : "Nothing renews the certificate. Before it expires, run:\n  "
+                        + onCluster("rotate certificates");
+            case CertificateSource.ManagedCa _ -> "The cluster needs cert-manager.";
+            case CertificateSource.Issuer(String kind, String name) ->
+                "The cluster needs cert-manager, and a private CA as the %s %s."
+                    .formatted(kind, name);
+          });
+    }
     options
         .network()
         .external()

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.create;
 
+import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.Scope;
@@ -20,6 +21,7 @@ import io.setkeeper.manifests.text.ObjectText;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.manifests.users.UserObjects;
+import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.operations.rotate.NewKey;
 import io.setkeeper.operations.rotate.NewPassword;
 import java.time.Duration;
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -101,7 +104,14 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
 
   private static SetFiles ofReplicaSet(NewSet set, Instant now) {
     BaseManifest base = new BaseManifest(set);
-    Source logins = new Source("secrets.yaml", auth(set) + DIVIDER + user(set));
+    List<String> credentials = new ArrayList<>();
+    if (set.loginMode() != LoginMode.OFF) {
+      credentials.add(auth(set));
+    }
+    if (set.declaresUser()) {
+      credentials.add(user(set));
+    }
+    Source logins = new Source("secrets.yaml", String.join(DIVIDER, credentials));
     ModernizeOptions options = set.options();
     Result result =
         Modernizer.modernize(
@@ -123,13 +133,16 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
     }
     Duration lifetime =
         MaintenanceAnnotations.policy(objects.getLast().tree()).certificateLifetime();
-    for (ObjectNode object : set.certificates().objects(set.names(), now, lifetime)) {
+    List<ObjectNode> certificates =
+        set.hasTls() ? set.certificates().objects(set.names(), now, lifetime) : List.of();
+    for (ObjectNode object : certificates) {
       String purpose =
           Json.name(object).equals(set.names().secret())
               ? "The members' certificate."
               : "The set's own CA. No pod mounts its private key.";
       add.accept(object, "# %s\n%s\n".formatted(purpose, Yaml.block(object)));
     }
+    set.join().flatMap(it -> it.file(set)).ifPresent(it -> texts.put(it.name(), it.text()));
     String secrets = Objects.requireNonNull(texts.remove(logins.name()));
     return new SetFiles(
         texts.entrySet().stream().map(it -> new Source(it.getKey(), it.getValue())).toList(),
@@ -155,16 +168,28 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
     };
   }
 
+  /** Whether {@link #secrets} has any object. */
+  public boolean hasSecrets() {
+    return !secrets.equals(SECRETS_HEAD);
+  }
+
+  static ObjectNode authSecret(NewSet set) {
+    Optional<Joining.Authentication> given = set.join().flatMap(Joining::authentication);
+    Credentials user =
+        given
+            .map(Joining.Authentication::sidecar)
+            .orElseGet(() -> Credentials.of(ADMINISTRATOR, NewPassword.random()));
+    return PodAuthentication.newSecret(
+        set.namespace(),
+        set.authSecret(),
+        user.user(),
+        user.password(),
+        given.map(it -> it.keys().text().strip()).orElseGet(NewKey::random));
+  }
+
   private static String auth(NewSet set) {
-    ObjectNode secret =
-        PodAuthentication.newSecret(
-            set.namespace(),
-            set.authSecret(),
-            ADMINISTRATOR,
-            NewPassword.random(),
-            NewKey.random());
     return "# The sidecar's user, who has the role root, and the members' key.\n"
-        + Yaml.block(secret)
+        + Yaml.block(authSecret(set))
         + "\n";
   }
 

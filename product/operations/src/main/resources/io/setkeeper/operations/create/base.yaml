@@ -46,7 +46,7 @@ spec:
         command:
         - mongod
         - "--replSet"
-        - ${name}
+        - ${setName}
         ports:
         - name: mongodb
           containerPort: 27017

@@ -1,0 +1,105 @@
+package io.setkeeper.cli.create;
+
+import io.setkeeper.operations.join.JoinAddress;
+import io.setkeeper.operations.join.JoinRequest;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import java.io.Console;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options that name a running MongoDB for the new members to join. */
+public final class JoinOptions {
+  @Option(
+      names = "--join",
+      paramLabel = "SOURCE",
+      description =
+          "Joins a running replica set, to migrate it: a connection string, [NAMESPACE/]statefulset/NAME or [NAMESPACE/]deployment/NAME. The source decides the version, volume size, authentication and TLS.")
+  private Optional<String> source = Optional.empty();
+
+  @Option(
+      names = "--join-key-from",
+      paramLabel = "REF",
+      description =
+          "The source's key file. REF is a file, env:VARIABLE or [NAMESPACE/]secret/NAME/KEY. By default, keys, passwords and the CA come from the workload's Secrets.")
+  private Optional<String> key = Optional.empty();
+
+  @Option(
+      names = "--join-user",
+      paramLabel = "USER",
+      description = "A user with the role root, to read a source without its key file.")
+  private Optional<String> user = Optional.empty();
+
+  @Option(
+      names = "--join-password-from",
+      paramLabel = "REF",
+      description = "That user's password. By default, you are prompted.")
+  private Optional<String> password = Optional.empty();
+
+  @Option(
+      names = "--join-ca-from",
+      paramLabel = "REF",
+      description =
+          "The source's CA file. Repeat it for the CA's key, to issue the new members' certificate.")
+  private List<String> authorities = List.of();
+
+  @Option(
+      names = "--join-certificate-from",
+      paramLabel = "REF",
+      description = "An existing certificate for the new members. Repeat it for a separate key.")
+  private List<String> certificate = List.of();
+
+  @Option(
+      names = "--join-allow",
+      paramLabel = "CIDR",
+      description = "A network from which the source's members connect. It can be repeated.")
+  private List<String> networks = List.of();
+
+  @Option(names = "--join-anyway", description = "Accepts risks, such as a short oplog.")
+  private boolean acceptsRisks;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command = CommandSpec.create();
+
+  /** The names of all options on the command line. */
+  List<String> given() {
+    return command.commandLine().getParseResult().matchedOptions().stream()
+        .map(OptionSpec::longestName)
+        .toList();
+  }
+
+  /** What the options ask for, for a new set in this namespace; empty without {@code --join}. */
+  public Optional<JoinRequest> request(String namespace) {
+    for (String option : given()) {
+      if (source.isEmpty() && option.matches("--join-.*|--chart-values")) {
+        throw new Refusal(option + " needs --join", "Name the running MongoDB: --join SOURCE");
+      }
+    }
+    return source.map(
+        it ->
+            new JoinRequest(
+                JoinAddress.parse(it, namespace),
+                user,
+                password,
+                key,
+                authorities,
+                certificate,
+                networks,
+                acceptsRisks,
+                given().contains("--mongodb-image"),
+                given().contains("--storage"),
+                Environment.ofProcess(),
+                JoinOptions::prompt));
+  }
+
+  private static Optional<String> prompt(String user) {
+    return Optional.ofNullable(System.console())
+        .filter(Console::isTerminal)
+        .map(it -> it.readPassword("Password of %s: ", user))
+        .map(String::new);
+  }
+}

@@ -1,0 +1,60 @@
+package io.setkeeper.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.marcnuri.helm.Helm;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The test of the values with which the members join a running replica set. */
+class JoinTest {
+  @Test
+  void theValuesOfCreateOverrideThoseForProduction() {
+    Map<String, ObjectNode> objects =
+        Documents.objects(
+            new Helm(Chart.FOLDER)
+                .template()
+                .withName("shop")
+                .withKubeVersion("1.34.0")
+                .withValuesFile(Chart.FOLDER.resolve("values-production.yaml"))
+                .withValuesFile(
+                    Path.of("../../product/operations/src/test/expected/create/join-values.yaml"))
+                .set("withoutCluster", "generate")
+                .call());
+
+    assertThat(objects)
+        .containsKey("Secret shop-app")
+        .doesNotContainKeys("Secret shop-auth", "Secret shop-tls");
+    assertThat(String.valueOf(objects.get("NetworkPolicy shop-join")))
+        .contains("legacy", "arbiter");
+    assertThat(String.valueOf(objects.get("StatefulSet shop")))
+        .contains(
+            "join.setkeeper.io/seeds\":\"old-0.",
+            "replica-set-id\":\"123456789012345678901234\"",
+            "legacy/statefulset/old",
+            "requireTLS");
+  }
+
+  @Test
+  void allValuesThatTheSourceWouldRejectAreListed() {
+    assertThatThrownBy(
+            () ->
+                Chart.render(
+                    "shop",
+                    "1.34.0",
+                    "join.seeds[0]=old:27017",
+                    "auth.generate=true",
+                    "tls.generate=true",
+                    "withoutCluster=generate"))
+        .hasMessageContainingAll("mongod.image", "generated key", "new CA", "--chart-values");
+  }
+
+  @Test
+  void aSourceWithoutSeedsIsRefused() {
+    assertThatThrownBy(() -> Chart.render("shop", "1.34.0", "join.source=old/statefulset/old"))
+        .hasMessageContaining("join has no seeds");
+  }
+}

@@ -1,0 +1,54 @@
+{{/* The annotations with which the members join a running replica set, as JSON. */}}
+{{- define "setkeeper.joinAnnotations" -}}
+{{- $join := .Values.join | default dict -}}
+{{- $annotations := dict -}}
+{{- range $key, $value := dict "seeds" (join "," $join.seeds) "replica-set-id" $join.replicaSetId "source" $join.source -}}
+{{- if $value }}{{ $_ := set $annotations (print "join.setkeeper.io/" $key) $value }}{{ end -}}
+{{- end -}}
+{{- toJson $annotations -}}
+{{- end }}
+
+{{- $join := .Values.join | default dict }}
+{{- if $join.seeds }}
+{{- $problems := list }}
+{{- if include "setkeeper.isCluster" . }}
+{{- $problems = append $problems "Only a replica set can join: remove sharding.shards." }}
+{{- end }}
+{{- if not .Values.mongod.image }}
+{{- $problems = append $problems "The members need the source's MongoDB version: set mongod.image." }}
+{{- end }}
+{{- if and .Values.auth.generate (not .Values.auth.secret) }}
+{{- $problems = append $problems "The source would reject a generated key: set auth.secret to a Secret with its key, or auth.generate=false if it has none." }}
+{{- end }}
+{{- if and (or .Values.tls.generate .Values.tls.certManager) (not (or .Values.tls.secret .Values.tls.issuer .Values.tls.clusterIssuer)) }}
+{{- $problems = append $problems "The source would not trust a new CA: set tls.secret or an issuer with its CA, or disable tls.generate and tls.certManager if it has no TLS." }}
+{{- end }}
+{{- if ne ((.Values.external).pattern | default "none") "none" }}
+{{- $problems = append $problems "The source's members have no horizons: set external.pattern after the migration." }}
+{{- end }}
+{{- with $problems }}
+{{- fail (printf "These values can't join a running replica set.\n- %s\nThis command writes values that fit: setkeeper create %s --join SOURCE --chart-values\nIf the migration is finished, remove join" (join "\n- " .) (include "setkeeper.name" $)) }}
+{{- end }}
+{{- else if or $join.replicaSetId $join.source }}
+{{- fail "join has no seeds, so the members would initiate a new replica set. Set join.seeds, or remove join.replicaSetId and join.source" }}
+{{- end }}
+{{- if and .Values.networkPolicy.enabled $join.from }}
+---
+# Lets the source's members reach the new ones.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ include "setkeeper.name" . }}-join
+  {{- include "setkeeper.metadata" (dict "root" $) | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "setkeeper.labels" . | nindent 6 }}
+  policyTypes:
+  - Ingress
+  ingress:
+  - from:
+    {{- toYaml $join.from | nindent 4 }}
+    ports:
+    - port: 27017
+{{- end }}

@@ -1,0 +1,289 @@
+package io.setkeeper.operations.join;
+
+import static io.setkeeper.operations.join.ExampleSource.NOW;
+import static io.setkeeper.operations.join.ExampleSource.yaml;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.vitals.OplogWindow;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.manifests.pod.PodTls;
+import io.setkeeper.manifests.template.Mongod;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.manifests.users.KeyText;
+import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.mongodb.survey.SurveyProbe.Role;
+import io.setkeeper.mongodb.tls.CertificateText;
+import io.setkeeper.operations.certificate.CertificateAuthority;
+import io.setkeeper.operations.create.JoinValues;
+import io.setkeeper.operations.create.NewSet;
+import io.setkeeper.operations.create.SetFiles;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.testkit.ExpectedFile;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+class JoiningSetTest {
+  private final ExampleSource source = new ExampleSource();
+
+  private Map<String, JsonNode> objects() {
+    SetFiles files = SetFiles.of(source.join(), NOW);
+    assertThat(files.findings()).isEmpty();
+    return Stream.concat(files.manifests().stream().map(Source::text), Stream.of(files.secrets()))
+        .flatMap(it -> ParsedFile.of("test", it).trees().stream())
+        .collect(Collectors.toMap(it -> Meta.kind(it) + " " + Json.name(it), it -> it));
+  }
+
+  private JsonNode object(String name) {
+    return Objects.requireNonNull(objects().get(name), name);
+  }
+
+  private void assertRefused(String... parts) {
+    assertThatThrownBy(source::join)
+        .isInstanceOf(Refusal.class)
+        .hasMessageContainingAll(parts)
+        .hasMessageNotContainingAny("hunter2", "oldkey123");
+  }
+
+  @Test
+  void theMembersGetTheNameVersionKeyAndVolumeSizeOfTheSource() {
+    JsonNode set = object("StatefulSet shop");
+    Mongod mongod = PodTemplate.of(set).member().orElseThrow();
+
+    assertThat(mongod.setName()).contains("rs0");
+    assertThat(mongod.container().image()).endsWith("/mongo:7.0.14");
+    assertThat(mongod.tlsMode()).isEqualTo(TlsMode.DISABLED);
+    assertThat(set.findValuesAsString("storage")).containsExactly("8Gi");
+    assertThat(Meta.annotation(set, Annotations.JOIN_SEEDS))
+        .isEqualTo(ExampleSource.HOST + ":27017");
+    assertThat(Json.at(set, "metadata", "annotations", Annotations.JOIN_ID).isString()).isTrue();
+    assertThat(KeyText.in(object("Secret shop-auth"), "key")).contains("oldkey123");
+  }
+
+  @Test
+  void theRootPasswordIsFoundInTheWorkloadsSecret() {
+    assertThat(source.workload().administrator()).contains(Credentials.of("root", "hunter2"));
+  }
+
+  @Test
+  void aFullVolumeGrowsToTwiceTheData() {
+    source.gibibytes = 7;
+
+    assertThat(source.join().members().storage()).hasToString("14Gi");
+  }
+
+  @Test
+  void aSourceWithoutAuthenticationGetsMembersWithoutSecrets() {
+    source.options = "";
+
+    assertThat(objects().keySet()).noneMatch(it -> it.startsWith("Secret"));
+    assertThat(object("StatefulSet shop").toString())
+        .doesNotContain("keyFile", "setkeeper.io/users");
+  }
+
+  @Test
+  void existingUsersAreNotDeclaredAgain() {
+    source.users = Set.of("setkeeper@admin", "shop-app@shop");
+
+    assertThat(objects()).doesNotContainKey("Secret shop-app");
+    assertThat(KeyText.in(object("Secret shop-auth"), "username")).contains("setkeeper-2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"allowTLS", "preferTLS", "requireTLS"})
+  void theCertificateComesFromTheSourcesCaAndTheModeIsTheSame(String mode) {
+    CertificateAuthority ca = source.withTls();
+    source.options = source.options.replace("requireTLS", mode);
+    JsonNode secret = object("Secret shop-tls");
+    PodTls tls = PodTls.of(PodTemplate.of(object("StatefulSet shop")));
+
+    assertThat(
+            ca.hasIssued(new CertificateText("new", KeyText.in(secret, "tls.crt").orElseThrow())))
+        .isTrue();
+    assertThat(KeyText.in(secret, "ca.crt")).contains(ca.certificate().text());
+    assertThat(tls.use().mode()).hasToString(mode);
+    assertThat(tls.anyClient()).isFalse();
+  }
+
+  @Test
+  void withoutTheCasKeyOnlyACertificateFromItForTheNewNamesIsAccepted() {
+    CertificateAuthority ca = source.withTls();
+    Json.with(source.secret, "stringData").remove("ca-key");
+    List<String> names = List.of("*.shop.shop.svc.cluster.local");
+
+    assertRefused("whose key was not found", names.getFirst());
+    source.given = Optional.of(CertificateAuthority.create(NOW).issue("CN=a", names, NOW));
+    assertRefused("from another CA");
+    source.given = Optional.of(ca.issue("CN=a", List.of("other"), NOW));
+    assertRefused("lacks the name");
+    source.given = Optional.of(ca.issue("CN=a", names, NOW));
+    assertThat(objects()).containsKey("Secret shop-tls").doesNotContainKey("Secret shop-ca");
+  }
+
+  @Test
+  void allObstaclesAreListedAtOnce() {
+    source.defaultsToOne = true;
+    source.hasImageAndStorage = true;
+    source.gibibytes = 100;
+    source.oplog =
+        Optional.of(new OplogWindow(Duration.ofMinutes(10), 1L << 30, 1L << 30, Duration.ZERO));
+    source.members.add(Member.voter(2, HostPort.parse("old-1.old-headless")));
+    Json.with(source.secret, "stringData").remove("key");
+    Json.list(source.container(), "volumeMounts")
+        .add(yaml("mountPath: /scripts/replicaSetConfigurationSettings.sh"));
+
+    assertRefused(
+        "setDefaultRWConcern",
+        "--mongodb-image has 8.0",
+        "--storage 2Gi",
+        "replSetResizeOplog: 1, size: 17628",
+        "m._id == 2",
+        "--join-key-from",
+        "replicaSetConfigurationSettings.enabled=false");
+  }
+
+  @Test
+  void aRiskCanBeAcceptedButAnObstacleCannot() {
+    source.options = "security: {enableEncryption: true}";
+    assertRefused("encrypts", "--join-anyway");
+
+    source.acceptsRisks = true;
+    assertThat(source.join().join().orElseThrow().notes()).anyMatch(it -> it.contains("encrypts"));
+
+    source.version = "4.4.29";
+    assertRefused("5.0 or later");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "sharding: {clusterRole: \"shardsvr\"}|sharded cluster",
+        "security: {clusterAuthMode: \"x509\"}|sendKeyFile",
+        "net: {tls: {mode: \"preferTLS\"}}|--join-ca-from"
+      })
+  void anOptionOfTheSourceIsAnObstacle(String options, String message) {
+    source.options = options;
+
+    assertRefused(message);
+  }
+
+  @Test
+  void perconasOperatorMustLeaveTheSetUnmanaged() {
+    Json.with(source.object, "metadata")
+        .putArray("ownerReferences")
+        .add(yaml("{kind: PerconaServerMongoDB, name: db}"));
+    assertRefused("kubectl patch psmdb db -n legacy");
+
+    source.isUnmanaged = true;
+    assertThat(source.join().join()).isPresent();
+  }
+
+  @Test
+  void mongodbsOperatorIsRecognizedByItsAgent() {
+    Json.list(source.pod(), "containers").add(yaml("name: mongodb-agent"));
+
+    assertRefused("--cascade=orphan");
+  }
+
+  @Test
+  void aReleaseOfTheSameNameWouldShareThePodsLabels() {
+    source
+        .object
+        .withObject("/spec/template/metadata/labels")
+        .put("app.kubernetes.io/name", "mongodb")
+        .put("app.kubernetes.io/instance", "shop");
+    assertThat(source.join().join()).isPresent();
+
+    source.namespace = "legacy";
+    assertRefused("setkeeper create shop-db --database shop");
+  }
+
+  @Test
+  void theArbiterIsAdmittedAndOnlyBlockedDirectionsOfTheSourceAreOpened() {
+    String policy =
+        "{metadata: {name: %s}, spec: {podSelector: {matchLabels: {app: %s}}, policyTypes: [Ingress, Egress], egress: [{}], ingress: [%s]}}";
+    source.policies.add(yaml(policy.formatted("closed", "old", "{from: [{podSelector: {}}]}")));
+    source.policies.add(yaml(policy.formatted("open", "old", "{ports: [{port: 27017}]}")));
+    source.policies.add(yaml(policy.formatted("other", "web", "")));
+
+    assertThat(objects().keySet())
+        .filteredOn(it -> it.contains("-join"))
+        .containsExactlyInAnyOrder("NetworkPolicy shop-join", "NetworkPolicy shop-join-closed");
+    assertThat(object("NetworkPolicy shop-join").findValuesAsString("component"))
+        .containsExactly("mongodb", "arbiter");
+    assertThat(Fields.texts(object("NetworkPolicy shop-join-closed"), "spec", "policyTypes"))
+        .containsExactly("Ingress");
+  }
+
+  private void standalone() {
+    source.role = Role.STANDALONE;
+    source.options = "security: {authorization: 'enabled'}";
+    source.object.put("kind", "Deployment");
+    source.container().remove("command");
+  }
+
+  @Test
+  void bitnamisStandaloneIsRestartedWithVariables() {
+    standalone();
+
+    assertRefused(
+        "\"Recreate\"",
+        "MONGODB_REPLICA_SET_MODE",
+        "publishNotReadyAddresses",
+        "old-member.legacy.svc.cluster.local:27017",
+        "conf/keyfile");
+  }
+
+  @Test
+  void theOfficialImageGetsArgumentsAndAKeyFileOfItsUser() {
+    standalone();
+    source.container().put("image", "mongo:7.0");
+
+    assertRefused("\"args\":[\"--replSet\",\"rs0\",\"--keyFile\"", "\"-o\",\"999\"");
+  }
+
+  @Test
+  void aStandaloneWithoutAVolumeMustNotRestart() {
+    standalone();
+    Json.list(source.pod(), "volumes").set(1, yaml("{name: data, emptyDir: {}}"));
+
+    assertThatThrownBy(source::join)
+        .hasMessageContaining("would delete its data")
+        .hasMessageNotContaining("kubectl patch");
+  }
+
+  /** The chart's tests render this file. */
+  @Test
+  void theChartGetsTheSameSettings() {
+    source.withTls();
+    source.options =
+        source.options.replace("CAFile", "allowConnectionsWithoutCertificates: true, CAFile");
+    NewSet set = source.join();
+    SetFiles files = new JoinValues(set, set.join().orElseThrow()).files(NOW);
+
+    ExpectedFile.check("create/join-values.yaml", files.manifests().getLast().text());
+    assertThat(ParsedFile.of("test", files.secrets()).trees())
+        .map(Json::name)
+        .containsExactly("shop-auth", "shop-ca", "shop-tls");
+  }
+}
