@@ -6,6 +6,7 @@ import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -23,7 +24,6 @@ import io.setkeeper.operations.certificate.SetNames;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.resize.InitialSync;
 import io.setkeeper.remote.ShellWord;
-import io.setkeeper.system.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -339,7 +339,7 @@ final class JoinChecks {
                         .formatted(
                             Quantity.of(it.maxBytes()),
                             Quantity.of(it.bytesFor(sync.time())),
-                            DurationText.exact(sync.time())),
+                            Plural.of(Math.ceilDiv(sync.time().toSeconds(), 60), "minute")),
                     "Run on each member, if its disk has the space: db.adminCommand({replSetResizeOplog: 1, size: %d})"
                         .formatted(
                             Math.max(

@@ -19,7 +19,6 @@ import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Forwards;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.SidecarSecrets;
-import io.setkeeper.system.Parallel;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -183,9 +182,10 @@ final class JoinSourceReader {
     }
     try (PrivateFolder files = PrivateFolder.create()) {
       List<Attempt> attempts =
-          Parallel.map(
-              hosts.stream().distinct().toList(),
-              it -> contact(it, files, why -> silence.apply(it, why)));
+          hosts.stream()
+              .distinct()
+              .map(it -> contact(it, files, why -> silence.apply(it, why)))
+              .toList();
       Optional<Contact> best =
           attempts.stream()
               .flatMap(it -> it.contact().stream())
