@@ -171,6 +171,10 @@ roles: {}
 # "refuse", "generate" (new ones each time), or "omit". See docs/deploy/gitops.md#generated-secrets.
 withoutCluster: refuse
 
+# Routable names for the members, for replication with members outside the cluster: a pattern as in `external.pattern`, which may
+# have IPv4 addresses. The other values of `external` apply to their Services. See docs/deploy/member-names.md.
+memberNames: ""
+
 external:
   # The members' addresses for clients outside the cluster, such as mongo-{ordinal}.db.example.org:27017 or
   # db.example.org:{30000+ordinal}. Each pod gets a Service POD-external. Requires TLS and authentication.

@@ -24,7 +24,7 @@ it, so the applied values only have to say whether they had it.
 {{- if and (ne $live $wanted) (or $isStale $skips) -}}
 The authentication mode is {{ $live }}, and the values say {{ $wanted }}.
 {{- if $skips }} A running set takes one step at a time: off, transition, required. setkeeper auth takes them.{{ end }}|{{ join ", " $values }}
-{{ else if and (ne $live "required") (eq $wanted "required") (include "setkeeper.horizons" . | fromJsonArray) (not (get .Live.applied "setkeeper.io/external")) -}}
+{{ else if and (ne $live "required") (eq $wanted "required") (include "setkeeper.horizons" . | fromJsonArray) (not (get .Live.applied "setkeeper.io/external")) (not (get .Live.applied "names.setkeeper.io/members")) -}}
 The values would enable external access before the members require authentication.|external.pattern="" until this upgrade has finished
 {{ else if and $secret .Values.auth.generate (not .Values.auth.secret) (ne $secret (include "setkeeper.authSecret" .)) -}}
 The members have the key file of Secret {{ $secret }}, and would refuse a generated one.|{{ join ", " $values }}
@@ -60,6 +60,15 @@ The annotation {{ $key }} names the Secret {{ . }}, and the values don't.|{{ $ki
 {{ end -}}
 {{- end -}}
 {{- end -}}
+{{- end }}
+
+{{/* The members need their Services until they are renamed. A list may grow. */}}
+{{- define "setkeeper.checkMemberNames" -}}
+{{- $live := dig "metadata" "annotations" "names.setkeeper.io/members" "" .Live.set | nospace | lower -}}
+{{- $wanted := include "setkeeper.routedNames" .Values.memberNames -}}
+{{- if and $live (eq $live (include "setkeeper.routedNames" $live)) (not (hasPrefix (print (trimSuffix "," $live) ",") (print $wanted ","))) -}}
+The members use the names {{ $live }}, and would lose contact without their Services. To change the names, first apply them with the prefix standby:.|memberNames={{ quote $live }}
+{{ end -}}
 {{- end }}
 
 {{/* Without the annotation, the members keep horizons that lead nowhere. Services that Helm has not made stay open. */}}

@@ -72,7 +72,7 @@ that has failed counts as a part of the next one. Takes the root and the new app
 {{- if eq (dig "metadata" "labels" "status" "" $record) "failed" }}{{ $before = .before }}{{ end -}}
 {{- end -}}
 {{- $both := list -}}
-{{- range list $before (last $) }}{{ $both = append $both (pick . "setkeeper.io/users" "setkeeper.io/external" "issuer" "tls" | toJson) }}{{ end -}}
+{{- range list $before (last $) }}{{ $both = append $both (pick . "setkeeper.io/users" "setkeeper.io/external" "names.setkeeper.io/members" "issuer" "tls" | toJson) }}{{ end -}}
 {{- if ne (first $both) (last $both) }}{{ first $both }}{{ end -}}
 {{- end -}}
 {{- end }}

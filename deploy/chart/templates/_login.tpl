@@ -57,7 +57,7 @@ of its Secret except the password, or none if the Secret is not the chart's.
 {{- has (include "setkeeper.role" .) (list "" "config") | ternary (list "users" "roles") list | toJson -}}
 {{- end }}
 
-{{/* The annotations of the StatefulSet that declare users, roles, horizons and a drain, as JSON. */}}
+{{/* The annotations of the StatefulSet that declare users, roles, horizons, member names and a drain, as JSON. */}}
 {{- define "setkeeper.declarations" -}}
 {{- $annotations := dict -}}
 {{- if (.Part).drains }}{{ $_ := set $annotations "setkeeper.io/drain" "true" }}{{ end -}}
@@ -67,6 +67,7 @@ of its Secret except the password, or none if the Secret is not the chart's.
 {{- end -}}
 {{- end -}}
 {{- with (.Values.external).pattern }}{{ $_ := set $annotations "setkeeper.io/external" . }}{{ end -}}
+{{- with .Values.memberNames }}{{ $_ := set $annotations "names.setkeeper.io/members" . }}{{ end -}}
 {{- range list "users" "roles" "external" -}}
 {{- if hasKey (merge dict (($.Values.statefulSet).annotations | default dict) ($.Values.commonAnnotations | default dict)) (print "setkeeper.io/" .) -}}
 {{- fail (printf "the annotation setkeeper.io/%s needs further objects. Remove it from the values, and set the value %[1]s instead" .) -}}

@@ -103,7 +103,8 @@ the pods need, the annotation that is the `mark` of a generated one, and the `va
 {{- $ca = genCA (print "setkeeper-ca-" (randNumeric 8)) 3650 }}
 {{ include "setkeeper.generated" (dict "root" . "name" $caName "type" "kubernetes.io/tls" "annotations" (dict "setkeeper.io/ca-of" $set) "entries" (dict "tls.crt" $ca.Cert "tls.key" $ca.Key)) }}
 {{- end -}}
-{{- $own := genSignedCert $set nil (include "setkeeper.certificateNames" . | fromJsonArray) 730 $ca -}}
+{{- $hosts := include "setkeeper.certificateNames" . | fromJsonArray | include "setkeeper.alternativeNames" | fromJson -}}
+{{- $own := genSignedCert $set $hosts.ipAddresses $hosts.dnsNames 730 $ca -}}
 {{- $entries := dict "tls.crt" $own.Cert "tls.key" $own.Key "tls-combined.pem" (print $own.Cert $own.Key) "ca.crt" $ca.Cert }}
 {{ include "setkeeper.generated" (dict "root" . "name" $name "type" "kubernetes.io/tls" "annotations" (dict "setkeeper.io/ca-secret" $caName) "entries" $entries) }}
 {{- end -}}

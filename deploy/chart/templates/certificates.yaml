@@ -10,7 +10,8 @@
 {{- end }}
 {{- include "setkeeper.requireNoRival" (list $ (print $name "-tls")) }}
 {{- /* The sidecars load no certificate that lacks a name of the former one. */}}
-{{- $names = concat $names (dig "spec" "dnsNames" list (lookup "cert-manager.io/v1" "Certificate" $.Release.Namespace (print $name "-tls"))) | uniq }}
+{{- $former := lookup "cert-manager.io/v1" "Certificate" $.Release.Namespace (print $name "-tls") }}
+{{- $names = concat $names (dig "spec" "dnsNames" list $former) (dig "spec" "ipAddresses" list $former) | uniq }}
 {{- end }}
 {{- if not (or $.Values.tls.issuer $.Values.tls.clusterIssuer) }}
 {{- include "setkeeper.requireNoRival" (list $ (print $name "-ca")) }}
@@ -60,8 +61,12 @@ spec:
   issuerRef:
     {{- toYaml $issuer | nindent 4 }}
   commonName: {{ $name | quote }}
-  dnsNames:
-  {{- toYaml $names | nindent 2 }}
+  {{- range $kind, $hosts := include "setkeeper.alternativeNames" $names | fromJson }}
+  {{- if $hosts }}
+  {{ $kind }}:
+  {{- toYaml $hosts | nindent 2 }}
+  {{- end }}
+  {{- end }}
   usages: [digital signature, key encipherment, server auth, client auth]
   privateKey:
     rotationPolicy: Always

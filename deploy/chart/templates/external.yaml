@@ -2,7 +2,11 @@
 {{- define "setkeeper.externalAccess" }}
 {{- /* The Services follow the first horizon. They are those of `setkeeper modernize --external`. */}}
 {{- with $horizon := include "setkeeper.horizons" . | fromJsonArray | first }}
-{{- if not (include "setkeeper.isSecured" $) }}
+{{- if include "setkeeper.routedNames" $.Values.memberNames }}
+{{- if not (or $.Values.external.serviceType (eq (include "setkeeper.loginMode" $) "required")) }}
+{{- fail "memberNames exposes a set that does not require authentication. If only trusted machines can reach its Services, confirm their type with external.serviceType" }}
+{{- end }}
+{{- else if not (include "setkeeper.isSecured" $) }}
 {{- fail "external.pattern enables external access, so it needs TLS (preferTLS or requireTLS) and enforced authentication. For a new set, set tls.generate=true and auth.generate=true. For a running one, run setkeeper tls on and setkeeper auth on --require first" }}
 {{- end }}
 {{- $name := include "setkeeper.name" $ }}
@@ -18,7 +22,7 @@
 {{- fail (printf "external.sourceRanges limits only load balancers, and these Services have the type %s. Remove it, and limit the sources in your firewall or gateway" $type) }}
 {{- end }}
 {{- $annotations := dict }}
-{{- if and $isBalanced (not $horizon.sharesHost) }}{{ $_ := set $annotations "external-dns.alpha.kubernetes.io/hostname" .host }}{{ end }}
+{{- if and $isBalanced (not $horizon.sharesHost) (not (regexMatch "^[0-9.]+$" .host)) }}{{ $_ := set $annotations "external-dns.alpha.kubernetes.io/hostname" .host }}{{ end }}
 {{- range $key, $text := $values.annotations }}{{ $_ := set $annotations $key (replace "{ordinal}" (toString $ordinal) $text) }}{{ end }}
 {{- /* ExternalDNS reads another prefix from 0.22 on. */}}
 {{- with get $annotations "external-dns.alpha.kubernetes.io/hostname" }}{{ $_ := merge $annotations (dict "external-dns.kubernetes.io/hostname" .) }}{{ end }}

@@ -3,6 +3,7 @@ package io.setkeeper.cli.create;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.NetworkSettings;
+import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.operations.create.KubernetesFacts;
 import io.setkeeper.remote.Refusal;
 import java.util.ArrayList;
@@ -39,6 +40,13 @@ final class NetworkOptions {
   private Optional<String> pattern = Optional.empty();
 
   @Option(
+      names = "--member-names",
+      paramLabel = "PATTERN",
+      description =
+          "Gives the members routable names and a Service each, for replication with members outside the cluster. The pattern is as for --external, and may have IPv4 addresses. 'standby:PATTERN' only prepares the names, and 'none' removes them.")
+  private Optional<String> memberNames = Optional.empty();
+
+  @Option(
       names = "--external-service",
       paramLabel = "TYPE",
       description =
@@ -60,7 +68,21 @@ final class NetworkOptions {
       }
     }
     return new NetworkSettings(ipv6, cluster.filter(KubernetesFacts::ipv6).isPresent(), ports)
-        .withExternal(access(), type);
+        .withExternal(access(), type)
+        .withMemberNames(names());
+  }
+
+  private Optional<RoutableNames> names() {
+    if (memberNames.isPresent() && pattern.isPresent()) {
+      throw new Refusal(
+          "--member-names and --external can't be combined",
+          "Omit --external, because external clients can use the members' names too");
+    }
+    try {
+      return memberNames.map(RoutableNames::parse);
+    } catch (IllegalArgumentException e) {
+      throw new Refusal("--member-names: " + e.getMessage(), "See " + RoutableNames.DOCS);
+    }
   }
 
   /**
@@ -69,7 +91,7 @@ final class NetworkOptions {
    * @throws Refusal if it can't be read
    */
   private Optional<ExternalAccess> access() {
-    if (pattern.isEmpty() && type.isPresent()) {
+    if (pattern.isEmpty() && memberNames.isEmpty() && type.isPresent()) {
       throw new Refusal(
           "--external-service needs --external",
           "Specify the members' external addresses: --external PATTERN");

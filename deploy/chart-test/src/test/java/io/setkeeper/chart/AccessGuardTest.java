@@ -139,6 +139,7 @@ class AccessGuardTest {
           external.pattern=192.0.2.{ordinal}               | is not a DNS name
           external.pattern=m-{index}.a.org                 | is not a DNS name
           external.pattern=a.org:3000{ordinal}             | is not a DNS name
+          memberNames=m-{ordinal}.a.org                    | does not require authentication
           tls.issuer=a tls.clusterIssuer=b                 | two issuers
           tls.issuer=a tls.secret=b                        | Remove one of them
           users.app.database=shop                          | users.app has no roles
@@ -172,5 +173,23 @@ class AccessGuardTest {
             .at("/metadata/annotations/chart.setkeeper.io~1applied-values")
             .asString();
     return Documents.parse(applied).at("/before/setkeeper.io~1users").asString("");
+  }
+
+  @Test
+  void routableNamesKeepTheirServicesUntilTheyAreOnStandby() {
+    String names = "192.0.2.7:{30000+ordinal}";
+    String values = "auth.secret=a tls.generate=true withoutCluster=generate memberNames=";
+    Release release = Release.installed(split(values + names));
+
+    assertThat(
+            release
+                .statefulSet()
+                .at("/metadata/annotations/names.setkeeper.io~1members")
+                .asString())
+        .isEqualTo(names);
+    assertStops(release, values, "would lose contact");
+    Release standby = release.upgrade(split(values + "standby:" + names));
+    assertThat(standby.notes()).contains("POD-external");
+    assertThat(standby.upgrade(split(values)).notes()).doesNotContain("POD-external");
   }
 }

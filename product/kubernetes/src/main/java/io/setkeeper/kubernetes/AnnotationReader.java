@@ -1,6 +1,7 @@
 package io.setkeeper.kubernetes;
 
 import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.CompatibilityOrder;
@@ -11,6 +12,7 @@ import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.RecoveryOrder;
 import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,6 +83,7 @@ public final class AnnotationReader {
     Optional<Duration> electionTimeout = electionTimeout();
     Optional<ExternalAccess> external = external();
     Join.Request join = join();
+    Optional<AddressPattern> memberNames = memberNames();
     clusterOrders();
     unknownNames();
     return new AnnotationSpec(
@@ -94,6 +97,7 @@ public final class AnnotationReader {
         electionTimeout,
         external,
         join,
+        memberNames,
         faults);
   }
 
@@ -172,6 +176,15 @@ public final class AnnotationReader {
       return text(Annotations.EXTERNAL).map(ExternalAccess::parse);
     } catch (IllegalArgumentException e) {
       fault(Annotations.EXTERNAL, String.valueOf(e.getMessage()));
+      return Optional.empty();
+    }
+  }
+
+  private Optional<AddressPattern> memberNames() {
+    try {
+      return text(Annotations.MEMBER_NAMES).map(RoutableNames::parse).flatMap(RoutableNames::inUse);
+    } catch (IllegalArgumentException e) {
+      fault(Annotations.MEMBER_NAMES, String.valueOf(e.getMessage()));
       return Optional.empty();
     }
   }

@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes;
 
+import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Pod;
@@ -8,6 +9,7 @@ import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.kubernetes.exit.MongodEnd;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The Kubernetes part of a snapshot.
@@ -28,10 +30,21 @@ public record ClusterView(
     Map<String, UserReport> users) {
 
   public ClusterView {
-    pods = List.copyOf(pods);
+    pods = named(pods, statefulSet);
     ends = Map.copyOf(ends);
     claims = List.copyOf(claims);
     users = Map.copyOf(users);
+  }
+
+  /** The pods' routable names must come from the same view of the StatefulSet as all else. */
+  private static List<Pod> named(List<Pod> pods, StatefulSetView statefulSet) {
+    Optional<AddressPattern> names =
+        statefulSet instanceof StatefulSetView.Known set
+            ? set.annotations().memberNames()
+            : Optional.empty();
+    return names
+        .map(it -> pods.stream().map(pod -> pod.namedBy(it)).toList())
+        .orElseGet(() -> List.copyOf(pods));
   }
 
   ClusterView with(LeaseView other) {

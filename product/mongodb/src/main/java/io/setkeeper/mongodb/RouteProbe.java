@@ -68,13 +68,16 @@ public record RouteProbe(TlsSettings tls, Duration timeout) {
   public record Result(Stage stage, String detail, String setName) {}
 
   /** Probes an address. */
-  public Result ask(HostPort address) {
+  public Result ask(HostPort address, boolean usesTls) {
     Stage stage = Stage.NO_NAME;
     try {
       List<InetAddress> all = List.of(InetAddress.getAllByName(address.host()));
       stage = Stage.UNREACHABLE;
       List<InetAddress> reached;
       try (Socket plain = connect(all, address.port())) {
+        if (!usesTls) {
+          return hello(address, Optional.empty());
+        }
         reached = List.of(plain.getInetAddress());
         stage = Stage.NO_TLS;
         Set<String> names = handshake(tls.acceptingAnyServer(), plain, address);
@@ -89,7 +92,7 @@ public record RouteProbe(TlsSettings tls, Duration timeout) {
         var _ = handshake(tls, plain, address);
       }
       stage = Stage.NO_HELLO;
-      return hello(address);
+      return hello(address, Optional.of(tls));
     } catch (IOException | GeneralSecurityException | MongoException e) {
       return new Result(e instanceof ConnectException ? Stage.REFUSED : stage, cause(e), "");
     }
@@ -120,8 +123,8 @@ public record RouteProbe(TlsSettings tls, Duration timeout) {
     }
   }
 
-  private Result hello(HostPort address) {
-    MongodAccess access = new MongodAccess(Optional.empty(), Optional.of(tls), Optional.empty());
+  private Result hello(HostPort address, Optional<TlsSettings> settings) {
+    MongodAccess access = new MongodAccess(Optional.empty(), settings, Optional.empty());
     try (MongoClient client =
         DirectClient.openRemote(address, access, "setkeeper", timeout, timeout)) {
       BsonDocument hello =

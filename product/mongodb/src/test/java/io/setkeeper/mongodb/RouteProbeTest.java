@@ -38,7 +38,7 @@ class RouteProbeTest {
             Optional.empty(),
             false,
             false);
-    return new RouteProbe(tls, timeout).ask(new HostPort(HOST, port));
+    return new RouteProbe(tls, timeout).ask(new HostPort(HOST, port), true);
   }
 
   private RouteProbe.Result ask(TestCertificate certificate) {

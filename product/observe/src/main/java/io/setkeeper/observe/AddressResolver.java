@@ -9,7 +9,8 @@ import java.util.Optional;
 @FunctionalInterface
 public interface AddressResolver {
   /** Uses the pods' own IPs, where they can be reached from here. */
-  AddressResolver POD_ADDRESS = pod -> pod.address().map(ip -> new HostPort(ip, pod.host().port()));
+  AddressResolver POD_ADDRESS =
+      pod -> pod.address().map(ip -> new HostPort(ip, pod.clusterHost().port()));
 
   /**
    * The address at which the pod's mongod can be reached from here; empty if this resolver has

@@ -102,7 +102,7 @@ public final class RemoteSnapshotReader implements AutoCloseable {
   public <T> Optional<T> send(Pod pod, BiFunction<Mongods, HostPort, Optional<T>> request) {
     for (AddressResolver resolver : resolvers) {
       Optional<HostPort> address = resolver.to(pod);
-      address.ifPresent(at -> names.put(at, pod.host().host()));
+      address.ifPresent(at -> names.put(at, pod.clusterHost().host()));
       Optional<T> answer = address.flatMap(at -> request.apply(askBy(resolver), at));
       if (answer.isPresent()) {
         return answer;
@@ -127,7 +127,7 @@ public final class RemoteSnapshotReader implements AutoCloseable {
       if (address.isEmpty()) {
         continue;
       }
-      names.put(address.get(), pod.host().host());
+      names.put(address.get(), pod.clusterHost().host());
       Mongod answer = askBy(resolver).ask(address.get());
       if (!(answer instanceof Mongod.Unknown(String why, boolean refused))) {
         return answer;

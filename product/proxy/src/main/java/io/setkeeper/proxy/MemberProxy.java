@@ -1,6 +1,7 @@
 package io.setkeeper.proxy;
 
 import java.io.IOException;
+import java.io.PushbackInputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
 final class MemberProxy {
   private static final Logger LOG = LoggerFactory.getLogger(MemberProxy.class);
   private static final Duration AFTER_A_FAILED_ACCEPT = Duration.ofMillis(100);
+  private static final int TLS_PREFIX = 3;
 
   private final MemberAddress member;
   private final ServerSocket listener;
@@ -90,11 +92,11 @@ final class MemberProxy {
 
   private void admit(Socket socket) {
     try (socket) {
-      ByteConnection client = SocketConnection.of(socket);
+      SocketConnection client = SocketConnection.of(socket);
       clients.add(client);
       try {
         if (!listener.isClosed()) {
-          new ProxyConnection(member, client, open(), outside).run();
+          serve(client);
         }
       } finally {
         clients.remove(client);
@@ -107,13 +109,36 @@ final class MemberProxy {
     }
   }
 
+  private void serve(SocketConnection client) throws IOException, InterruptedException {
+    if (!(upstream instanceof Upstream.Routable routable)) {
+      new ProxyConnection(member, client, open(upstream), outside).run();
+      return;
+    }
+    PushbackInputStream in = new PushbackInputStream(client.in(), TLS_PREFIX);
+    byte[] start = in.readNBytes(TLS_PREFIX);
+    in.unread(start);
+    ByteConnection whole = new SocketConnection(client.socket(), in, client.out());
+    if (isTls(start)) {
+      new ProxyConnection(member, whole, open(routable.direct()), outside).runUnchanged();
+    } else {
+      new ProxyConnection(member, whole, open(routable), outside).run();
+    }
+  }
+
+  /**
+   * As the length of a message, the start of a TLS handshake would be far more than a hello has.
+   */
+  private static boolean isTls(byte[] start) {
+    return start.length == TLS_PREFIX && start[0] == 0x16 && start[1] == 3 && start[2] > 0;
+  }
+
   /**
    * Opens a connection to the member. Clients retry an unreachable member again and again, so the
    * log has one line when it becomes unreachable and one when it is reachable again.
    */
-  private ByteConnection open() throws IOException {
+  private ByteConnection open(Upstream way) throws IOException {
     try {
-      ByteConnection connection = upstream.open();
+      ByteConnection connection = way.open();
       if (!reachable.getAndSet(true)) {
         LOG.info("Proxy for {}: the member is reachable again", member);
       }

@@ -19,6 +19,21 @@ record ProxyConnection(
     PendingHellos exchanges = new PendingHellos();
     MessageRewriter requests = new RequestRewriter(exchanges);
     MessageRewriter replies = new ReplyRewriter(exchanges, outside);
+    relay(
+        (in, out) -> new MessagePump(in, out, requests).run(),
+        (in, out) -> new MessagePump(in, out, replies).run());
+  }
+
+  /** Does the same without reading the messages. */
+  void runUnchanged() throws InterruptedException {
+    relay(InputStream::transferTo, InputStream::transferTo);
+  }
+
+  private interface Pump {
+    void run(InputStream in, OutputStream out) throws IOException;
+  }
+
+  private void relay(Pump requests, Pump replies) throws InterruptedException {
     try {
       Thread back =
           Thread.ofVirtual()
@@ -40,11 +55,10 @@ record ProxyConnection(
    * Copies one direction. If its input ends, that end is passed on and the other direction
    * continues. If it fails, both directions are closed.
    */
-  private void pass(
-      String sender, ByteConnection from, ByteConnection into, MessageRewriter editor) {
+  private void pass(String sender, ByteConnection from, ByteConnection into, Pump pump) {
     boolean ended = false;
     try {
-      new MessagePump(from.in(), into.out(), editor).run();
+      pump.run(from.in(), into.out());
       into.endOutput();
       ended = true;
     } catch (ProtocolException e) {

@@ -174,7 +174,7 @@ public final class ReplicaSetProxy implements AutoCloseable {
    */
   private String outside(String address) {
     Optional<MemberProxy> proxy = MemberAddress.parse(address).map(open::get);
-    if (proxy.isEmpty() && unknown.add(address)) {
+    if (proxy.isEmpty() && !address.startsWith(Ports.ADDRESS + ":") && unknown.add(address)) {
       LOG.warn("No proxy for {}, which a member names: passing its address on unchanged", address);
     }
     return proxy.map(found -> Ports.ADDRESS + ":" + found.port()).orElse(address);

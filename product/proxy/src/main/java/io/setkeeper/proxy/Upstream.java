@@ -53,4 +53,18 @@ public interface Upstream {
      */
     Socket over(Socket plain) throws IOException;
   }
+
+  /**
+   * A member whose name in the config is its proxy's address. The other members connect through the
+   * proxy too, and their TLS passes through.
+   *
+   * @param forPlainClients the way for a client without TLS
+   * @param direct a connection without any layer
+   */
+  record Routable(Upstream forPlainClients, Upstream direct) implements Upstream {
+    @Override
+    public ByteConnection open() throws IOException {
+      return forPlainClients.open();
+    }
+  }
 }

@@ -62,6 +62,21 @@ class ReplicaSetProxyTest {
   }
 
   @Test
+  void aTlsHandshakePassesThroughToAMemberWithARoutableName() throws IOException {
+    byte[] handshake = Arrays.copyOf(new byte[] {0x16, 3, 1, 0x7f}, 64);
+    try (EchoMember direct = new EchoMember(new byte[0])) {
+      proxies.update(
+          Map.of(member(0), new Upstream.Routable(member.upstream(), direct.upstream())));
+      try (Socket client = connect(0)) {
+        client.getOutputStream().write(handshake);
+        client.shutdownOutput();
+
+        assertThat(client.getInputStream().readAllBytes()).isEqualTo(handshake);
+      }
+    }
+  }
+
+  @Test
   void anUnreachableMemberClosesTheClientsConnectionAtOnce() throws IOException {
     proxies.update(
         Map.of(

@@ -1,5 +1,6 @@
 package io.setkeeper.web;
 
+import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -119,7 +120,7 @@ record MemberJson(SetDetail.Members read) {
     SetExplanation seen = read.explanation();
     OptionalInt ordinal =
         seen.snapshot().statefulSet() instanceof StatefulSetView.Known set
-            ? set.ordinalOf(member.host())
+            ? MemberNames.presumedOrdinal(seen.snapshot(), set, member.host())
             : OptionalInt.empty();
     return seen.pod(member)
         .map(Pod::name)

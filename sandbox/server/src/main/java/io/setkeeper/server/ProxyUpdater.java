@@ -1,6 +1,9 @@
 package io.setkeeper.server;
 
+import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.mongodb.tls.TlsSockets;
@@ -50,6 +53,7 @@ final class ProxyUpdater implements AutoCloseable {
   private final Map<String, Map<MemberAddress, Integer>> fixed = new HashMap<>();
 
   private final List<Thread> threads;
+  private boolean isClosed;
 
   /**
    * Starts an updater, which runs until it is closed.
@@ -112,6 +116,9 @@ final class ProxyUpdater implements AutoCloseable {
   }
 
   private void update(WatchEvent event) {
+    if (isClosed) {
+      return;
+    }
     try {
       proxies.update(members);
       ProxyFile.write(state.proxies(), proxies.rememberedPorts());
@@ -127,10 +134,25 @@ final class ProxyUpdater implements AutoCloseable {
   private Upstream upstream(JsonNode pod, String ip, MemberAddress address) {
     PodTemplate template =
         new PodTemplate(pod.path("spec"), name -> configMap(Json.namespace(pod), name));
-    return new SandboxTls(state, Json.namespace(pod), template)
-        .settings(Json.name(pod))
-        .map(tls -> Upstream.tcp(ip, address.port(), plain -> over(tls, plain, address)))
-        .orElseGet(() -> Upstream.tcp(ip, address.port()));
+    Upstream direct = Upstream.tcp(ip, address.port());
+    Upstream plainClients =
+        new SandboxTls(state, Json.namespace(pod), template)
+            .settings(Json.name(pod))
+            .map(tls -> Upstream.tcp(ip, address.port(), plain -> over(tls, plain, address)))
+            .orElse(direct);
+    return hasRoutableName(pod) ? new Upstream.Routable(plainClients, direct) : plainClients;
+  }
+
+  private boolean hasRoutableName(JsonNode pod) {
+    try {
+      return new PodObject(pod)
+          .statefulSet()
+          .map(name -> store.get(Kinds.STATEFUL_SET, Json.namespace(pod), name))
+          .filter(set -> !Meta.annotation(set, Annotations.MEMBER_NAMES).isEmpty())
+          .isPresent();
+    } catch (StatusException missing) {
+      return false;
+    }
   }
 
   /** Reads the files with each connection, because they are there only when mongod starts. */
@@ -168,10 +190,14 @@ final class ProxyUpdater implements AutoCloseable {
     }
   }
 
+  /** Closes the proxies, except those that members need for replication while they shut down. */
   @Override
-  public void close() {
+  public synchronized void close() throws IOException {
     pods.close();
     statefulSets.close();
     threads.forEach(Thread::interrupt);
+    isClosed = true;
+    members.values().removeIf(it -> !(it instanceof Upstream.Routable));
+    proxies.update(members);
   }
 }

@@ -58,8 +58,9 @@ public final class SandboxServer {
             Images.of(dist, mongod, Releases.of(state), owner.isEmpty()),
             GlusterStorage.of(state, gluster),
             Clock.systemUTC());
-    try (Sandbox sandbox = Sandbox.start(settings);
-        ReplicaSetProxy proxies = new ReplicaSetProxy(FIRST_PORT, ProxyFile.read(state.proxies()));
+    try (ReplicaSetProxy proxies =
+            new ReplicaSetProxy(FIRST_PORT, ProxyFile.read(state.proxies()));
+        Sandbox sandbox = Sandbox.start(settings);
         ProxyUpdater _ = new ProxyUpdater(sandbox.store(), proxies, state)) {
       RecordedMongod.write(state, mongod);
       AtomicFile.write(state.ready(), ProcessHandle.current().pid() + "\n");

@@ -6,7 +6,6 @@ import io.setkeeper.core.backup.FinalArchiveResult.State;
 import io.setkeeper.core.backup.SetShutdown;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
@@ -73,7 +72,7 @@ record Termination(BackupSettings settings, MongoClient mongod, Repository repos
             yield in.config().voters().stream().filter(foreign.in(in)).count()
                     >= in.config().majority()
                 ? archive.runWithoutStop(known)
-                : archive.run(stopWrites(shutdown, in.config()), known);
+                : archive.run(stopWrites(shutdown, in), known);
           }
           case Mongod.Uninitiated _ -> FinalArchive.noBaseBackup();
           case Mongod.Unknown _, Mongod.Removed _ ->
@@ -105,32 +104,32 @@ record Termination(BackupSettings settings, MongoClient mongod, Repository repos
     return own;
   }
 
-  private WriteStop.Result stopWrites(SetShutdown shutdown, ReplicaSetConfig config)
+  private WriteStop.Result stopWrites(SetShutdown shutdown, Mongod.InSet member)
       throws InterruptedException {
     HostPort own = settings.mongod();
+    String ownName = member.self().map(it -> it.host().host()).orElse(own.host());
     Map<HostPort, String> others = new HashMap<>();
     shutdown
         .pods()
         .forEach(
             (pod, address) -> {
               if (!pod.equals(settings.pod())) {
-                others.put(
-                    new HostPort(address, own.port()), hostname(config, pod).orElse(address));
+                others.put(new HostPort(address, own.port()), hostname(ownName, pod));
               }
             });
-    String ownName = hostname(config, settings.pod()).orElse(own.host());
     try (Mongods mongods =
         new Mongods(settings.access(), it -> others.getOrDefault(it, ownName), () -> {})) {
-      return new WriteStop(mongods, own, others.keySet(), config).run();
+      return new WriteStop(mongods, own, others.keySet(), member.config()).run();
     }
   }
 
-  /** The name in the certificate of a pod's mongod. */
-  private static Optional<String> hostname(ReplicaSetConfig config, String pod) {
-    return config.members().stream()
-        .map(it -> it.host().host())
-        .filter(it -> it.startsWith(pod + "."))
-        .findFirst();
+  /**
+   * A name in the certificate of a pod's mongod. Members with routable names share one certificate.
+   */
+  private String hostname(String ownName, String pod) {
+    return ownName.startsWith(settings.pod() + ".")
+        ? pod + ownName.substring(settings.pod().length())
+        : ownName;
   }
 
   /** The answer is empty without a sidecar, or from one of an earlier version. */

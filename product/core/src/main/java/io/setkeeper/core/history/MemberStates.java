@@ -1,5 +1,6 @@
 package io.setkeeper.core.history;
 
+import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -7,6 +8,7 @@ import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The members' states, from the best source that a sidecar has.
@@ -47,6 +50,12 @@ record MemberStates(
   static String name(Snapshot snapshot, Mongod.InSet own, Member member) {
     if (member.id() == own.selfId()) {
       return snapshot.self();
+    }
+    if (snapshot.statefulSet() instanceof StatefulSetView.Known set) {
+      OptionalInt ordinal = MemberNames.ordinal(snapshot, set, member.host());
+      if (ordinal.isPresent()) {
+        return set.name() + "-" + ordinal.getAsInt();
+      }
     }
     String host = member.host().host();
     String first = host.indexOf('.') < 0 ? host : host.substring(0, host.indexOf('.'));

@@ -1,5 +1,6 @@
 package io.setkeeper.core.loop;
 
+import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.Mongod;
@@ -102,7 +103,11 @@ public final class TerminationHold {
             member ->
                 MemberPods.of(snapshot, config, member)
                     .map(Pod::ordinal)
-                    .or(() -> set.ordinalOf(member.host()).stream().boxed().findFirst())
+                    .or(
+                        () ->
+                            MemberNames.presumedOrdinal(snapshot, set, member.host()).stream()
+                                .boxed()
+                                .findFirst())
                     .filter(set::scalesAway)
                     .isPresent())
         .map(member -> member.host().toString())

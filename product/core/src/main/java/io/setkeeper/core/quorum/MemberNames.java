@@ -19,7 +19,43 @@ public final class MemberNames {
    */
   public static OptionalInt ordinal(
       Snapshot snapshot, StatefulSetView.Known wanted, HostPort host) {
-    return isNamedLikeOurs(snapshot, host) ? wanted.ordinalOf(host) : OptionalInt.empty();
+    OptionalInt inCluster =
+        isNamedLikeOurs(snapshot, host) ? wanted.ordinalOf(host) : OptionalInt.empty();
+    return inCluster.isPresent()
+        ? inCluster
+        : wanted
+            .annotations()
+            .memberNames()
+            .map(it -> it.ordinalOf(host))
+            .orElseGet(OptionalInt::empty);
+  }
+
+  /**
+   * The name of the pod that a host is or was. The first label counts for a host of another domain
+   * too, because volumes may have moved. It does not while the set joins a source, whose pods may
+   * have the same names.
+   */
+  public static Optional<String> presumedPod(Snapshot snapshot, HostPort host) {
+    if (snapshot.statefulSet() instanceof StatefulSetView.Known set) {
+      OptionalInt ordinal = ordinal(snapshot, set, host);
+      if (ordinal.isPresent()) {
+        return Optional.of(set.name() + "-" + ordinal.getAsInt());
+      }
+    }
+    return snapshot
+        .pod(host)
+        .map(Pod::name)
+        .or(
+            () ->
+                Optional.of(host.host().split("\\.", 2)[0]).filter(_ -> snapshot.join().isEmpty()));
+  }
+
+  /** The ordinal of the {@link #presumedPod}. */
+  public static OptionalInt presumedOrdinal(
+      Snapshot snapshot, StatefulSetView.Known set, HostPort host) {
+    return presumedPod(snapshot, host)
+        .map(pod -> set.ordinalOf(new HostPort(pod, host.port())))
+        .orElseGet(OptionalInt::empty);
   }
 
   /** The name of a member for a person: its pod's name if it is a pod, or else its host. */
@@ -29,7 +65,7 @@ public final class MemberNames {
 
   /** Whether the member is the pod with this name. The pod need not exist any more. */
   public static boolean isPod(Snapshot snapshot, Member member, String name) {
-    return of(snapshot, member).split("[.:]", 2)[0].equals(name);
+    return presumedPod(snapshot, member.host()).filter(name::equals).isPresent();
   }
 
   /**
@@ -41,8 +77,8 @@ public final class MemberNames {
     int domain = host.host().indexOf('.') + 1;
     return domain > 0
         && self.isPresent()
-        && self.get().host().port() == host.port()
-        && begins(self.get().host().host(), host.host(), domain);
+        && self.get().clusterHost().port() == host.port()
+        && begins(self.get().clusterHost().host(), host.host(), domain);
   }
 
   /** Whether the pod's domain is equal to the other host's domain, or continues after it. */

@@ -1,6 +1,7 @@
 package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
@@ -47,7 +48,7 @@ public final class ConvergedSet {
     for (DesiredMembers.Wanted wanted :
         DesiredMembers.of(snapshot, set, primary, Policy.of(config.setName())).members()) {
       HostPort host = wanted.member().host();
-      String name = host.host().split("\\.", 2)[0];
+      String name = MemberNames.presumedPod(snapshot, host).orElseGet(host::toString);
       Optional<Member> member = config.member(host);
       if (member.flatMap(it -> primary.peer(it.id())).filter(ConvergedSet::isHealthy).isEmpty()) {
         return Optional.of(name + " is not a healthy member yet");

@@ -87,7 +87,7 @@ public record DesiredMembers(List<Wanted> members) {
     List<Member> missing = new ArrayList<>();
     int highest = view.highestId();
     for (int o = set.firstOrdinal(); o < set.firstOrdinal() + set.size(); o++) {
-      Optional<HostPort> host = host(view.snapshot(), set.name() + "-" + o, o);
+      Optional<HostPort> host = host(view.snapshot(), set, o);
       if (host.isPresent() && config.member(host.get()).isEmpty()) {
         highest = Math.max(highest + 1, o);
         missing.add(
@@ -102,15 +102,18 @@ public record DesiredMembers(List<Wanted> members) {
   /**
    * The host of a pod. If the pod does not exist yet, it is derived from the host of another pod.
    */
-  private static Optional<HostPort> host(Snapshot snapshot, String name, int ordinal) {
+  private static Optional<HostPort> host(
+      Snapshot snapshot, StatefulSetView.Known set, int ordinal) {
+    String name = set.name() + "-" + ordinal;
     return snapshot
         .pod(ordinal)
         .map(Pod::host)
+        .or(() -> set.annotations().memberNames().flatMap(it -> it.address(ordinal)))
         .or(
             () ->
                 snapshot.pods().stream()
                     .findFirst()
-                    .map(Pod::host)
+                    .map(Pod::clusterHost)
                     .map(h -> new HostPort(name + domain(h.host()), h.port())));
   }
 

@@ -63,7 +63,9 @@ public final class Reconciler {
               "paused",
               "Changing nothing: the set is paused",
               "the StatefulSet has the annotation setkeeper.io/paused");
-      case StatefulSetView.Known wanted -> decide(snapshot, wanted, policy, now);
+      case StatefulSetView.Known wanted ->
+          MemberRenaming.refusal(snapshot, wanted)
+              .orElseGet(() -> decide(snapshot, wanted, policy, now));
     };
   }
 

@@ -5,6 +5,7 @@ import io.setkeeper.core.decision.ConfigDiff;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.HostPort;
@@ -156,10 +157,7 @@ public final class Recovery {
 
   static boolean isNamed(Snapshot snapshot, RecoveryOrder order, HostPort host) {
     return order.givenUp().contains(host.toString())
-        || snapshot.pods().stream()
-            .anyMatch(p -> p.host().equals(host) && order.givenUp().contains(p.name()))
-        // A pod that no longer exists is identified by the first label of its host name.
-        || order.givenUp().contains(firstLabel(host.host()));
+        || MemberNames.presumedPod(snapshot, host).filter(order.givenUp()::contains).isPresent();
   }
 
   private static SetRecord.Initiated adopted(Survivor survivor) {

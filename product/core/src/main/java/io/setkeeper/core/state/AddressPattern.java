@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +31,7 @@ public record AddressPattern(String text) {
           + " db.example.org:{30000+ordinal}";
   private static final int HIGHEST_PORT = 65_535;
   private static final int LONGEST_HOST = 253;
+  private static final int MOST_DIGITS = 9;
 
   /**
    * Reads a pattern.
@@ -36,16 +39,26 @@ public record AddressPattern(String text) {
    * @throws IllegalArgumentException with the fault and the remedy
    */
   public static AddressPattern parse(String written) {
+    return read(written, true);
+  }
+
+  /** Reads a pattern for the members' own hosts, which may also be IPv4 addresses. */
+  public static AddressPattern parseMemberNames(String written) {
+    return read(written, false);
+  }
+
+  private static AddressPattern read(String written, boolean isHorizon) {
     String text = written.strip().toLowerCase(Locale.ROOT).replaceAll("\\s*([,+])\\s*", "$1");
     List<String> entries = entries(text);
     if (entries.isEmpty()) {
       throw new IllegalArgumentException("it has no address; " + FORMS);
     }
-    entries.forEach(AddressPattern::check);
+    entries.forEach(it -> check(it, isHorizon));
     if (text.contains(",") && text.contains("{")) {
       throw fault(
           text,
-          "mixes a list and a pattern; separate horizons with ';', as in a=PATTERN;b=PATTERN");
+          "mixes a list and a pattern; "
+              + (isHorizon ? "separate horizons with ';', as in a=PATTERN;b=PATTERN" : FORMS));
     }
     if (!text.contains(",") && !text.contains("{")) {
       throw fault(text, "has no {ordinal}, and each member needs its own address; " + FORMS);
@@ -61,7 +74,7 @@ public record AddressPattern(String text) {
     return Stream.of(text.split(",", -1)).filter(it -> !it.isEmpty()).toList();
   }
 
-  private static void check(String entry) {
+  private static void check(String entry, boolean isHorizon) {
     String first = filled(entry, 0);
     List<String> parts = List.of(first.split(":", -1));
     String host = parts.getFirst();
@@ -71,11 +84,14 @@ public record AddressPattern(String text) {
     if (first.contains("/")) {
       throw fault(entry, "is more than a host and a port; " + FORMS);
     }
-    if (host.startsWith("[") || host.matches("[0-9.]+")) {
+    if (isHorizon && (host.startsWith("[") || host.matches("[0-9.]+"))) {
       throw fault(
           entry,
           "has an IP address, and mongod chooses a horizon by the name in the TLS handshake; write"
               + " a DNS name");
+    }
+    if (host.matches("[0-9.]+") && !isIpAddress(host)) {
+      throw fault(entry, "has no valid IPv4 address; write four numbers from 0 to 255");
     }
     if (parts.size() > 2
         || host.length() > LONGEST_HOST
@@ -91,6 +107,11 @@ public record AddressPattern(String text) {
           entry,
           "has no valid port; write a number from 1 to 65535, or a sum such as {30000+ordinal}");
     }
+  }
+
+  /** Whether a host is an IPv4 address. */
+  public static boolean isIpAddress(String host) {
+    return (host + ".").matches("((25[0-5]|(2[0-4]|1\\d|[1-9]?)\\d)\\.){4}");
   }
 
   private static boolean isPort(String text) {
@@ -128,6 +149,25 @@ public record AddressPattern(String text) {
     return entry
         .filter(it -> it.contains(":") ? isPort(it.substring(it.indexOf(':') + 1)) : !it.isEmpty())
         .map(HostPort::parse);
+  }
+
+  /** The ordinal of the pod with this address; empty if the pattern gives it to none. */
+  public OptionalInt ordinalOf(HostPort address) {
+    return candidates(address.toString())
+        .filter(it -> it >= 0 && address(it).equals(Optional.of(address)))
+        .findFirst();
+  }
+
+  /** The ordinals that the digits at the first placeholder may stand for. */
+  private IntStream candidates(String address) {
+    Matcher first = PLACEHOLDER.matcher(text);
+    if (!first.find()) {
+      return IntStream.range(0, text.split(",", -1).length);
+    }
+    int offset = Integer.parseInt(filled(first.group(), 0));
+    return IntStream.range(first.start(), Math.min(address.length(), first.start() + MOST_DIGITS))
+        .takeWhile(last -> Character.isDigit(address.charAt(last)))
+        .map(last -> Integer.parseInt(address.substring(first.start(), last + 1)) - offset);
   }
 
   /** Whether each pod has a port of its own. */

@@ -21,6 +21,7 @@ import java.util.Set;
  * @param electionTimeout how long the set waits for a silent primary
  * @param external the horizons that the members should have
  * @param join the replica set to join, and the requested phase
+ * @param memberNames the routable names that the members should have
  * @param faults annotations that can't be understood, each with the reason and the remedy. Their
  *     meaning is not guessed: see {@link #sizeIsKnown} and {@link #isKnown}
  */
@@ -35,6 +36,7 @@ public record AnnotationSpec(
     Optional<Duration> electionTimeout,
     Optional<ExternalAccess> external,
     Join.Request join,
+    Optional<AddressPattern> memberNames,
     List<Fault> faults) {
 
   /** No annotations. */
@@ -50,6 +52,7 @@ public record AnnotationSpec(
           Optional.empty(),
           Optional.empty(),
           Join.Request.NONE,
+          Optional.empty(),
           List.of());
 
   /**
@@ -86,6 +89,7 @@ public record AnnotationSpec(
         Optional.empty(),
         Optional.empty(),
         Join.Request.NONE,
+        Optional.empty(),
         faults);
   }
 
@@ -122,6 +126,7 @@ public record AnnotationSpec(
         electionTimeout,
         external,
         request,
+        memberNames,
         faults);
   }
 
@@ -180,6 +185,7 @@ public record AnnotationSpec(
         timeout,
         access,
         join,
+        memberNames,
         faults);
   }
 }

@@ -48,6 +48,12 @@ public final class Annotations {
   /** The members' addresses for clients outside the cluster: see {@link ExternalAccess}. */
   public static final String EXTERNAL = "setkeeper.io/external";
 
+  /**
+   * The members' hosts in the config, as an {@link AddressPattern}, in place of the pods' DNS
+   * names.
+   */
+  public static final String MEMBER_NAMES = "names.setkeeper.io/members";
+
   /** Members of a running replica set that the pods join: {@code host:port[,host:port...]}. */
   public static final String JOIN_SEEDS = "join.setkeeper.io/seeds";
 

@@ -8,8 +8,8 @@ import java.util.Optional;
  *
  * @param ordinal the number at the end of the pod's name
  * @param uid the UID of this pod; a replaced pod has another one
- * @param host the member's final host: the DNS name under the governing Service, which a replaced
- *     pod keeps
+ * @param host the member's final host: its routable name if the set has such names, or else {@code
+ *     clusterHost}. A replaced pod keeps it
  * @param address the pod's IP, once it has one
  * @param running whether the mongod container runs
  * @param grace the pod's termination grace period ({@code metadata.deletionGracePeriodSeconds});
@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param mongod the mongod container; empty if it does not run, or if it is not known which one it
  *     is
  * @param placement its node, and what its status shows of that node
+ * @param clusterHost the DNS name under the governing Service, and the port that mongod listens on
  */
 public record Pod(
     String name,
@@ -32,7 +33,27 @@ public record Pod(
     Optional<String> zone,
     boolean isPrimary,
     Optional<MongodContainer> mongod,
-    Placement placement) {
+    Placement placement,
+    HostPort clusterHost) {
+
+  /** A pod without a routable name. */
+  public Pod(
+      String name,
+      int ordinal,
+      String uid,
+      HostPort host,
+      Optional<String> address,
+      boolean running,
+      Optional<Duration> grace,
+      Optional<String> zone,
+      boolean isPrimary,
+      Optional<MongodContainer> mongod,
+      Placement placement) {
+    this(
+        name, ordinal, uid, host, address, running, grace, zone, isPrimary, mongod, placement,
+        host);
+  }
+
   /** A pod whose node is not known. */
   public Pod(
       String name,
@@ -90,31 +111,104 @@ public record Pod(
   public Pod ending(Duration time) {
     Optional<Duration> left = Optional.of(time);
     return new Pod(
-        name, ordinal, uid, host, address, running, left, zone, isPrimary, mongod, placement);
+        name,
+        ordinal,
+        uid,
+        host,
+        address,
+        running,
+        left,
+        zone,
+        isPrimary,
+        mongod,
+        placement,
+        clusterHost);
   }
 
   /** The same pod, with this role of its mongod. */
   public Pod as(boolean primary) {
     return new Pod(
-        name, ordinal, uid, host, address, running, grace, zone, primary, mongod, placement);
+        name,
+        ordinal,
+        uid,
+        host,
+        address,
+        running,
+        grace,
+        zone,
+        primary,
+        mongod,
+        placement,
+        clusterHost);
   }
 
   /** The same pod, with another mongod container. */
   public Pod with(Optional<MongodContainer> container) {
     return new Pod(
-        name, ordinal, uid, host, address, running, grace, zone, isPrimary, container, placement);
+        name,
+        ordinal,
+        uid,
+        host,
+        address,
+        running,
+        grace,
+        zone,
+        isPrimary,
+        container,
+        placement,
+        clusterHost);
   }
 
   /** The same pod, in this zone. */
   public Pod in(Optional<String> other) {
     return new Pod(
-        name, ordinal, uid, host, address, running, grace, other, isPrimary, mongod, placement);
+        name,
+        ordinal,
+        uid,
+        host,
+        address,
+        running,
+        grace,
+        other,
+        isPrimary,
+        mongod,
+        placement,
+        clusterHost);
   }
 
   /** The same pod, with another placement. */
   public Pod placed(Placement other) {
     return new Pod(
-        name, ordinal, uid, host, address, running, grace, zone, isPrimary, mongod, other);
+        name,
+        ordinal,
+        uid,
+        host,
+        address,
+        running,
+        grace,
+        zone,
+        isPrimary,
+        mongod,
+        other,
+        clusterHost);
+  }
+
+  /** The same pod, whose member has the routable name that a pattern gives it, if any. */
+  public Pod namedBy(AddressPattern names) {
+    HostPort routable = names.address(ordinal).orElse(clusterHost);
+    return new Pod(
+        name,
+        ordinal,
+        uid,
+        routable,
+        address,
+        running,
+        grace,
+        zone,
+        isPrimary,
+        mongod,
+        placement,
+        clusterHost);
   }
 
   /** Whether the pod has a deletionTimestamp. */
@@ -124,6 +218,6 @@ public record Pod(
 
   /** Whether a host names this pod's mongod by its IP address. */
   public boolean isAt(HostPort other) {
-    return host.port() == other.port() && address.filter(other::hasAddress).isPresent();
+    return clusterHost.port() == other.port() && address.filter(other::hasAddress).isPresent();
   }
 }

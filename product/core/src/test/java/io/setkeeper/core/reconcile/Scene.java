@@ -3,6 +3,7 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.loop.DryRun;
+import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Compatibility;
@@ -301,6 +302,27 @@ public final class Scene {
   public Scene annotations(AnnotationSpec asked) {
     annotations = asked;
     return this;
+  }
+
+  /** The only annotation gives the members routable names. */
+  Scene memberNames(String pattern) {
+    AddressPattern names = AddressPattern.parseMemberNames(pattern);
+    pods.replaceAll(it -> it.namedBy(names));
+    AnnotationSpec none = AnnotationSpec.NONE;
+    return annotations(
+        new AnnotationSpec(
+            false,
+            none.size(),
+            none.members(),
+            none.recoverFrom(),
+            none.startAfresh(),
+            none.removals(),
+            none.compatibility(),
+            none.electionTimeout(),
+            none.external(),
+            none.join(),
+            Optional.of(names),
+            none.faults()));
   }
 
   public Scene record(SetRecord now) {

@@ -29,7 +29,7 @@ public final class MemberHostnames {
     for (Pod pod : pods) {
       AddressResolver.POD_ADDRESS
           .to(pod)
-          .ifPresent(address -> byAddress.put(address.host(), pod.host().host()));
+          .ifPresent(address -> byAddress.put(address.host(), pod.clusterHost().host()));
     }
   }
 

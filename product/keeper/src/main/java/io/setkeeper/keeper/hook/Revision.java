@@ -86,6 +86,9 @@ record Revision(
     if (!List.of("", ExternalAccess.NONE).contains(Json.text(fields, Annotations.EXTERNAL))) {
       declared.add("the Services for external clients");
     }
+    if (!List.of("", ExternalAccess.NONE).contains(Json.text(fields, Annotations.MEMBER_NAMES))) {
+      declared.add("the Services for the members' routable names");
+    }
     return declared;
   }
 }

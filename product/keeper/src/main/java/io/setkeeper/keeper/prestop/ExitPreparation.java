@@ -91,7 +91,7 @@ public record ExitPreparation(Mongods mongods, HostPort own) {
                           ip ->
                               new SyncSourceChange(
                                   pod.name(),
-                                  new HostPort(ip, pod.host().port()),
+                                  new HostPort(ip, pod.clusterHost().port()),
                                   own.selfId(),
                                   primary)))
           .toList();

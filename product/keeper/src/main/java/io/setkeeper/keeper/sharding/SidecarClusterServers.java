@@ -96,7 +96,7 @@ public final class SidecarClusterServers implements ClusterServers {
   public <T> Optional<T> send(
       ClusterPart part, Pod pod, BiFunction<Mongods, HostPort, Optional<T>> request) {
     Optional<HostPort> address = AddressResolver.POD_ADDRESS.to(pod);
-    address.ifPresent(at -> names.put(at, pod.host().host()));
+    address.ifPresent(at -> names.put(at, pod.clusterHost().host()));
     return address.flatMap(at -> request.apply(mongods, at));
   }
 

@@ -13,6 +13,7 @@ import io.setkeeper.kubernetes.SetScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * All that the work on users takes from a snapshot. When it changes, the users are read again.
@@ -46,8 +47,9 @@ public record UserTask(
             .mapToObj(i -> scope.host(set.name() + "-" + (set.firstOrdinal() + i)).toString())
             .toList();
     List<String> outside =
-        ExternalAccess.mainHorizon(own.config(), set.annotations().external()).stream()
-            .flatMap(it -> own.config().seeds(it).stream())
+        ExternalAccess.mainHorizon(own.config(), set.annotations().external())
+            .map(it -> own.config().seeds(it).stream())
+            .orElseGet(() -> routableSeeds(set).filter(_ -> tls))
             .limit(SEEDS)
             .map(HostPort::toString)
             .toList();
@@ -59,6 +61,13 @@ public record UserTask(
             own.term(),
             new SetAddress(own.config().setName(), seeds, primary, scope.port(), outside, tls),
             source.map(SourcePrimary::address)));
+  }
+
+  private static Stream<HostPort> routableSeeds(StatefulSetView.Known set) {
+    return set.annotations().memberNames().stream()
+        .flatMap(
+            names -> IntStream.range(0, SEEDS).mapToObj(i -> names.address(set.firstOrdinal() + i)))
+        .flatMap(Optional::stream);
   }
 
   /**

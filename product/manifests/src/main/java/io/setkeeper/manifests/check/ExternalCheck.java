@@ -1,13 +1,16 @@
 package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.rule.ExternalPolicy;
 import io.setkeeper.manifests.rule.ExternalRoutes;
 import java.util.List;
@@ -15,12 +18,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The check of a set whose annotation asks for access from outside the cluster. */
+/** The check of a set whose annotations ask for external access, or for routable member names. */
 final class ExternalCheck implements Check {
   private static final String NAME = "external";
 
   @Override
   public Stream<Finding> findings(DeclaredSet set, Scope scope) {
+    return Stream.concat(horizons(set, scope), memberNames(set, scope)).distinct();
+  }
+
+  private static Stream<Finding> horizons(DeclaredSet set, Scope scope) {
     if (!Json.has(set.item().tree(), "metadata", "annotations", Annotations.EXTERNAL)) {
       return Stream.empty();
     }
@@ -40,7 +47,7 @@ final class ExternalCheck implements Check {
         : Stream.of(
                 protection(set),
                 addresses(set, access),
-                services(set, scope, access),
+                services(set, scope).filter(_ -> ExternalRoutes.lacks(set).isEmpty()),
                 policy(set, scope))
             .flatMap(Optional::stream);
   }
@@ -79,7 +86,7 @@ final class ExternalCheck implements Check {
                     "Add its address, or write a pattern with {ordinal}"));
   }
 
-  private static Optional<Finding> services(DeclaredSet set, Scope scope, ExternalAccess access) {
+  private static Optional<Finding> services(DeclaredSet set, Scope scope) {
     ExternalServices pods = ExternalRoutes.of(set);
     List<String> missing =
         pods
@@ -88,7 +95,7 @@ final class ExternalCheck implements Check {
             .stream()
             .map(pods::pod)
             .toList();
-    return missing.isEmpty() || ExternalRoutes.lacks(set).isPresent()
+    return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
             Finding.warning(
@@ -97,8 +104,7 @@ final class ExternalCheck implements Check {
                 "no Service in %s exposes %s: %s"
                     .formatted(
                         scope.place("Service"), String.join(", ", missing), pods.effectOfMissing()),
-                "setkeeper modernize --external '%s' adds a Service for each pod"
-                    .formatted(access.toString().replace("'", "'\\''"))));
+                "setkeeper modernize %s adds a Service for each pod".formatted(pods.option())));
   }
 
   private static Optional<Finding> policy(DeclaredSet set, Scope scope) {
@@ -117,7 +123,7 @@ final class ExternalCheck implements Check {
     List<String> open =
         ExternalRoutes.of(set)
             .open(ExternalRoutes.services(set, scope.objects()).stream().map(Item::tree).toList());
-    return open.isEmpty()
+    return open.isEmpty() || ExternalRoutes.of(set).pattern().isPresent()
         ? Optional.empty()
         : Optional.of(
             Finding.warning(
@@ -126,5 +132,45 @@ final class ExternalCheck implements Check {
                 "%s has no pattern, but these Services still expose its pods: %s"
                     .formatted(Annotations.EXTERNAL, String.join(", ", open)),
                 "Name the horizons that stay. If none does, run setkeeper modernize --external none, and delete the Services in the cluster"));
+  }
+
+  private static Stream<Finding> memberNames(DeclaredSet set, Scope scope) {
+    Optional<RoutableNames> names;
+    try {
+      names =
+          Fields.optional(set.item().tree(), "metadata", "annotations", Annotations.MEMBER_NAMES)
+              .map(RoutableNames::parse);
+    } catch (IllegalArgumentException e) {
+      return Stream.of(wrongNames(set, Annotations.MEMBER_NAMES + ": " + e.getMessage()));
+    }
+    return names.flatMap(RoutableNames::pattern).stream()
+        .flatMap(it -> memberNames(set, scope, it));
+  }
+
+  private static Stream<Finding> memberNames(DeclaredSet set, Scope scope, AddressPattern pattern) {
+    if (set.cluster().isPresent()) {
+      return Stream.of(
+          wrongNames(set, "a part of a sharded cluster can't have " + Annotations.MEMBER_NAMES));
+    }
+    ExternalServices pods = ExternalRoutes.of(set);
+    return Stream.of(
+            pods.ordinals().stream()
+                .filter(ordinal -> pattern.address(ordinal).isEmpty())
+                .findFirst()
+                .map(
+                    it ->
+                        wrongNames(
+                            set, Annotations.MEMBER_NAMES + " has no address for " + pods.pod(it))),
+            services(set, scope),
+            policy(set, scope))
+        .flatMap(Optional::stream);
+  }
+
+  private static Finding wrongNames(DeclaredSet set, String problem) {
+    return Finding.error(
+        "member-names",
+        set.item(),
+        problem,
+        "Correct the annotation (%s)".formatted(RoutableNames.DOCS));
   }
 }

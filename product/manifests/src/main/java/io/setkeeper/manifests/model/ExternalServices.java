@@ -13,9 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The Services that lead clients from outside to the pods of a StatefulSet: one for each pod. */
+/**
+ * The Services that lead clients or members from outside to the pods of a StatefulSet: one for each
+ * pod.
+ */
 public record ExternalServices(StatefulSetObject statefulSet) {
   /** The label with the pod's name, which the StatefulSet controller sets. */
   public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
@@ -57,16 +61,36 @@ public record ExternalServices(StatefulSetObject statefulSet) {
     }
   }
 
-  /** The annotation's first pattern; empty if it asks for no access from outside. */
+  /** The routable names; none without their annotation, or if it can't be read. */
+  public RoutableNames memberNames() {
+    try {
+      return RoutableNames.parse(Meta.annotation(statefulSet.tree(), Annotations.MEMBER_NAMES));
+    } catch (IllegalArgumentException reportedByCheck) {
+      return RoutableNames.NONE;
+    }
+  }
+
+  /** The option of {@code modernize} that writes the Services, for a shell. */
+  public String option() {
+    return memberNames().pattern().isPresent()
+        ? "--member-names '%s'".formatted(memberNames())
+        : "--external '%s'".formatted(access().orElseThrow().toString().replace("'", "'\\''"));
+  }
+
+  /** The pattern that the Services follow; empty if the annotations ask for none. */
   public Optional<AddressPattern> pattern() {
-    return access().flatMap(ExternalAccess::pattern);
+    return memberNames().pattern().or(() -> access().flatMap(ExternalAccess::pattern));
   }
 
   /** The outside names that the members' certificate needs. */
   public List<String> certificateNames() {
-    return access()
-        .map(it -> it.certificateNames(statefulSet.firstOrdinal(), statefulSet.replicas()))
-        .orElse(List.of());
+    int first = statefulSet.firstOrdinal();
+    return Stream.of(
+            access().map(it -> it.certificateNames(first, statefulSet.replicas())),
+            memberNames().pattern().map(it -> it.certificateNames(first, statefulSet.replicas())))
+        .flatMap(Optional::stream)
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** The ordinals of the wanted pods. */
@@ -99,7 +123,8 @@ public record ExternalServices(StatefulSetObject statefulSet) {
 
   /** The ordinals of the pods that need a Service, and have none among these. */
   public List<Integer> missing(List<? extends JsonNode> services) {
-    return pattern().isEmpty()
+    // A sandbox's proxies need no Service.
+    return pattern().filter(it -> !it.text().startsWith("127.0.0.1:")).isEmpty()
         ? List.of()
         : ordinals().stream()
             .filter(o -> services.stream().noneMatch(it -> ordinalOf(it).equals(OptionalInt.of(o))))
@@ -108,6 +133,9 @@ public record ExternalServices(StatefulSetObject statefulSet) {
 
   /** What follows from a pod that has no Service. */
   public String effectOfMissing() {
+    if (memberNames().pattern().isPresent()) {
+      return "the other members can't reach such a member by its routable name";
+    }
     return PodTemplate.of(statefulSet.tree()).router().isPresent()
         ? "external clients can't use such a router"
         : "external clients can't write while such a member is primary";

@@ -12,13 +12,15 @@ import java.util.Optional;
  * @param ports further ports of the pods that mongod's clients may use
  * @param external the access from outside
  * @param externalType the type of the pods' Services; if empty, it follows from the pattern
+ * @param memberNames the routable names of the members
  */
 public record NetworkSettings(
     boolean ipv6,
     boolean ipv6Cluster,
     List<Integer> ports,
     Optional<ExternalAccess> external,
-    Optional<ExternalServices.Type> externalType) {
+    Optional<ExternalServices.Type> externalType,
+    Optional<RoutableNames> memberNames) {
   /** Only the files decide. */
   public static final NetworkSettings NONE = new NetworkSettings(false, false, List.of());
 
@@ -29,13 +31,28 @@ public record NetworkSettings(
 
   /** Settings that say nothing about access from outside. */
   public NetworkSettings(boolean ipv6, boolean ipv6Cluster, List<Integer> ports) {
-    this(ipv6, ipv6Cluster, ports, Optional.empty(), Optional.empty());
+    this(ipv6, ipv6Cluster, ports, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** The same settings with access from outside. */
   public NetworkSettings withExternal(
       Optional<ExternalAccess> access, Optional<ExternalServices.Type> type) {
-    return new NetworkSettings(ipv6, ipv6Cluster, ports, access, type);
+    return new NetworkSettings(ipv6, ipv6Cluster, ports, access, type, memberNames);
+  }
+
+  /** The same settings with routable member names. */
+  public NetworkSettings withMemberNames(Optional<RoutableNames> names) {
+    return new NetworkSettings(ipv6, ipv6Cluster, ports, external, externalType, names);
+  }
+
+  /** The outside names that the certificate of so many new pods needs. */
+  public List<String> certificateNames(int pods) {
+    return external
+        .map(it -> it.certificateNames(0, pods))
+        .or(
+            () ->
+                memberNames.flatMap(RoutableNames::pattern).map(it -> it.certificateNames(0, pods)))
+        .orElseGet(List::of);
   }
 
   /** The same settings without a request for external access. */

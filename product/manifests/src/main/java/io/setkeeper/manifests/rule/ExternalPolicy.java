@@ -1,6 +1,5 @@
 package io.setkeeper.manifests.rule;
 
-import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ExternalServices;
@@ -41,11 +40,11 @@ public final class ExternalPolicy {
     return statefulSet + "-external";
   }
 
-  static Stream<Step> due(DeclaredSet set, Bundle bundle, ExternalAccess access) {
+  static Stream<Step> due(DeclaredSet set, Bundle bundle, boolean removesAll) {
     String name = name(set.name());
     Optional<Item> present = bundle.find("NetworkPolicy", name, set.item());
-    if (access.pattern().isEmpty()) {
-      return present.filter(_ -> access.removesAll()).stream()
+    if (ExternalRoutes.of(set).pattern().isEmpty()) {
+      return present.filter(_ -> removesAll).stream()
           .map(
               it ->
                   Step.of(

@@ -3,6 +3,7 @@ package io.setkeeper.manifests.rule;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.Protection;
@@ -14,6 +15,7 @@ import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
+import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.template.Mongod;
@@ -32,9 +34,9 @@ import tools.jackson.databind.node.StringNode;
 
 /**
  * The rule for access from outside: the annotation, a Service for each pod, and a way through the
- * NetworkPolicy. Only {@code --external} opens a set. Without it, a pod gets a Service only if
- * another pod has one, because the routes may be in other files. Of a sharded cluster, only the
- * routers are exposed.
+ * NetworkPolicy. Only {@code --external} and {@code --member-names} open a set. Without them, a pod
+ * gets a Service only if another pod has one, because the routes may be in other files. Of a
+ * sharded cluster, only the routers are exposed.
  */
 public final class ExternalRoutes implements Rule.OfSet {
   private static final JsonPointer METADATA = JsonPointer.compile("/metadata");
@@ -43,18 +45,110 @@ public final class ExternalRoutes implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     NetworkSettings wish = options.network();
+    if (wish.memberNames().isPresent()) {
+      return named(set, bundle, wish, wish.memberNames().get());
+    }
+    boolean hasNames = of(set).memberNames().pattern().isPresent();
     if (wish.external().isEmpty() || hasRouters(set, bundle)) {
-      return lacks(set).isPresent() ? Stream.empty() : added(set, bundle, wish.withoutExternal());
+      return lacks(set).isPresent() && !hasNames
+          ? Stream.empty()
+          : added(set, bundle, wish.withoutExternal());
+    }
+    if (hasNames) {
+      throw new UnusableManifest(
+          place(set, wish) + " has routable member names, which external clients use too",
+          "Omit --external, or return to cluster names first (%s)".formatted(RoutableNames.DOCS));
     }
     ExternalAccess access = wish.external().get();
     require(set, bundle, wish, access);
     if (!of(set).access().equals(wish.external())) {
-      return Stream.of(annotation(set, access));
+      String effect =
+          set.is(ClusterRole.ROUTER)
+              ? "the connection Secrets list these addresses"
+              : "the sidecar sets the members' horizons from it";
+      return Stream.of(
+          annotation(
+              set,
+              Annotations.EXTERNAL,
+              access.toString(),
+              effect
+                  + "; the Services expose the pods immediately, so all running pods must already have TLS and authentication"));
+    }
+    return routes(set, bundle, wish, access.removesAll());
+  }
+
+  private static Stream<Step> named(
+      DeclaredSet set, Bundle bundle, NetworkSettings wish, RoutableNames names) {
+    requireOneSet(bundle, wish);
+    requireRenamable(set, wish, names);
+    names.pattern().ifPresent(it -> requireRoutes(set, bundle, wish, it));
+    if (of(set).memberNames().equals(names)) {
+      return routes(set, bundle, wish, names.pattern().isEmpty());
     }
     return Stream.of(
-            changed(set, bundle, access),
+        annotation(
+            set,
+            Annotations.MEMBER_NAMES,
+            names.toString(),
+            names.inUse().isPresent()
+                ? "the members use these names, so pods and clients must reach them, and the certificate must have them"
+                : "the members use their pods' DNS names"));
+  }
+
+  private static void requireRenamable(DeclaredSet set, NetworkSettings wish, RoutableNames names) {
+    if (set.cluster().isPresent()) {
+      throw new UnusableManifest(
+          place(set, wish) + " is part of a sharded cluster",
+          "To expose its routers, use --external");
+    }
+    if (of(set).access().flatMap(ExternalAccess::pattern).isPresent()) {
+      throw new UnusableManifest(
+          place(set, wish) + " has horizons, which use the same Services",
+          "First run this command with --external none. External clients can use routable names too");
+    }
+    RoutableNames present = of(set).memberNames();
+    if (present.inUse().filter(it -> !isKeptBy(it, names, set)).isPresent()) {
+      throw new UnusableManifest(
+          "%s uses the names %s, and its members would lose contact without their Services"
+              .formatted(place(set, wish), present),
+          "First run this command with --member-names '%s'. If the set is running, apply that, and wait until it is healthy"
+              .formatted(present.standby()));
+    }
+    if (names.pattern().isPresent()
+        && set.member().loginMode() != LoginMode.REQUIRED
+        && wish.externalType().isEmpty()
+        && present.pattern().isEmpty()) {
+      throw new UnusableManifest(
+          place(set, wish) + " does not require authentication, and its Services may be public",
+          "If only trusted machines can reach them, confirm their type: --external-service NodePort, LoadBalancer or ClusterIP");
+    }
+  }
+
+  /** Whether each pod that has an address keeps it. A list may grow. */
+  private static boolean isKeptBy(AddressPattern present, RoutableNames names, DeclaredSet set) {
+    return of(set).ordinals().stream()
+        .filter(ordinal -> present.address(ordinal).isPresent())
+        .allMatch(
+            ordinal ->
+                present
+                    .address(ordinal)
+                    .equals(names.pattern().flatMap(it -> it.address(ordinal))));
+  }
+
+  private static String option(NetworkSettings wish) {
+    return wish.memberNames().isPresent() ? "--member-names" : "--external";
+  }
+
+  private static String place(DeclaredSet set, NetworkSettings wish) {
+    return "%s: %s in %s".formatted(option(wish), set.item(), set.item().file());
+  }
+
+  private static Stream<Step> routes(
+      DeclaredSet set, Bundle bundle, NetworkSettings wish, boolean removesAll) {
+    return Stream.of(
+            changed(set, bundle, wish, removesAll),
             added(set, bundle, wish),
-            ExternalPolicy.due(set, bundle, access))
+            ExternalPolicy.due(set, bundle, removesAll))
         .flatMap(it -> it);
   }
 
@@ -97,15 +191,11 @@ public final class ExternalRoutes implements Rule.OfSet {
               .formatted(set.cluster().get()),
           "Specify the file with the routers' StatefulSet");
     }
-    if (bundle.setsAndRouters().filter(it -> !hasRouters(it, bundle)).count() > 1) {
-      throw new UnusableManifest(
-          "--external is for one replica set, and the files have several",
-          "Name only the files of that set, or of one StatefulSet of routers");
-    }
+    requireOneSet(bundle, wish);
     if (access.pattern().isEmpty()) {
       return;
     }
-    String place = "--external: %s in %s".formatted(set.item(), set.item().file());
+    String place = place(set, wish);
     lacks(set)
         .ifPresent(
             lack -> {
@@ -115,8 +205,22 @@ public final class ExternalRoutes implements Rule.OfSet {
                       ? "First run %s, and update these files".formatted(lack.remedy())
                       : "Name all files with mongod's options: " + set.member().gaps().getFirst());
             });
+    requireRoutes(set, bundle, wish, access.pattern().get());
+  }
+
+  private static void requireOneSet(Bundle bundle, NetworkSettings wish) {
+    if (bundle.setsAndRouters().filter(it -> !hasRouters(it, bundle)).count() > 1) {
+      throw new UnusableManifest(
+          option(wish) + " is for one replica set, and the files have several",
+          "Name only the files of that set, or of one StatefulSet of routers");
+    }
+  }
+
+  private static void requireRoutes(
+      DeclaredSet set, Bundle bundle, NetworkSettings wish, AddressPattern pattern) {
+    String place = place(set, wish);
     for (int ordinal : of(set).ordinals()) {
-      if (access.pattern().get().address(ordinal).isEmpty()) {
+      if (pattern.address(ordinal).isEmpty()) {
         throw new UnusableManifest(
             "%s has the pod %s, which gets no address".formatted(place, of(set).pod(ordinal)),
             "Specify an address for each pod");
@@ -138,15 +242,13 @@ public final class ExternalRoutes implements Rule.OfSet {
     }
   }
 
-  private static Step annotation(DeclaredSet set, ExternalAccess access) {
+  private static Step annotation(DeclaredSet set, String key, String value, String why) {
     JsonPointer all = METADATA.appendProperty("annotations");
     JsonNode present = set.item().tree().at(all);
-    String entry = Annotations.EXTERNAL + ": " + Scalars.text(access.toString());
+    String entry = key + ": " + Scalars.text(value);
     List<Edit> edits = new ArrayList<>();
-    if (present.has(Annotations.EXTERNAL)) {
-      edits.add(
-          new Edit.Replace(
-              all.appendProperty(Annotations.EXTERNAL), StringNode.valueOf(access.toString())));
+    if (present.has(key)) {
+      edits.add(new Edit.Replace(all.appendProperty(key), StringNode.valueOf(value)));
     } else if (present.isObject()) {
       edits.add(new Edit.Put(all, entry, Optional.empty()));
     } else {
@@ -155,19 +257,12 @@ public final class ExternalRoutes implements Rule.OfSet {
       }
       edits.add(new Edit.Put(METADATA, "annotations:\n  " + entry, Optional.empty()));
     }
-    return new Step(
-        set.item(),
-        edits,
-        entry,
-        (set.is(ClusterRole.ROUTER)
-                ? "the connection Secrets list these addresses"
-                : "the sidecar sets the members' horizons from it")
-            + "; the Services expose the pods"
-            + " immediately, so all running pods must already have TLS and authentication");
+    return new Step(set.item(), edits, entry, why);
   }
 
   /** The steps for the Services that have the names that this rule gives. */
-  private static Stream<Step> changed(DeclaredSet set, Bundle bundle, ExternalAccess access) {
+  private static Stream<Step> changed(
+      DeclaredSet set, Bundle bundle, NetworkSettings wish, boolean removesAll) {
     return services(set, bundle).stream()
         .flatMap(
             service -> {
@@ -175,7 +270,7 @@ public final class ExternalRoutes implements Rule.OfSet {
               if (!service.name().equals(of(set).name(ordinal))) {
                 return Stream.empty();
               }
-              if (access.removesAll()) {
+              if (removesAll) {
                 return Stream.of(
                     Step.of(
                         service,
@@ -190,7 +285,7 @@ public final class ExternalRoutes implements Rule.OfSet {
                               service,
                               it.corrections(service.tree()),
                               "now for " + it.address(),
-                              "--external gives its pod this address"))
+                              option(wish) + " gives its pod this address"))
                   .filter(step -> !step.edits().isEmpty());
             });
   }
@@ -201,7 +296,9 @@ public final class ExternalRoutes implements Rule.OfSet {
     }
     List<JsonNode> present = services(set, bundle).stream().map(Item::tree).toList();
     return of(set).missing(present).stream()
-        .filter(_ -> wish.external().isPresent() || !present.isEmpty())
+        .filter(
+            _ ->
+                wish.external().isPresent() || wish.memberNames().isPresent() || !present.isEmpty())
         .filter(ordinal -> bundle.find("Service", of(set).name(ordinal), set.item()).isEmpty())
         .flatMap(ordinal -> wanted(set, ordinal).stream())
         .map(

@@ -49,7 +49,9 @@ record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort
   /** A new Service. It leads to its pod before that is ready: an unready member may still serve. */
   ObjectNode of(ExternalServices.Type type) {
     ObjectNode service = Meta.create("v1", "Service", set.item().namespace(), all().name(ordinal));
-    if (type == ExternalServices.Type.LoadBalancer && !pattern.sharesHost()) {
+    if (type == ExternalServices.Type.LoadBalancer
+        && !pattern.sharesHost()
+        && !AddressPattern.isIpAddress(address.host())) {
       HOSTNAMES.forEach(
           key -> Json.with(service, "metadata", "annotations").put(key, address.host()));
     }

@@ -11,8 +11,10 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
+import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.manifests.rule.ExternalRoutes;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.util.List;
 import java.util.Map;
@@ -204,5 +206,41 @@ class ExternalTest {
                 opened(SET, HOSTS)
                     .replace("- ports:\n    - port: 27017", "- ports:\n    - port: 1")))
         .contains("blocks external clients");
+  }
+
+  private static String named(String text, String names) {
+    return modernized(
+        text, NetworkSettings.NONE.withMemberNames(Optional.of(RoutableNames.parse(names))));
+  }
+
+  @Test
+  void routableNamesGetServicesAndCertificateNamesAndNeedNoTls() {
+    String text = named(SET.replace(", --tlsMode, preferTLS", ""), "192.0.2.7:{30000+ordinal}");
+
+    assertThat(object(text, "db-1-external").at("/spec/ports/0/nodePort").asInt()).isEqualTo(30001);
+    assertThat(Json.text(object(text, "db-external"), "kind")).isEqualTo("NetworkPolicy");
+    assertThat(ExternalRoutes.of(bundle(text).sets().findFirst().orElseThrow()).certificateNames())
+        .containsExactly("192.0.2.7");
+    assertThat(check(text)).isEmpty();
+    String grown = text.replace("replicas: 2", "replicas: 3");
+    assertThat(check(grown)).contains("exposes db-2");
+    assertThat(check(modernized(grown, NetworkSettings.NONE))).isEmpty();
+  }
+
+  @Test
+  void theServicesOfRoutableNamesAreRemovedOnlyAfterStandby() {
+    String text = named(SET, HOSTS);
+    String standby = named(text, "standby:" + HOSTS);
+
+    assertThatThrownBy(() -> named(text, "none")).hasMessageContaining("lose contact");
+    assertThatThrownBy(() -> opened(text, "none")).hasMessageContaining("routable member names");
+    assertThat(standby).contains("db-1-external");
+    assertThat(named(standby, "none")).doesNotContain("-external");
+  }
+
+  @Test
+  void routableNamesDoNotExposeASetWithoutAuthenticationByDefault() {
+    assertThatThrownBy(() -> named(SET.replace(" --keyFile, /key,", ""), HOSTS))
+        .hasMessageContaining("does not require authentication");
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.certificate;
 
+import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.manifests.json.Json;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,7 +38,12 @@ final class CertManagerObjects {
   static ObjectNode ofMembers(SetNames names, CertificateSource.Issuer issuer) {
     ObjectNode certificate = certificate(names, names.secret(), issuer);
     ObjectNode spec = Json.with(certificate, "spec").put("commonName", names.statefulSet());
-    names.hosts().forEach(spec.putArray("dnsNames")::add);
+    names
+        .hosts()
+        .forEach(
+            it ->
+                Json.list(spec, AddressPattern.isIpAddress(it) ? "ipAddresses" : "dnsNames")
+                    .add(it));
     spec.putArray("usages")
         .add("digital signature")
         .add("key encipherment")

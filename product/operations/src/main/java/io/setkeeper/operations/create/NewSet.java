@@ -153,8 +153,7 @@ public record NewSet(
   /** The names for its certificates. */
   public SetNames names() {
     int exposed = sharding.map(Sharding::routers).orElse(members.replicas());
-    List<String> external =
-        options.network().external().map(it -> it.certificateNames(0, exposed)).orElseGet(List::of);
+    List<String> external = options.network().certificateNames(exposed);
     return sharding.isPresent()
         ? SetNames.ofCluster(namespace(), name, domain, shards()).with(external)
         : new SetNames(namespace(), name, name, domain, external);

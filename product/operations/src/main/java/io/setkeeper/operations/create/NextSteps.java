@@ -3,6 +3,7 @@ package io.setkeeper.operations.create;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.template.Mongod;
@@ -239,6 +240,15 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
             it ->
                 notes.add(
                     "%s must resolve to the pods' Services. To test that:\n  %s"
+                        .formatted(it, onCluster("uri --external"))));
+    options
+        .network()
+        .memberNames()
+        .flatMap(RoutableNames::inUse)
+        .ifPresent(
+            it ->
+                notes.add(
+                    "%s must lead to the pods' Services, for all members and clients. To test that from here:\n  %s"
                         .formatted(it, onCluster("uri --external"))));
     if (options.backup().isPresent()) {
       notes.add(

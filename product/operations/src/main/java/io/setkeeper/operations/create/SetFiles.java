@@ -1,6 +1,7 @@
 package io.setkeeper.operations.create;
 
 import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.Scope;
@@ -74,6 +75,10 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
    * @throws UnusableManifest if a rule can't fulfil the request
    */
   public static SetFiles of(NewSet set, Instant now) {
+    if (set.sharding().isPresent() && set.options().network().memberNames().isPresent()) {
+      throw new UnusableManifest(
+          "--member-names is only for a replica set", "To expose the routers, use --external");
+    }
     SetFiles files = ofReplicaSet(set, now);
     return set.sharding().map(it -> ClusterFiles.of(set, it, files)).orElse(files);
   }

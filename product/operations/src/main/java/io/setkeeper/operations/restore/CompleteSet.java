@@ -88,7 +88,9 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
       // The chart compares these with the StatefulSet when it adopts it.
       kept.put(
           ToolAnnotations.APPLIED_VALUES,
-          Json.parse(values).without(List.of(Annotations.EXTERNAL, "before")).toString());
+          Json.parse(values)
+              .without(List.of(Annotations.EXTERNAL, Annotations.MEMBER_NAMES, "before"))
+              .toString());
     }
     return kept;
   }

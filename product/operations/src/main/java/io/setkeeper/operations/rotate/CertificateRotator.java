@@ -11,6 +11,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Protection;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
@@ -74,14 +75,19 @@ record CertificateRotator(
             shown.stream().filter(it -> !isSame(it, next)).allMatch(it -> loads(set, it, next))),
         loaded,
         shown.size(),
-        next.map(it -> lostHosts(horizons(set), now.certificate().view(now.ca()), it))
+        next.map(it -> lostHosts(addresses(set), now.certificate().view(now.ca()), it))
             .orElse(List.of()));
   }
 
-  private static Stream<HostPort> horizons(ObservedSet set) {
+  private static Stream<HostPort> addresses(ObservedSet set) {
+    Stream<HostPort> routable =
+        set.snapshot().pods().stream()
+            .filter(it -> !it.host().equals(it.clusterHost()))
+            .map(Pod::host);
     return set.snapshot().ownMongod() instanceof Mongod.InSet in
-        ? in.config().members().stream().flatMap(it -> it.horizons().values().stream())
-        : Stream.empty();
+        ? Stream.concat(
+            routable, in.config().members().stream().flatMap(it -> it.horizons().values().stream()))
+        : routable;
   }
 
   /** The hosts at which clients could no longer connect. */

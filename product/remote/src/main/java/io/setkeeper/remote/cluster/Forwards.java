@@ -42,7 +42,7 @@ public final class Forwards implements AddressResolver, AutoCloseable {
 
   @Override
   public Optional<HostPort> to(Pod pod) {
-    return pod.running() ? Optional.of(to(pod.name(), pod.host().port())) : Optional.empty();
+    return pod.running() ? Optional.of(to(pod.name(), pod.clusterHost().port())) : Optional.empty();
   }
 
   /** The local address that forwards to a pod's port. The pod need not exist. */

@@ -58,7 +58,7 @@ final class HelloListeners implements AutoCloseable {
         pod.uid(),
         new HelloStream(
             forwards.to(pod.name(), set.port()),
-            pod.host().host(),
+            pod.clusterHost().host(),
             access,
             news -> {
               heard.put(pod.name(), news);

@@ -2,6 +2,7 @@ package io.setkeeper.status.external;
 
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.mongodb.RouteProbe;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.proxy.ConnectionString;
@@ -22,7 +23,10 @@ import java.util.stream.Gatherers;
 
 /** The connection string for clients outside the cluster, and the check of its addresses. */
 public record ExternalUri(
-    MongoDeployment opened, Optional<String> setName, List<OutsideAddress> addresses) {
+    MongoDeployment opened,
+    Optional<String> setName,
+    List<OutsideAddress> addresses,
+    boolean usesTls) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
@@ -34,7 +38,8 @@ public record ExternalUri(
     return opened.select(
         set -> ofMembers(opened.open(set), horizon),
         cluster ->
-            new ExternalUri(opened, Optional.empty(), OutsideAddress.ofRouters(cluster, horizon)));
+            new ExternalUri(
+                opened, Optional.empty(), OutsideAddress.ofRouters(cluster, horizon), true));
   }
 
   private static ExternalUri ofMembers(
@@ -42,26 +47,31 @@ public record ExternalUri(
     MongoSet set = opened.set();
     try (SetReader reader = SetReader.open(opened.kube(), opened.place(), set, opened.access())) {
       Snapshot snapshot = reader.snapshot();
+      boolean hasNames =
+          horizon.isEmpty()
+              && snapshot.statefulSet() instanceof StatefulSetView.Known known
+              && known.annotations().memberNames().isPresent();
       return new ExternalUri(
           opened,
           Optional.of(
               snapshot.ownMongod() instanceof Mongod.InSet in
                   ? in.config().setName()
                   : set.setName()),
-          OutsideAddress.all(set, snapshot, horizon));
+          OutsideAddress.all(set, snapshot, horizon),
+          !hasNames || opened.access().tls().isPresent());
     } catch (IllegalArgumentException e) {
       throw Access.unusable(e);
     }
   }
 
-  /** It always asks for TLS: without it, mongod answers with the inside addresses. */
+  /** Horizons need TLS: without it, mongod answers with the inside addresses. */
   public String text() {
     List<MemberAddress> seeds =
         addresses.stream()
             .flatMap(it -> MemberAddress.parse(it.address().toString()).stream())
             .toList();
     return setName
-        .map(it -> ConnectionString.inside(it, seeds) + "&tls=true")
+        .map(it -> ConnectionString.inside(it, seeds) + (usesTls ? "&tls=true" : ""))
         .orElseGet(() -> ConnectionString.ofRouters(seeds) + "?tls=true");
   }
 
@@ -71,7 +81,10 @@ public record ExternalUri(
    */
   public boolean check(PrintWriter err) {
     TlsSettings tls =
-        Access.at(opened.place(), opened.users().demandingTls(), Environment.ofProcess())
+        Access.at(
+                opened.place(),
+                usesTls ? opened.users().demandingTls() : opened.users(),
+                Environment.ofProcess())
             .tls()
             .orElse(TlsSettings.DEFAULT);
     RouteProbe probe = Access.using(() -> new RouteProbe(tls, TIMEOUT));
@@ -80,7 +93,8 @@ public record ExternalUri(
     err.flush();
     addresses.stream()
         .gather(
-            Gatherers.mapConcurrent(addresses.size(), it -> Map.entry(it, probe.ask(it.address()))))
+            Gatherers.mapConcurrent(
+                addresses.size(), it -> Map.entry(it, probe.ask(it.address(), usesTls))))
         .forEachOrdered(
             answer -> {
               OutsideAddress own = answer.getKey();

@@ -12,7 +12,6 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import java.time.Duration;
@@ -49,7 +48,14 @@ public final class ExternalWarnings {
     Optional<String> refusal =
         Horizons.refusal(snapshot).map(why -> "The horizons are not set: " + why);
     if (!(snapshot.ownMongod() instanceof Mongod.InSet own) || own.config().horizons().isEmpty()) {
-      return Stream.of(refusal, openServices(statefulSet, snapshot))
+      boolean hasNames =
+          new ExternalServices(new StatefulSetObject(statefulSet))
+              .memberNames()
+              .pattern()
+              .isPresent();
+      return Stream.of(
+              refusal,
+              hasNames ? missingServices(kube, statefulSet) : openServices(statefulSet, snapshot))
           .flatMap(Optional::stream)
           .toList();
     }
@@ -136,10 +142,8 @@ public final class ExternalWarnings {
     String remedy =
         Meta.annotation(statefulSet, "meta.helm.sh/release-name").isEmpty()
             ? ("Set replicas: %d in the manifests, run setkeeper modernize --in-place"
-                    + " --external %s on them, and apply them")
-                .formatted(
-                    pods.statefulSet().replicas(),
-                    ShellWord.of(pods.access().orElseThrow().toString()))
+                    + " %s on them, and apply them")
+                .formatted(pods.statefulSet().replicas(), pods.option())
             : "Set the Helm release to %d replicas, too".formatted(pods.statefulSet().replicas());
     return missing.isEmpty()
         ? Optional.empty()

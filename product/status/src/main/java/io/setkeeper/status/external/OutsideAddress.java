@@ -79,6 +79,9 @@ public record OutsideAddress(String member, HostPort address, boolean isRouter) 
         snapshot.statefulSet() instanceof StatefulSetView.Known known
             ? known.annotations()
             : AnnotationSpec.NONE;
+    if (horizon.isEmpty() && annotations.memberNames().isPresent() && set.replicas() > 0) {
+      return byPattern(set, annotations, annotations.memberNames().get());
+    }
     Optional<ReplicaSetConfig> config =
         Stream.concat(Stream.of(snapshot.ownMongod()), snapshot.mongods().values().stream())
             .flatMap(it -> it instanceof Mongod.InSet in ? Stream.of(in.config()) : Stream.empty())

@@ -88,6 +88,7 @@ public final class StatefulSetEdits {
           before.electionTimeout(),
           before.external(),
           Join.Request.NONE,
+          Optional.empty(),
           draft.faults);
     };
   }

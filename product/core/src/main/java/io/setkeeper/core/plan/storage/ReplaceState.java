@@ -1,5 +1,6 @@
 package io.setkeeper.core.plan.storage;
 
+import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.FailoverSettings;
 import io.setkeeper.core.state.Member;
@@ -200,7 +201,9 @@ public record ReplaceState(
       return OptionalInt.of(named.get().ordinal());
     }
     return snapshot.statefulSet() instanceof StatefulSetView.Known set
-        ? set.ordinalOf(member.host()).stream().filter(it -> snapshot.pod(it).isEmpty()).findFirst()
+        ? MemberNames.presumedOrdinal(snapshot, set, member.host()).stream()
+            .filter(it -> snapshot.pod(it).isEmpty())
+            .findFirst()
         : OptionalInt.empty();
   }
 }
