@@ -8,6 +8,10 @@ groups:
       max by (cluster, namespace, statefulset) (
         label_replace(setkeeper_primary_known, "statefulset", "$1", "pod", "(.+)-[0-9]+")
       ) == 0
+      unless
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_joining, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
     for: 1m
     labels:
       severity: critical
@@ -17,6 +21,26 @@ groups:
         All writes fail. This command says what the set waits for, and how to continue if most members are permanently lost:
         setkeeper explain --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperNoPrimary)
+
+  # The source of a migration may be working, although the pods don't reach it.
+  - alert: SetkeeperSourceUnavailable
+    expr: |-
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_primary_known, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 0
+      and
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_joining, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: The pods of {{ $labels.namespace }}/{{ $labels.statefulset }} see no primary in the source of their migration
+      description: >-
+        They neither replicate nor take backups. This command says why:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperSourceUnavailable)
 
   # Some sets never have a vote to spare, such as those with two members. So a voter must be unavailable, too.
   - alert: SetkeeperNoVoterToSpare

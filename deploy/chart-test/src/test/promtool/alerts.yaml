@@ -36,6 +36,19 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperNoPrimary", alertstate="firing", severity="critical", namespace="shop", statefulset="mongo"}', value: 1}
 
+- name: pods that can't join their source don't claim that writes fail
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_primary_known{namespace="shop", pod="mongo-0"}', values: '0x10'}
+  - {series: 'setkeeper_joining{namespace="shop", pod="mongo-0"}', values: '1x10'}
+  - {series: 'setkeeper_primary_known{namespace="shop", pod="orders-0"}', values: '1x10'}
+  - {series: 'setkeeper_joining{namespace="shop", pod="orders-0"}', values: '1x10'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 5m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperSourceUnavailable", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo"}', value: 1}
+
 - name: a voter that is unavailable matters when the majority can spare no other
   interval: 1m
   input_series:

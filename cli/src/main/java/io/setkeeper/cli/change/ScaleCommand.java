@@ -52,6 +52,7 @@ public final class ScaleCommand implements Callable<Integer> {
   private int scale(KubeSession opened) {
     Ref ref = ObjectArgument.parse(target, Kind.STATEFUL_SET, opened.namespace());
     Scaling scaling = Scaling.of(opened.kube(), ref, replicas);
+    scaling.checkMigration(opened.place());
     ManifestSync sync =
         manifests.of(
             new LiveSets(

@@ -75,6 +75,7 @@ public final class UriCommand implements Callable<Integer> {
   private int print(MongoDeployment deployment) {
     ClientUri.bypassWarning(deployment, "uri").ifPresent(streams.err()::println);
 
+    ClientUri.migrationNote(deployment).ifPresent(streams.err()::println);
     boolean isSandbox = deployment.place().isLocal();
     if (!internal && !isSandbox) {
       hint(deployment);

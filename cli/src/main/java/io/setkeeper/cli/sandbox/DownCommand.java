@@ -23,7 +23,7 @@ public final class DownCommand implements Runnable {
   @Option(
       names = "--force",
       description =
-          "With --volumes, deletes the data even if the last writes could not be backed up.")
+          "With --volumes, deletes the data even if the last writes could not be backed up. Also stops members that have the votes of a joined replica set.")
   private boolean force;
 
   @Override

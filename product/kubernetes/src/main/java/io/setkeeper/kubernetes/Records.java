@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The set's record as a ConfigMap. The ConfigMap has no owner, so it outlives the StatefulSet. */
-final class Records {
+public final class Records {
   private static final String STATE = "state";
   private static final String INITIATING = "initiating";
   private static final String INITIATED = "initiated";
@@ -70,7 +70,7 @@ final class Records {
 
   private Records() {}
 
-  static SetRecord read(JsonNode configMap) {
+  public static SetRecord read(JsonNode configMap) {
     String version = Json.text(configMap, "metadata", "resourceVersion");
     String state = data(configMap, STATE);
     return switch (state) {

@@ -20,6 +20,9 @@ public enum OperationReason implements StepReason.Code {
   ONE_VOTER(""),
   TWO_VOTERS(""),
   SHORT_OPLOG("minutes"),
+  MIGRATING("command"),
+  SOURCE_HAS_PRIMARY("command"),
+  REPLACE_JOINING_MEMBER("pod objects"),
   NO_ACCESS("cause remedy");
 
   private final String facts;

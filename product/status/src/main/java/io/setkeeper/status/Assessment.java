@@ -2,6 +2,7 @@ package io.setkeeper.status;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.loop.DryRun;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -13,6 +14,7 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.migration.SourceDryRun;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +38,7 @@ public final class Assessment {
   public static SetStatus of(
       MongoSet set, Snapshot observed, List<PodInfo> pods, Instant now, ToLongFunction<Long> rss) {
     Policy policy = Policy.of(set.setName());
-    DryRun dryRun = DryRun.ofSet(observed, policy, now);
+    DryRun dryRun = SourceDryRun.ofSet(observed, pods, policy, now);
     Snapshot snapshot = dryRun.snapshot();
     Decision decision = dryRun.decision();
     Optional<Mongod.InSet> seen =
@@ -50,7 +52,10 @@ public final class Assessment {
         primary,
         seen.map(in -> in.config().version()),
         members,
-        new SetStatus.Keeping(primary, decision.reason().what(), decision.reason().why()),
+        new SetStatus.Keeping(
+            primary.or(() -> SourcePrimary.of(snapshot).map(_ -> SourceDryRun.sidecar(snapshot))),
+            decision.reason().what(),
+            decision.reason().why()),
         processes(pods, rss),
         MongodVersion.UNKNOWN,
         List.of(),

@@ -1,7 +1,9 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.repository.report.ReportText;
@@ -25,6 +27,15 @@ public record BackupFaults(BackupReport report, List<Pod> pods, Instant now) {
 
   /** The time without a report after which the first base backup is no longer in progress. */
   private static final Duration FIRST_BACKUP = Duration.ofDays(1);
+
+  /** The pods that should report. Those of a migration can't before the first one has synced. */
+  public static List<Pod> podsOf(Snapshot snapshot) {
+    return snapshot.join().isEmpty()
+            || snapshot.mongods().values().stream()
+                .anyMatch(it -> it instanceof Mongod.InSet in && in.state().readable())
+        ? snapshot.pods()
+        : List.of();
+  }
 
   /** A sentence for each failure, the worst first. */
   public List<String> all() {

@@ -3,6 +3,7 @@ package io.setkeeper.status;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.DataFault;
 import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.risk.Exposure;
 import io.setkeeper.status.risk.Risks;
@@ -27,6 +28,7 @@ import java.util.OptionalLong;
  * @param open the protections that it lacks
  * @param users its declared users and roles
  * @param cluster the sharded cluster whose label it has
+ * @param migration empty if the set is not being migrated, and never was
  */
 public record SetStatus(
     String set,
@@ -43,7 +45,8 @@ public record SetStatus(
     Risks risks,
     List<Exposure> open,
     List<UserStatus> users,
-    Optional<String> cluster) {
+    Optional<String> cluster,
+    Optional<MigrationStatus> migration) {
 
   public SetStatus {
     issues = List.copyOf(issues);
@@ -82,6 +85,7 @@ public record SetStatus(
         Risks.NONE,
         List.of(),
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -105,35 +109,52 @@ public record SetStatus(
   public SetStatus with(MongodVersion version) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, version, problems, backup,
-        risks, open, users, cluster);
+        risks, open, users, cluster, migration);
   }
 
   /** The same status, with the problems. */
   public SetStatus with(List<Problem> found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, found, backup,
-        risks, open, users, cluster);
+        risks, open, users, cluster, migration);
   }
 
   /** The same status, with the state of the backups. */
   public SetStatus with(Optional<BackupStatus> backups) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backups,
-        risks, open, users, cluster);
+        risks, open, users, cluster, migration);
   }
 
   /** The same status, with the single points of failure. */
   public SetStatus with(Risks found) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        found, open, users, cluster);
+        found, open, users, cluster, migration);
   }
 
   /** The same status, with the protections that it lacks, its users and its sharded cluster. */
   SetStatus with(List<Exposure> lacks, List<UserStatus> declared, Optional<String> partOf) {
     return new SetStatus(
         set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
-        risks, lacks, declared, partOf);
+        risks, lacks, declared, partOf, migration);
+  }
+
+  /** The same status, with its migration. */
+  public SetStatus withMigration(Optional<MigrationStatus> found) {
+    return new SetStatus(
+        set, whole, issues, primary, config, members, keeper, processes, mongodb, problems, backup,
+        risks, open, users, cluster, found);
+  }
+
+  /** The pod of the primary, or its host if it belongs to the source of a migration. */
+  public Optional<String> primaryName() {
+    return primary.or(() -> migration.flatMap(MigrationStatus::sourcePrimary));
+  }
+
+  /** Whether a member belongs to the source of a migration. */
+  public boolean isSource(String host) {
+    return migration.filter(it -> it.sourceMembers().contains(host)).isPresent();
   }
 
   /** Whether the set is whole, each member's pod is ready, and its data is that of the primary. */

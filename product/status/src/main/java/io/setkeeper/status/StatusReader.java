@@ -33,6 +33,7 @@ import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.diagnosis.DiagnosisReader;
 import io.setkeeper.status.diagnosis.Target;
 import io.setkeeper.status.external.ExternalWarnings;
+import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.Problem;
@@ -134,7 +135,11 @@ public final class StatusReader implements DeploymentReader {
         wanted,
         pods,
         claims,
-        withProblems(status, snapshot).with(risks(status, snapshot, own).withExternal(outside)),
+        withProblems(status, snapshot)
+            .with(risks(status, snapshot, own).withExternal(outside))
+            .withMigration(
+                MigrationStatus.of(
+                    snapshot, status.mongodb().versions(), new Commands(place, set.namespace()))),
         place.connection(set, pods.stream().map(PodInfo::name).toList()));
   }
 
@@ -186,7 +191,7 @@ public final class StatusReader implements DeploymentReader {
             snapshot.ownMongod() instanceof Mongod.InSet in ? in.compatibility() : Optional.empty(),
             new ReportText(clock.instant(), ZoneId.systemDefault()))
         .withWarnings(
-            new BackupFaults(report, snapshot.pods(), clock.instant())
+            new BackupFaults(report, BackupFaults.podsOf(snapshot), clock.instant())
                 .warnings(new Commands(place, set.namespace()).setkeeper("backup now", target)))
         .withIdentity(identity.isUsed(statefulSet, own, clock.instant()));
   }
@@ -201,7 +206,9 @@ public final class StatusReader implements DeploymentReader {
             .toList();
     return new Exposures(
             templates, target(statefulSet) + place.options(set.namespace()), place.isLocal())
-        .find(() -> reportedLogin(snapshot));
+        .find(() -> reportedLogin(snapshot)).stream()
+            .map(it -> snapshot.join().isPresent() ? it.duringMigration() : it)
+            .toList();
   }
 
   /** The set, or its sharded cluster, as a command names it. */

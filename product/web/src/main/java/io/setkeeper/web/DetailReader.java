@@ -110,7 +110,8 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
             set.namespace(),
             set.name(),
             set.setName(),
-            reader.snapshot());
+            reader.snapshot(),
+            state.pods());
     Map<Integer, Integer> sources =
         explanation
             .seen()

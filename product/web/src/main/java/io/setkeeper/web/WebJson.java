@@ -5,6 +5,7 @@ import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.restore.UnfinishedRestore;
 import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.overview.SetRow;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,7 +62,13 @@ public record WebJson(Instant now, boolean isSandbox) {
 
   /** A reading of a set, with its operations. */
   public static ObjectNode detail(SetDetail detail, List<OperationProgress> operations) {
-    return with(detail.json(), operations, new Wording(detail.place(), detail.set()));
+    ObjectNode json = with(detail.json(), operations, new Wording(detail.place(), detail.set()));
+    detail
+        .members()
+        .flatMap(it -> it.state().status().migration())
+        .filter(it -> it.stage() != MigrationStatus.Stage.FINISHED)
+        .ifPresent(it -> addOperation(json, it.title(), List.of(), it.next()));
+    return json;
   }
 
   /** The same for a sharded cluster. */
@@ -79,13 +86,16 @@ public record WebJson(Instant now, boolean isSandbox) {
 
   /** Adds restores to the operations of a reading. */
   public static ObjectNode withRestores(ObjectNode detail, List<UnfinishedRestore> restores) {
-    for (UnfinishedRestore restore : restores) {
-      ObjectNode json = Json.list(detail, "operations").addObject().put("title", restore.title());
-      ArrayNode steps = json.putArray("steps");
-      restore.progress().forEach(it -> steps.addObject().put("what", it).put("state", "current"));
-      json.set("notes", RemedyStep.json(RemedyStep.of(String.join("\n", restore.advice()))));
-    }
+    restores.forEach(it -> addOperation(detail, it.title(), it.progress(), it.advice()));
     return detail;
+  }
+
+  private static void addOperation(
+      ObjectNode detail, String title, List<String> progress, List<String> advice) {
+    ObjectNode json = Json.list(detail, "operations").addObject().put("title", title);
+    ArrayNode steps = json.putArray("steps");
+    progress.forEach(it -> steps.addObject().put("what", it).put("state", "current"));
+    json.set("notes", RemedyStep.json(RemedyStep.of(String.join("\n", advice))));
   }
 
   private static ObjectNode operation(OperationProgress operation, Wording words) {

@@ -98,11 +98,16 @@ public final class SandboxFolder {
   /**
    * Stops a sandbox, deletes its data if requested, and returns the message for the user.
    *
-   * @param force whether to delete the data even if the backups lack some of it
+   * @param force whether to delete the data even if the backups lack some of it, and to stop
+   *     members whose votes another replica set needs
    */
   public static String shutDown(StateFolder folder, boolean deletesData, boolean force) {
     Optional<ServerProcess> running = ServerProcess.find(folder);
     boolean kept = isSandbox(folder);
+    JoinedSets joined = JoinedSets.read(folder);
+    if (!force && (deletesData || running.isPresent())) {
+      joined.requireNoVotes(running.isPresent());
+    }
     if (deletesData && kept) {
       running.ifPresent(ServerProcess::stopIfBackedUp);
       Map<String, FinalArchiveResult> unarchived = unarchived(folder);
@@ -128,7 +133,8 @@ public final class SandboxFolder {
         delete(folder);
       }
       return "The sandbox in %s is stopped and its volumes are deleted.".formatted(folder.path())
-          + warnings(unarchived);
+          + warnings(unarchived)
+          + joined.warnings();
     }
     running.ifPresent(ServerProcess::stop);
     if (kept) {

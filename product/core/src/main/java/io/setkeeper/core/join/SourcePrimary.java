@@ -49,7 +49,7 @@ public record SourcePrimary(HostPort address, Mongod.InSet answer) {
    * The lowest ordinal, preferring pods that stay, then those that this primary reaches, and then
    * those that run.
    */
-  private Optional<Pod> manager(Snapshot snapshot) {
+  public Optional<Pod> manager(Snapshot snapshot) {
     return snapshot.pods().stream()
         .min(
             Comparator.comparing(Pod::terminating)

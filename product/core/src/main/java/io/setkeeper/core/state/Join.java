@@ -35,6 +35,14 @@ public record Join(
     return (phase == Phase.FOLLOW || phase == Phase.ANNOUNCE) && voters.isEmpty();
   }
 
+  /**
+   * Whether the pods may have votes, so that the source's members could lose their primary with
+   * them.
+   */
+  public boolean needsPods() {
+    return phase.takesOver() || !voters.isEmpty();
+  }
+
   /** The state that the sidecars work towards. */
   public enum Phase {
     /** The source has its original votes. The pods are hidden members without votes. */

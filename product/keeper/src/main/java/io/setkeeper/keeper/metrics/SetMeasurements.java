@@ -18,6 +18,7 @@ import java.util.Set;
  *     empty if it sees no primary, or has no data
  * @param pendingOrders the annotations whose orders are not carried out yet
  * @param unfinished the commands that have begun to change the set, and have not ended
+ * @param joining whether the source of a migration has all votes
  */
 record SetMeasurements(
     int members,
@@ -28,13 +29,15 @@ record SetMeasurements(
     OptionalLong lag,
     ConfigVersion config,
     Set<String> pendingOrders,
-    Set<String> unfinished) {
+    Set<String> unfinished,
+    boolean joining) {
   /** The state before the first pass. */
-  static final SetMeasurements UNKNOWN = without(new ConfigVersion(0, 0), Set.of(), Set.of());
+  static final SetMeasurements UNKNOWN =
+      without(new ConfigVersion(0, 0), Set.of(), Set.of(), false);
 
   /** The state of a mongod that does not answer or is in no set. */
   private static SetMeasurements without(
-      ConfigVersion config, Set<String> pendingOrders, Set<String> unfinished) {
+      ConfigVersion config, Set<String> pendingOrders, Set<String> unfinished, boolean joining) {
     return new SetMeasurements(
         0,
         new Quorum(0, 0),
@@ -44,7 +47,8 @@ record SetMeasurements(
         OptionalLong.empty(),
         config,
         pendingOrders,
-        unfinished);
+        unfinished,
+        joining);
   }
 
   /** The state in the next pass. */
@@ -52,8 +56,9 @@ record SetMeasurements(
     Set<String> orders = PendingRequests.of(snapshot);
     Set<String> plans =
         snapshot.statefulSet() instanceof StatefulSetView.Known set ? set.unfinished() : unfinished;
+    boolean isJoining = snapshot.join().filter(it -> !it.needsPods()).isPresent();
     if (!(snapshot.ownMongod() instanceof Mongod.InSet in)) {
-      return without(config, orders, plans);
+      return without(config, orders, plans, isJoining);
     }
     Quorum now = Quorum.of(in.config(), in);
     long dataBearing = in.config().voters().stream().filter(it -> !it.arbiterOnly()).count();
@@ -66,7 +71,8 @@ record SetMeasurements(
         lag(in),
         in.config().version(),
         orders,
-        plans);
+        plans,
+        isJoining);
   }
 
   /** An arbiter has no data that could lag, nor has a new member before its initial sync. */

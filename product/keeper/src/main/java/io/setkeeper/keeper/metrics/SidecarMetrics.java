@@ -81,6 +81,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         "Healthy voters that the set can lose without losing its majority",
         s -> s.quorum().spare());
     show("primary.known", "1 while this mongod sees a primary", s -> s.primaryKnown() ? 1 : 0);
+    show("joining", "1 while the source of a migration has all votes", s -> s.joining() ? 1 : 0);
     show("primary", "1 while this mongod is the primary", s -> s.primary() ? 1 : 0);
     Gauge.builder("setkeeper.lag", this, SidecarMetrics::lag)
         .baseUnit("seconds")

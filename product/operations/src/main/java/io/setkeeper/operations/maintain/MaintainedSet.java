@@ -25,6 +25,7 @@ import io.setkeeper.operations.progress.ProgressReason;
 import io.setkeeper.operations.replace.RebuildRecord;
 import io.setkeeper.operations.resize.ClaimExpansion;
 import io.setkeeper.operations.unfinished.UnfinishedOperations;
+import io.setkeeper.status.migration.MigrationStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -120,6 +121,13 @@ record MaintainedSet(
   private Optional<StepReason> operation(IntPredicate replaced) {
     if (isRestoring) {
       return Optional.of(RunReason.IN_PLACE_RESTORE.with());
+    }
+    if (set.snapshot().join().isPresent()
+        && set.status()
+            .migration()
+            .filter(it -> it.stage() == MigrationStatus.Stage.TAKEN_OVER)
+            .isEmpty()) {
+      return Optional.of(RunReason.MIGRATION.with());
     }
     return UnfinishedOperations.of(set, claims, replaced).stream()
         .filter(

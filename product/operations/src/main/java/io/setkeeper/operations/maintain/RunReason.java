@@ -7,6 +7,7 @@ public enum RunReason implements StepReason.Code {
   INVALID_POLICY("name error"),
   NO_MEASUREMENT("name"),
   IN_PLACE_RESTORE(""),
+  MIGRATION(""),
   RENEWED("until");
 
   private final String facts;

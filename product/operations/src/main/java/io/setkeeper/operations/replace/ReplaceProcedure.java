@@ -10,6 +10,7 @@ import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
@@ -57,12 +58,14 @@ public final class ReplaceProcedure implements SetProcedure {
   /** The operation that gives a member new volumes. */
   public static Operation of(OperationTarget target, ReplaceRequest request) {
     return new Operation(
-        () ->
-            new ReplaceProcedure(
-                ReplaceClient.of(target.openAsUser(target.access())),
-                target.patches(),
-                target.clock(),
-                request));
+        () -> {
+          MigrationGuard.of(target).requireTakeOverToReplace(request.ordinal());
+          return new ReplaceProcedure(
+              ReplaceClient.of(target.openAsUser(target.access())),
+              target.patches(),
+              target.clock(),
+              request);
+        });
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.setkeeper.core.plan.storage.ResizeStep;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
@@ -46,7 +47,13 @@ public final class ResizeProcedure implements SetProcedure {
 
   /** The operation that gives the members the requested volumes. */
   public static Operation of(OperationTarget target, ResizeRequest request) {
-    return new Operation(() -> new ResizeProcedure(target, request));
+    return new Operation(
+        () -> {
+          if (request.anew()) {
+            MigrationGuard.of(target).requireTakeOver("resize --new-volumes");
+          }
+          return new ResizeProcedure(target, request);
+        });
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.setkeeper.operations.resize;
 
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.ExternalServices;
@@ -10,7 +11,9 @@ import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ObjectArgument;
+import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.remote.cluster.UnfinishedMigration;
 import io.setkeeper.status.external.ExternalWarnings;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +49,17 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
           "Its pods are not members of a replica set: scale it with kubectl");
     }
     return new Scaling(kube, ref, statefulSet, replicas, areRouters);
+  }
+
+  /** Refuses to stop the members whose votes the source of a migration needs. */
+  public void checkMigration(Place place) {
+    if (replicas == 0 && UnfinishedMigration.read(kube, ref).filter(Join::needsPods).isPresent()) {
+      throw new Refusal(
+          ref + " is being migrated, and the source would have no primary without its votes",
+          "Finish the migration, or return the votes first: setkeeper migrate --back statefulset/"
+              + ref.name()
+              + place.options(ref.namespace()));
+    }
   }
 
   /** The StatefulSet after the change. */

@@ -82,10 +82,14 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
     return manifest(object.ref().type(), copy(object.object(), object.ref().type()));
   }
 
-  /** A copy has neither the original's outside addresses nor its Services for them. */
+  /**
+   * A copy has neither the original's outside addresses nor its Services for them, and does not
+   * admit the source of a migration.
+   */
   private boolean opensToOutside(Manifest object) {
     return object.ref().type().equals(Kind.NETWORK_POLICY)
-        && object.ref().name().equals(ExternalPolicy.name(Json.name(original)));
+        && Set.of(ExternalPolicy.name(Json.name(original)), Json.name(original) + "-join")
+            .contains(object.ref().name());
   }
 
   private ObjectNode copy(JsonNode object, Kind type) {

@@ -5,6 +5,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ClusterReason;
+import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.SetProcedure;
@@ -23,6 +24,10 @@ public final class Rotation {
     return new Operation(
         () -> {
           ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, verb(request));
+          if (request instanceof RotationRequest.KeyFile
+              || request instanceof RotationRequest.Password) {
+            MigrationGuard.of(target).requireFinished(verb(request));
+          }
           return open(new RotationScope(target, Optional.empty()), request);
         });
   }
@@ -112,6 +117,9 @@ public final class Rotation {
     scope.requireShared(
         it -> CertificateEntries.of(files.kube(), files.namespace(), it).both(), true);
     CertificateEntries.Read present = files.read();
+    if (!ca.text().equals(present.ca().text())) {
+      MigrationGuard.of(target).requireFinished("rotate certificates with another CA");
+    }
     certificate.ifPresent(
         it ->
             it.check(

@@ -12,6 +12,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.ShardCommands;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
@@ -47,7 +48,11 @@ public final class ConversionProcedure implements SetProcedure {
   }
 
   public static Operation of(OperationTarget target, ConversionRequest request) {
-    return new Operation(() -> new ConversionProcedure(target, request));
+    return new Operation(
+        () -> {
+          MigrationGuard.of(target).requireFinished("shard");
+          return new ConversionProcedure(target, request);
+        });
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.cluster.ClusterTarget;
@@ -11,7 +12,11 @@ public final class UpgradeOperation {
 
   /** Upgrades a set. */
   public static Operation of(OperationTarget target, UpgradeRequest request) {
-    return new Operation(() -> new UpgradeProcedure(UpgradeClient.open(target), request));
+    return new Operation(
+        () -> {
+          MigrationGuard.of(target).requireFinished("upgrade");
+          return new UpgradeProcedure(UpgradeClient.open(target), request);
+        });
   }
 
   /** Upgrades a sharded cluster. */

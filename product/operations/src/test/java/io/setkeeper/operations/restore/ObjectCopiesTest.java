@@ -3,6 +3,7 @@ package io.setkeeper.operations.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.Annotations;
+import io.setkeeper.manifests.backup.KeptStatefulSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -94,6 +95,19 @@ class ObjectCopiesTest {
     assertThat(closed.of(List.of(ObjectCopies.manifest(Kind.NETWORK_POLICY, policy)))).isEmpty();
     assertThat(RestoreManifests.needs(open, Ref.to(Kind.SERVICE, "shop", "mongo-0-external")))
         .isFalse();
+  }
+
+  @Test
+  void aCopyNeitherJoinsNorAdmitsTheSourceOfAMigration() {
+    ObjectNode joining = SET.deepCopy();
+    Json.with(joining, "metadata", "annotations")
+        .put(Annotations.JOIN_SEEDS, "old.example.org:27017");
+    ObjectCopies restored = new ObjectCopies(joining, "mine", Optional.empty());
+    ObjectNode policy = Meta.create("networking.k8s.io/v1", "NetworkPolicy", "shop", "mongo-join");
+
+    assertThat(restored.statefulSet().toString()).doesNotContain("example.org");
+    assertThat(KeptStatefulSet.of(joining).orElseThrow().toString()).doesNotContain("example.org");
+    assertThat(restored.of(List.of(ObjectCopies.manifest(Kind.NETWORK_POLICY, policy)))).isEmpty();
   }
 
   @Test

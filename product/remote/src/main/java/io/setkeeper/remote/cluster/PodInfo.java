@@ -1,7 +1,9 @@
 package io.setkeeper.remote.cluster;
 
+import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.Comparator;
@@ -16,8 +18,21 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param ready the number of its ready containers
  * @param status as in kubectl's column STATUS
+ * @param decision empty if no sidecar has written one on the pod
  */
-public record PodInfo(String name, int ready, String status, List<Container> containers) {
+public record PodInfo(
+    String name,
+    int ready,
+    String status,
+    List<Container> containers,
+    Optional<PublishedDecision> decision) {
+  /** A pod without a decision. */
+  public PodInfo(String name, int ready, String status, List<Container> containers) {
+    this(name, ready, status, containers, Optional.empty());
+  }
+
+  /** What the pod's sidecar does or waits for, and why. */
+  public record PublishedDecision(String what, String why) {}
 
   /**
    * A container and its process.
@@ -46,7 +61,9 @@ public record PodInfo(String name, int ready, String status, List<Container> con
                 .filter(status -> Fields.flag(status, "ready"))
                 .count(),
         status(pod, containers),
-        containers);
+        containers,
+        Fields.optional(tree, "metadata", "annotations", OwnPod.DECISION)
+            .map(it -> new PublishedDecision(it, Meta.annotation(tree, OwnPod.REASON))));
   }
 
   /**

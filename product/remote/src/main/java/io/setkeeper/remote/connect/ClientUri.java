@@ -2,6 +2,7 @@ package io.setkeeper.remote.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.proxy.ConnectionString;
@@ -12,9 +13,11 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.remote.cluster.UnfinishedMigration;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -58,6 +61,22 @@ public final class ClientUri {
                         command,
                         cluster,
                         place.options(set.namespace())));
+  }
+
+  /** The note for a set whose clients still work with the source of a migration. */
+  public static Optional<String> migrationNote(MongoDeployment deployment) {
+    return sourceOf(deployment)
+        .map(
+            it ->
+                "Note: the primary is still in the source of the migration. Clients are sent there, and must be able to reach "
+                    + it);
+  }
+
+  /** The seeds of a migration's source, until the pods take over. */
+  static Optional<String> sourceOf(MongoDeployment deployment) {
+    return UnfinishedMigration.read(deployment.kube(), deployment.servers().ref())
+        .filter(it -> !it.phase().takesOver())
+        .map(it -> it.seeds().stream().map(HostPort::toString).collect(Collectors.joining(", ")));
   }
 
   /** Adds the default database to a connection string that names none. */

@@ -78,6 +78,17 @@ public final class Connect implements AutoCloseable {
 
   /** Does the same for the members of a replica set, or the routers of a sharded cluster. */
   public static Connect open(MongoDeployment deployment, MongodAccess access, Ports ports) {
+    Optional<String> source = ClientUri.sourceOf(deployment);
+    if (source.isPresent()) {
+      throw new Refusal(
+          "%s is being migrated, and its primary is still in the source, which gets no proxy"
+              .formatted(deployment.ref()),
+          "Connect to %s, or move the primary first: setkeeper migrate %s%s"
+              .formatted(
+                  source.get(),
+                  deployment.ref(),
+                  deployment.place().options(deployment.namespace())));
+    }
     return new Connect(
         deployment.kube(), deployment.clusterName(), deployment.servers(), access, ports);
   }

@@ -15,11 +15,14 @@ import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.NamespaceObjects;
+import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.remote.cluster.SetReader;
 import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.ClusterStatusReader;
 import io.setkeeper.status.diagnosis.DiagnosisReader;
 import io.setkeeper.status.diagnosis.Target;
+import io.setkeeper.status.migration.MigrationStatus;
+import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.CredentialsProblem;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.status.problem.ProblemReader;
@@ -29,6 +32,7 @@ import io.setkeeper.status.view.ClusterTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -97,13 +101,18 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
             set.namespace(),
             set.name(),
             set.setName(),
-            snapshot);
+            snapshot,
+            snapshot.join().isEmpty()
+                ? List.of()
+                : set.pods(opened.kube()).stream().map(PodInfo::of).toList());
     problems.addAll(problems(opened, reader, explanation));
-    return of(
-        opened,
-        ExplainJson.of(explanation),
-        ExplainText.lines(explanation),
-        RootCauses.of(problems.stream()));
+    ObjectNode json = ExplainJson.of(explanation);
+    List<String> lines = new ArrayList<>(ExplainText.lines(explanation));
+    Optional<MigrationStatus> migration =
+        MigrationStatus.of(snapshot, List.of(), new Commands(opened.place(), set.namespace()));
+    migration.ifPresent(it -> json.set("migration", it.json()));
+    migration.map(MigrationStatus::lines).ifPresent(lines::addAll);
+    return of(opened, json, lines, RootCauses.of(problems.stream()));
   }
 
   private static List<Problem> problems(

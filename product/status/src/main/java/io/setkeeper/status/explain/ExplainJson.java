@@ -96,7 +96,7 @@ public final class ExplainJson {
   }
 
   private static void next(ObjectNode json, SetExplanation explained) {
-    put(json, "keeper", Optional.of(explained.snapshot().self()).filter(self -> !self.isEmpty()));
+    put(json, "keeper", explained.sidecar());
     json.put("kind", kind(explained.explanation().decision()));
     json.put("what", explained.reason().what());
     json.put("why", explained.reason().why());

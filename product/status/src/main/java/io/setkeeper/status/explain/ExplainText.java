@@ -85,9 +85,7 @@ public final class ExplainText {
     lines.add(
         "Next, by %s: %s"
             .formatted(
-                account.snapshot().self().isEmpty()
-                    ? "nobody (there is no pod)"
-                    : "the sidecar of " + account.snapshot().self(),
+                account.sidecar().map("the sidecar of "::concat).orElse("nobody (there is no pod)"),
                 account.reason().what()));
     lines.add(
         INDENT + "because %s [%s]".formatted(account.reason().why(), account.reason().rule()));

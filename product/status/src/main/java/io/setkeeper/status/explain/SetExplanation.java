@@ -12,8 +12,11 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.migration.SourceDryRun;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -45,13 +48,25 @@ public record SetExplanation(
       String statefulSet,
       String setName,
       Snapshot observed) {
+    return of(place, at, namespace, statefulSet, setName, observed, List.of());
+  }
+
+  /** Does the same with the decisions on the pods, which a migration needs. */
+  public static SetExplanation of(
+      String place,
+      Instant at,
+      String namespace,
+      String statefulSet,
+      String setName,
+      Snapshot observed,
+      List<PodInfo> pods) {
     Policy policy = Policy.of(setName);
     boolean paused = observed.statefulSet().paused();
     Snapshot unpaused =
         observed.statefulSet() instanceof StatefulSetView.Known s
             ? observed.with(unpaused(s))
             : observed;
-    DryRun explanation = DryRun.ofSet(unpaused, policy, at);
+    DryRun explanation = SourceDryRun.ofSet(unpaused, pods, policy, at);
     return new SetExplanation(place, at, namespace, statefulSet, setName, paused, explanation);
   }
 
@@ -63,6 +78,11 @@ public record SetExplanation(
   /** The snapshot that is explained. */
   public Snapshot snapshot() {
     return explanation.snapshot();
+  }
+
+  /** The pod whose sidecar takes the next step; empty if there is no pod. */
+  public Optional<String> sidecar() {
+    return Optional.of(SourceDryRun.sidecar(snapshot())).filter(it -> !it.isEmpty());
   }
 
   /** The next step, and the reason for it. */

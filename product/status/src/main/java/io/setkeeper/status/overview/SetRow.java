@@ -108,7 +108,7 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
 
   /** The failures of the backups, the worst first. */
   public List<String> backupFaults(Instant now) {
-    List<Pod> pods = answers.map(it -> it.snapshot().pods()).orElse(List.of());
+    List<Pod> pods = answers.map(it -> BackupFaults.podsOf(it.snapshot())).orElse(List.of());
     return summary.backups().map(it -> new BackupFaults(it, pods, now).all()).orElse(List.of());
   }
 
@@ -129,7 +129,7 @@ public record SetRow(SetSummary summary, Optional<Answers> answers, Optional<Cre
             ? problem().or(() -> backupFault(now)).orElse("")
             : summary.reason());
     json.put("hasReport", summary.backups().isPresent());
-    json.put("primary", state().flatMap(it -> it.status().primary()).orElse(null));
+    json.put("primary", state().flatMap(it -> it.status().primaryName()).orElse(null));
     state().stream()
         .flatMap(it -> it.status().members().stream())
         .flatMapToLong(this::lag)

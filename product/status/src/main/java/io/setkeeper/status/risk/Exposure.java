@@ -30,6 +30,11 @@ public record Exposure(Protection what, State state, String text, Optional<Strin
     UNKNOWN
   }
 
+  /** The same without a command that is refused until a migration has finished. */
+  public Exposure duringMigration() {
+    return what == Protection.BACKUP ? this : new Exposure(what, state, text, Optional.empty());
+  }
+
   /** The line of {@code status}; empty if nothing is open. */
   public static Optional<String> line(List<Exposure> all) {
     List<String> parts =

@@ -5,6 +5,7 @@ import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.Symptoms;
+import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.ProblemText;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,16 @@ public final class Changes {
       lines.add("%s: %s".formatted(now.status().set(), now.status().obstacle()));
     }
     lines.addAll(health(before, now));
+    now.status()
+        .migration()
+        .filter(
+            it ->
+                !before
+                    .status()
+                    .migration()
+                    .map(MigrationStatus::stage)
+                    .equals(Optional.of(it.stage())))
+        .ifPresent(it -> lines.addAll(it.lines()));
     lines.addAll(problems(before, now));
     lines.addAll(SetTable.warnings(newWarnings(before, now), Colours.NONE));
     return List.copyOf(lines);
@@ -136,7 +147,7 @@ public final class Changes {
             Plural.of(status.members().size(), "member"),
             Plural.of(
                 status.members().stream().mapToInt(SetStatus.MemberStatus::votes).sum(), "vote"),
-            status.primary().orElse("none"),
+            status.primaryName().orElse("none"),
             status.config().map(v -> v.version()).orElse(0L));
   }
 }

@@ -6,6 +6,7 @@ import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.StatusSnapshot;
 import io.setkeeper.status.Symptoms;
 import io.setkeeper.status.UserOutput;
+import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.risk.Exposure;
 import io.setkeeper.status.vitals.MemberVitals;
@@ -46,7 +47,7 @@ public final class SetTable {
     snapshot.pods().forEach(pod -> rows.add(row(snapshot, pod)));
     snapshot.status().members().stream()
         .filter(member -> member.pod().isEmpty())
-        .forEach(member -> rows.add(orphan(member)));
+        .forEach(member -> rows.add(orphan(member, snapshot.status().isSource(member.host()))));
     List<String> lines =
         new ArrayList<>(Columns.aligned(rows, (word, padded) -> coloured(word, padded, colours)));
     if (!snapshot.status().whole()
@@ -60,6 +61,7 @@ public final class SetTable {
       lines.add(colours.waiting(Changes.health(snapshot)));
     }
     ProblemText.of(snapshot.status().problems()).forEach(text -> lines.addAll(text.lines()));
+    snapshot.status().migration().map(MigrationStatus::lines).ifPresent(lines::addAll);
     lines.addAll(warnings(vitals.warnings(), colours));
     snapshot.status().backup().ifPresent(it -> lines.addAll(warnings(it.warnings(), colours)));
     snapshot.status().risks().lines().forEach(line -> lines.add(colours.waiting(line)));
@@ -116,11 +118,11 @@ public final class SetTable {
         vitals.map(MemberVitals::oplogText).orElse(""));
   }
 
-  private static List<String> orphan(SetStatus.MemberStatus member) {
+  private static List<String> orphan(SetStatus.MemberStatus member, boolean isSource) {
     return List.of(
         member.host(),
         "",
-        "no pod",
+        isSource ? "source" : "no pod",
         "",
         "",
         member.state(),

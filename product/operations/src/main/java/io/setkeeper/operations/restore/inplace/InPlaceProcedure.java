@@ -9,6 +9,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.Procedure;
 import io.setkeeper.operations.StepResult;
@@ -194,6 +195,8 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
       throw new BlockedException(InPlaceReason.NO_PERMISSION.with(missing));
     }
     if (task == Task.STAGE && state.isEmpty()) {
+      new MigrationGuard(deployment.kube(), deployment.users())
+          .requireFinished("restore --in-place");
       staging.check();
       checkAlone(client.observe(List.of()));
     }

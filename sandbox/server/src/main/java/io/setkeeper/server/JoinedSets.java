@@ -1,0 +1,87 @@
+package io.setkeeper.server;
+
+import io.setkeeper.core.state.Join;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.remote.Environment;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.UnfinishedMigration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+
+/**
+ * The StatefulSets of a sandbox that are members of a replica set outside it.
+ *
+ * @param joins by the arguments that name the StatefulSet in a command
+ */
+record JoinedSets(Map<String, Join> joins) {
+  /** Reads the stored objects, so the sandbox need not run. */
+  static JoinedSets read(StateFolder folder) {
+    Path statefulSets = folder.objects().resolve("statefulsets.apps");
+    Map<String, Join> joins = new TreeMap<>();
+    for (String namespace : names(statefulSets)) {
+      String options = new SandboxPlace(folder, Environment.ofProcess()).options(namespace);
+      for (String file : names(statefulSets.resolve(namespace))) {
+        String name = file.replaceFirst("\\.json$", "");
+        recordedIn(
+                folder
+                    .objects()
+                    .resolve("configmaps", namespace, DeclaredSet.recordName(name) + ".json"))
+            .filter(JoinedSets::hasSourceOutside)
+            .ifPresent(it -> joins.put("statefulset/" + name + options, it));
+      }
+    }
+    return new JoinedSets(joins);
+  }
+
+  private static List<String> names(Path directory) {
+    return Stream.ofNullable(directory.toFile().list()).flatMap(Arrays::stream).toList();
+  }
+
+  /** A damaged sandbox must still be able to stop. */
+  private static Optional<Join> recordedIn(Path configMap) {
+    try {
+      return UnfinishedMigration.recordedIn(Json.MAPPER.readTree(Files.readString(configMap)));
+    } catch (IOException | JacksonException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean hasSourceOutside(Join join) {
+    return join.seeds().stream().anyMatch(it -> !it.host().contains(".svc"));
+  }
+
+  /** Refuses to stop members whose votes a source needs. */
+  void requireNoVotes(boolean isRunning) {
+    joins.forEach(
+        (set, join) -> {
+          if (join.needsPods()) {
+            throw new Refusal(
+                "The sandbox has the votes of the replica set at %s, which has no primary without them"
+                    .formatted(join.seeds().getFirst()),
+                "%s the votes: setkeeper migrate --abort %s\n  If you no longer need that replica set, add --force"
+                    .formatted(isRunning ? "First return" : "Start the sandbox, and return", set));
+          }
+        });
+  }
+
+  /** The warnings after the sandbox was deleted, each with a line break before it. */
+  String warnings() {
+    return joins.values().stream()
+        .filter(it -> !it.added().isEmpty() && !it.needsPods())
+        .map(
+            it ->
+                "\nWarning: the replica set at %s still lists the sandbox's members, without votes. Remove them there with rs.remove()"
+                    .formatted(it.seeds().getFirst()))
+        .collect(Collectors.joining());
+  }
+}
