@@ -7,6 +7,7 @@ import io.setkeeper.cli.backup.RestoreCommand;
 import io.setkeeper.cli.change.DeleteCommand;
 import io.setkeeper.cli.change.DrainCommand;
 import io.setkeeper.cli.change.MaintainCommand;
+import io.setkeeper.cli.change.MigrateCommand;
 import io.setkeeper.cli.change.ReplaceCommand;
 import io.setkeeper.cli.change.ResizeCommand;
 import io.setkeeper.cli.change.ScaleCommand;
@@ -72,6 +73,7 @@ final class Setkeeper {
           UpgradeCommand.class,
           ResizeCommand.class,
           ReplaceCommand.class,
+          MigrateCommand.class,
           MaintainCommand.class,
           ShardCommand.class,
           DrainCommand.class,

@@ -51,6 +51,9 @@ public final class KubernetesPermissions {
   public static final String TO_ROTATE = "get and patch on secrets, " + TO_UPGRADE;
 
   public static final String TO_DRAIN = "patch on statefulsets.apps, " + TO_READ;
+  public static final String TO_MIGRATE =
+      "get and delete on networkpolicies for --finish, " + TO_DRAIN;
+
   public static final String TO_SHARD =
       "get, list and create on statefulsets.apps, services, serviceaccounts, roles,"
           + " rolebindings, poddisruptionbudgets and networkpolicies, the sidecar's own"

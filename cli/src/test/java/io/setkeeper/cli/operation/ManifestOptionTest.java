@@ -366,6 +366,53 @@ class ManifestOptionTest {
   }
 
   @Test
+  void aMigrationStaysInTheFilesUntilItHasFinished() throws IOException {
+    String before = shop.text(FILE);
+    String seeds = "join.setkeeper.io/seeds";
+    shop.edit(
+        FILE, it -> it.replaceFirst("(?m)^  annotations:\n", "$0    " + seeds + ": old:27017\n"));
+    Path policies =
+        Files.writeString(
+            shop.directory.resolve("join.yaml"),
+            """
+        # For the migration
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: shop-join}
+        spec:
+          ingress: [{from: [{podSelector: {matchLabels: {app: old}}}]}]
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: shop-join-old, namespace: legacy}
+        spec:
+          ingress: [{from: [{podSelector: {matchLabels: {app.kubernetes.io/instance: shop}}}]}]
+        """);
+    shop.change(
+        "StatefulSet shop", it -> Json.with(it, "metadata", "annotations").put(seeds, "old"));
+    assertThat(files(Aspect.JOIN).finish().getFirst()).startsWith("Nothing to change");
+
+    shop.change("StatefulSet shop", it -> Json.with(it, "metadata", "annotations").remove(seeds));
+    assertThat(shop.check().out()).contains("[apply-join]");
+    assertThat(files(Aspect.JOIN).finish()).contains("Deleted " + policies);
+    assertThat(shop.text(FILE)).isEqualTo(before);
+  }
+
+  @Test
+  void aFinishedMigrationLeavesOnlyPeersInTheValuesThatMayBeClients() throws IOException {
+    String peers = "  from:\n  - ipBlock: {cidr: 192.0.2.0/24}\n";
+    Path values = shop.asRelease("replicas: 3\njoin:\n  seeds: [old]\n" + peers);
+    EditedFiles files = new EditedFiles(List.of(values.toString()), shop.live("shop", Aspect.JOIN));
+
+    files.changed();
+    assertThat(values).hasContent("replicas: 3\njoin:\n" + peers);
+
+    Files.writeString(values, "replicas: 3\njoin:\n  seeds: [old]\n");
+    files.changed();
+    assertThat(values).hasContent("replicas: 3\n");
+  }
+
+  @Test
   void theValuesOfAReleaseAreEdited() throws IOException {
     Path values =
         shop.asRelease("# Ours\nreplicas:\nstorage:\nmongod:\n  args:\n  - --transitionToAuth\n");

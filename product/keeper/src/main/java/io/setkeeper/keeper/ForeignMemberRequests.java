@@ -24,6 +24,11 @@ final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Lis
     latest = Optional.of(step.snapshot());
   }
 
+  /** The snapshot of the last pass. */
+  Optional<Snapshot> latest() {
+    return latest;
+  }
+
   @Override
   public EndpointResponse receive(String ignored) {
     return latest

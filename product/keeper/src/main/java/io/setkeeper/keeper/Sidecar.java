@@ -32,6 +32,7 @@ import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.kubernetes.OwnerResolver;
 import io.setkeeper.kubernetes.StatefulSetReader;
 import io.setkeeper.kubernetes.snapshot.VolumeSnapshots;
+import io.setkeeper.mongodb.ConnectedClient;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.SidecarPaths;
 import io.setkeeper.mongodb.settings.UnusableSettings;
@@ -159,6 +160,8 @@ final class Sidecar {
             copyOrder,
             SidecarPaths.FOREIGN_MEMBERS,
             foreignMembers,
+            ConnectedClient.PATH,
+            new SourceClientRequests(foreignMembers::latest, settings.access()),
             SetShutdown.PATH,
             _ -> EndpointResponse.ok(finalArchive.notice()),
             FinalArchiveResult.PATH,

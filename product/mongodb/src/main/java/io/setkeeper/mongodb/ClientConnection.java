@@ -49,7 +49,7 @@ public record ClientConnection(
         .toList();
   }
 
-  private static ClientConnection of(BsonDocument entry) {
+  static ClientConnection of(BsonDocument entry) {
     return new ClientConnection(
         Replies.text(entry, "client").orElse("").replaceFirst(":[0-9]+$", ""),
         Replies.text(entry, "appName").orElse(""),
@@ -62,7 +62,7 @@ public record ClientConnection(
   }
 
   /** The shell {@code mongo} names the driver of the members, and very old drivers name none. */
-  private boolean isClients() {
+  boolean isClients() {
     return CurrentOperations.isClientsDriver(driver)
         || application.equals("MongoDB Shell")
         || (!host.isEmpty() && user.filter(name -> !name.equals("__system@local")).isPresent());
@@ -75,7 +75,10 @@ public record ClientConnection(
 
   /** The client for a person, such as {@code 10.0.0.7 (shop)}. The client has chosen the name. */
   public String client() {
-    String name = application.isEmpty() ? driver : application;
-    return "%s (%s)".formatted(host, name.replaceAll("\\p{C}", "?"));
+    return "%s (%s)".formatted(host, name());
+  }
+
+  String name() {
+    return (application.isEmpty() ? driver : application).replaceAll("\\p{C}", "?");
   }
 }

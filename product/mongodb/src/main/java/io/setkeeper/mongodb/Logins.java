@@ -52,6 +52,11 @@ public final class Logins {
     return answer(() -> ClientConnection.read(mongod));
   }
 
+  /** The same connections, grouped by client. */
+  public Optional<List<ConnectedClient>> clients() {
+    return answer(() -> ConnectedClient.read(mongod));
+  }
+
   /** The addresses from which each user has logged in within this time. */
   public Optional<Map<String, Set<String>>> recent(Duration time) {
     return answer(() -> RecentLogins.read(mongod, time));

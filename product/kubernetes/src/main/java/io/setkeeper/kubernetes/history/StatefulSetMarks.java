@@ -4,6 +4,7 @@ import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -122,6 +123,10 @@ public final class StatefulSetMarks {
     if (key.equals(Annotations.PAUSED)) {
       return Optional.of(
           mark(at, value.isEmpty() || value.equals("false") ? "Resumed" : "Paused", ""));
+    }
+    if (key.equals(Annotations.JOIN_PHASE)) {
+      return Join.Phase.parse(value)
+          .map(it -> mark(at, "Migration: %s requested".formatted(it.text()), ""));
     }
     String ordinal = key.substring(key.lastIndexOf('-') + 1);
     String replaced = UnfinishedPlans.REPLACED_MEMBER + ordinal;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.setkeeper.core.history.Mark;
 import io.setkeeper.core.plan.UnfinishedPlans;
+import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Json;
 import java.time.Instant;
 import java.util.List;
@@ -119,6 +120,17 @@ class ObjectMarksTest {
         .map(Mark::why)
         .containsExactly(
             "TLS disabled -> allowTLS, image of mongo mongo:7.0 -> mongo:8.0, rotate key-file");
+  }
+
+  @Test
+  void aRequestOfAMigrationIsMarkedButItsRemovalIsNot() {
+    ObjectNode next = set.deepCopy();
+    next.withObject("/metadata/annotations").put(Annotations.JOIN_PHASE, "take-over");
+
+    assertThat(StatefulSetMarks.between(set, next, NOW))
+        .map(Mark::what)
+        .containsExactly("Migration: take-over requested");
+    assertThat(StatefulSetMarks.between(next, set, NOW)).isEmpty();
   }
 
   @Test

@@ -49,6 +49,14 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
               "sharding",
               drift,
               fields(drift, Severity.ERROR, "change its role in the sharded cluster:"));
+      case JOIN ->
+          finding(
+              "join",
+              drift,
+              fields(
+                  drift,
+                  Severity.WARNING,
+                  "add annotations that make a recreated set wait for a migration's source:"));
       case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS ->
           finding(
               "credentials",

@@ -8,6 +8,7 @@ public enum Aspect {
   TLS,
   AUTHENTICATION,
   SHARDING,
+  JOIN,
   KEY_FILE,
   PASSWORD,
   CERTIFICATES,
@@ -17,7 +18,7 @@ public enum Aspect {
   public boolean isSecret() {
     return switch (this) {
       case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS -> true;
-      case REPLICAS, VERSION, STORAGE, TLS, AUTHENTICATION, SHARDING -> false;
+      case REPLICAS, VERSION, STORAGE, TLS, AUTHENTICATION, SHARDING, JOIN -> false;
     };
   }
 }

@@ -31,7 +31,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
       List.of(
           """
           affinity auth backup clusterDomain commonAnnotations commonLabels confirm
-          disruptionBudget enabled external fullnameOverride global imagePullSecrets ipFamilies
+          disruptionBudget enabled external fullnameOverride global imagePullSecrets ipFamilies join
           keeper labels maintenance mongod monitoring nameOverride networkPolicy nodeSelector podAnnotations
           podLabels podManagementPolicy podSecurityContext primaryService priorityClassName
           replicaSet replicas roles service serviceAccount sharding statefulSet storage
@@ -70,6 +70,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
       case TLS -> pod.server().ifPresent(it -> tls(pod, it));
       case AUTHENTICATION -> pod.server().ifPresent(it -> authentication(pod, it));
       case SHARDING -> role.ifPresent(_ -> set("/sharding/converted", true));
+      case JOIN -> join();
       case KEY_FILE, PASSWORD, CERTIFICATES, USER_PASSWORDS -> {}
     }
   }
@@ -115,6 +116,15 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
       case ROUTER -> "/sharding/routers";
       case SHARD -> "";
     };
+  }
+
+  /** Removes the values of a finished migration, except for peers that may be clients. */
+  private void join() {
+    if (JoinObjects.areGoneFrom(statefulSet)) {
+      boolean keepsPeers =
+          !patch.result().at("/join/from").valueStream().allMatch(JoinObjects::selectsPods);
+      patch.refresh("/join", key -> !(keepsPeers && key.equals("from")), Json.object());
+    }
   }
 
   private void storage(String section, JsonNode claim) {

@@ -51,6 +51,11 @@ public final class StatefulSetPatch {
       case TLS -> PodFeature.TLS.copy(live, patch);
       case AUTHENTICATION -> PodFeature.AUTHENTICATION.copy(live, patch);
       case SHARDING -> sharding();
+      case JOIN ->
+          patch.refresh(
+              ANNOTATIONS,
+              key -> JoinObjects.isAnnotation(key) && JoinObjects.areGoneFrom(live),
+              live);
       case KEY_FILE -> rotation("key-file");
       case PASSWORD -> rotation("password");
       case CERTIFICATES -> rotation("certificates");

@@ -156,14 +156,7 @@ public record DeclaredSet(
 
   /** The port of the sidecars; 0 if they do not listen. */
   public int keeperPort() {
-    if (is(ClusterRole.ROUTER)) {
-      return 0;
-    }
-    return keeper
-        .flatMap(k -> k.variable("SETKEEPER_HTTP_PORT"))
-        .filter(port -> port.matches("\\d{1,5}"))
-        .map(Integer::valueOf)
-        .orElse(SidecarContract.HTTP_PORT);
+    return is(ClusterRole.ROUTER) ? 0 : SidecarContract.httpPort(keeper);
   }
 
   /** The templates of the claims. */

@@ -2,6 +2,7 @@ package io.setkeeper.manifests.template;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -112,6 +113,15 @@ public final class SidecarContract {
   public static final String RESTORED_FROM = "setkeeper.io/restored-from";
 
   private SidecarContract() {}
+
+  /** The port of a sidecar's HTTP endpoints; 0 if it does not listen. */
+  public static int httpPort(Optional<Container> sidecar) {
+    return sidecar
+        .flatMap(it -> it.variable("SETKEEPER_HTTP_PORT"))
+        .filter(port -> port.matches("\\d{1,5}"))
+        .map(Integer::valueOf)
+        .orElse(HTTP_PORT);
+  }
 
   /** Labels as the sidecar's variable has them. */
   public static String text(Map<String, String> labels) {

@@ -43,7 +43,8 @@ public sealed interface JoinAddress {
         Pattern.compile(
             "(?:([a-z0-9][-a-z0-9]*)/)?(?i:(?:(statefulsets?|sts)|deployments?|deploy)(?:\\.apps)?)/([a-z0-9][-a-z0-9.]*)");
 
-    private static Optional<JoinAddress> parse(String text, String namespace) {
+    /** Parses {@code [NAMESPACE/]KIND/NAME}. */
+    public static Optional<Workload> parse(String text, String namespace) {
       return Optional.of(FORM.matcher(text))
           .filter(Matcher::matches)
           .map(

@@ -76,7 +76,7 @@ public record InitialSync(StoredData data) {
   }
 
   /** A sync may take hours, and nothing shows how far it is. So the wait has no bound. */
-  static StepResult waitFor(String pod, Duration soFar) {
+  public static StepResult waitFor(String pod, Duration soFar) {
     long minutes = soFar.toMinutes() / REPORTED_MINUTES * REPORTED_MINUTES;
     return new StepResult.Waiting(
         minutes > 0

@@ -9,6 +9,7 @@ import io.setkeeper.manifests.drift.ObsoleteObjects;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.operations.ManifestSync;
 import io.setkeeper.operations.files.Kustomization;
+import io.setkeeper.operations.migrate.MigrateReason;
 import io.setkeeper.operations.progress.ConversionReason;
 import io.setkeeper.operations.rotate.RotationReason;
 import io.setkeeper.operations.rotate.UserPasswordReason;
@@ -173,6 +174,7 @@ public final class EditedFiles implements ManifestSync {
           case RotationReason.UPDATE_SECRET, UserPasswordReason.UPDATE_MANIFEST ->
               editedSecrets.contains(String.valueOf(line.facts().get("secret")));
           case ConversionReason.REMOVE_USER_OBJECTS -> hasMovedSecrets;
+          case MigrateReason.UPDATE_MANIFESTS -> true;
           default -> false;
         };
     return Optional.of(line).filter(_ -> !isDone);

@@ -5,6 +5,7 @@ import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.drift.Drift;
+import io.setkeeper.manifests.drift.JoinObjects;
 import io.setkeeper.manifests.drift.LiveNamespace;
 import io.setkeeper.manifests.drift.Patch;
 import io.setkeeper.manifests.json.Json;
@@ -89,6 +90,9 @@ public final class ManifestFiles {
     Drift.of(aspect, objects(), statefulSet, live).stream()
         .filter(Drift::isWritable)
         .forEach(it -> apply(it.item(), it.patch()));
+    if (aspect == Aspect.JOIN) {
+      JoinObjects.obsolete(objects(), statefulSet).forEach(this::remove);
+    }
   }
 
   void apply(Item item, Patch patch) {

@@ -87,8 +87,9 @@ public final class PrintedChange implements ManifestSync {
             .flatMap(
                 set ->
                     live.aspects().stream()
-                        // A conversion writes the shard's complete manifest.
-                        .filter(it -> it != Aspect.SHARDING)
+                        // A conversion writes the shard's complete manifest, and migrate prints a
+                        // command.
+                        .filter(it -> it != Aspect.SHARDING && it != Aspect.JOIN)
                         .flatMap(it -> PatchText.manifest(it, former(set), set).stream()))
             .collect(Collectors.joining("\n---\n"));
     if (documents.isEmpty()) {

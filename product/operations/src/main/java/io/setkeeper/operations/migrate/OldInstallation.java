@@ -1,0 +1,149 @@
+package io.setkeeper.operations.migrate;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.drift.ChartValues;
+import io.setkeeper.manifests.drift.JoinObjects;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.operations.create.Joining;
+import io.setkeeper.operations.join.JoinAddress;
+import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The workload of a migration's source, and the safe way to remove it. Setkeeper changes nothing
+ * there.
+ *
+ * @param arbiter the StatefulSet in which Bitnami's chart runs the arbiter
+ * @param claims the names of the workload's PVCs
+ * @param policies the names of the NetworkPolicies that admit the new members
+ */
+record OldInstallation(
+    JoinAddress.Workload address,
+    JsonNode workload,
+    Optional<String> arbiter,
+    List<String> claims,
+    List<String> policies) {
+  /** The steps for a source outside Kubernetes, or for one that can't be read. */
+  static final List<StepReason> UNKNOWN =
+      List.of(MigrateReason.STOP_MACHINES.with(), MigrateReason.DELETE_DATA.with());
+
+  /** Empty unless the StatefulSet names a workload as its source. */
+  static Optional<JoinAddress.Workload> address(ObservedSet set) {
+    return set.annotation(Joining.SOURCE)
+        .flatMap(it -> JoinAddress.Workload.parse(it, Json.namespace(set.statefulSet())));
+  }
+
+  /** Empty also if the workload is gone, or if the user may not read it. */
+  static Optional<OldInstallation> read(Kube kube, ObservedSet set) {
+    try {
+      return address(set)
+          .flatMap(
+              address ->
+                  kube.findAt(address.path()).map(workload -> read(kube, set, address, workload)));
+    } catch (ApiRefusal notAllowed) {
+      return Optional.empty();
+    }
+  }
+
+  private static OldInstallation read(
+      Kube kube, ObservedSet set, JoinAddress.Workload address, JsonNode workload) {
+    Function<Kind, Stream<JsonNode>> all =
+        kind -> kube.listIfAllowed(kind, address.namespace()).orElse(List.of()).stream();
+    return new OldInstallation(
+        address,
+        workload,
+        all.apply(Kind.STATEFUL_SET)
+            .map(Json::name)
+            .filter((address.name() + "-arbiter")::equals)
+            .findFirst(),
+        all.apply(Kind.PERSISTENT_VOLUME_CLAIM)
+            .map(Json::name)
+            .filter(it -> owns(workload, it))
+            .toList(),
+        all.apply(Kind.NETWORK_POLICY)
+            .filter(it -> JoinObjects.isPolicyOfSource(it, set.statefulSet()))
+            .map(Json::name)
+            .toList());
+  }
+
+  /** A PVC that all pods of a StatefulSet mount is not a member's data. It may hold the backups. */
+  private static boolean owns(JsonNode workload, String claim) {
+    StatefulSetObject set = new StatefulSetObject(workload);
+    return set.claimTemplates().isEmpty()
+        ? new PodObject(set.templateTree()).claims().equals(List.of(claim))
+        : set.claimTemplates().stream()
+            .anyMatch(
+                it ->
+                    StatefulSetObject.ordinal(claim, Json.name(it) + "-" + set.name()).isPresent());
+  }
+
+  /** The steps, in the order in which the user must take them. */
+  List<StepReason> removal(String kubectlOptions) {
+    String namespace = address.namespace();
+    String workloads =
+        address.kind() + "/" + address.name() + arbiter.map(" statefulset/"::concat).orElse("");
+    Optional<String> release = ChartValues.release(workload);
+    Optional<ObjectNode> owner = Meta.controller(workload);
+    List<StepReason> steps = new ArrayList<>();
+    if (release.isPresent() || owner.isPresent()) {
+      steps.add(MigrateReason.COPY_SECRETS.with(namespace));
+    }
+    if (PodTemplate.of(workload).allContainers().stream().anyMatch(Container::isSetkeeper)) {
+      steps.add(MigrateReason.STAYS_PAUSED.with());
+    }
+    if (!claims.isEmpty() && mayLoseClaims()) {
+      steps.add(MigrateReason.CLAIM_IS_DELETED.with(refs("pvc", claims)));
+    }
+    if (owner.isPresent()) {
+      steps.add(
+          MigrateReason.DELETE_OWNER.with(
+              Meta.kind(owner.get()), Json.text(owner.get(), "name"), namespace));
+    } else {
+      steps.add(MigrateReason.SCALE_DOWN.with(workloads, namespace));
+      steps.add(
+          release
+              .map(
+                  it ->
+                      MigrateReason.UNINSTALL.with(
+                          it, namespace, kubectlOptions.replace(" --context ", " --kube-context ")))
+              .orElseGet(() -> MigrateReason.DELETE_WORKLOAD.with(workloads, namespace)));
+    }
+    if (!policies.isEmpty()) {
+      steps.add(MigrateReason.DELETE_POLICIES.with(refs("networkpolicy", policies), namespace));
+    }
+    if (!claims.isEmpty()) {
+      steps.add(MigrateReason.DELETE_CLAIMS.with(refs("pvc", claims), namespace));
+    }
+    return steps;
+  }
+
+  /**
+   * A standalone's PVC is among its manifests, and a retention policy can delete a StatefulSet's.
+   */
+  private boolean mayLoseClaims() {
+    return new StatefulSetObject(workload).claimTemplates().isEmpty()
+        || Meta.controller(workload).isPresent()
+        || Fields.strings(workload, "spec", "persistentVolumeClaimRetentionPolicy")
+            .containsValue("Delete");
+  }
+
+  private static String refs(String kind, List<String> names) {
+    return names.stream().map(it -> kind + "/" + it).collect(Collectors.joining(" "));
+  }
+}

@@ -1,0 +1,165 @@
+package io.setkeeper.operations.migrate;
+
+import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.ConfigVersion;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.Join.Phase;
+import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PeerView;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.ConnectedClient;
+import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.operations.ObservedSet;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.SetStatus;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * One pod that has joined one source member. Its sidecar completes each requested phase at once.
+ */
+final class JoinedSet implements MigrateClient {
+  static final Ref REF = Ref.to(Kind.STATEFUL_SET, "shop", "db");
+
+  private static final HostPort OLD = HostPort.parse("old-0.old.legacy.svc.cluster.local:27017");
+  private static final HostPort NEW = HostPort.parse("db-0.db.shop.svc.cluster.local:27017");
+
+  final List<ConnectedClient> oldClients = new ArrayList<>();
+  final List<ConnectedClient> newClients = new ArrayList<>();
+  final ObjectNode pod = Meta.create("v1", "Pod", "shop", "db-0");
+  boolean listsClients = true;
+
+  private final Kube kube;
+  private Phase phase = Phase.FOLLOW;
+
+  JoinedSet(Kube kube) {
+    this.kube = kube;
+    kube.create(
+        REF,
+        Json.parse(
+            """
+        {"apiVersion": "apps/v1", "kind": "StatefulSet",
+         "metadata": {"name": "db", "namespace": "shop", "annotations": {"team": "a",
+           "join.setkeeper.io/seeds": "old-0.old.legacy:27017",
+           "join.setkeeper.io/source": "legacy/statefulset/old"}},
+         "spec": {"template": {"metadata": {"labels": {"app": "db"}}}}}
+        """));
+  }
+
+  /** Adds a backup container, which has taken one base backup. */
+  void backups(Optional<ProofResult> restoreTest) {
+    kube.patch(
+        REF,
+        Json.parse(
+            """
+        {"spec": {"template": {"spec": {"containers": [
+          {"name": "backup", "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/db"}]}]}}}}
+        """));
+    Json.with(pod, "metadata", "annotations")
+        .put(
+            OwnPod.BACKUP,
+            new BackupReport(Instant.EPOCH, List.of(), Optional.of(Instant.EPOCH), restoreTest, "")
+                .json());
+  }
+
+  Map<String, String> annotations() {
+    return Fields.strings(kube.find(REF).orElseThrow(), "metadata", "annotations");
+  }
+
+  Phase phase() {
+    return phase;
+  }
+
+  @Override
+  public ObservedSet read() {
+    ObjectNode object = kube.find(REF).orElseThrow();
+    Optional<Phase> requested = Phase.parse(Meta.annotation(object, Annotations.JOIN_PHASE));
+    phase = requested.map(it -> it == Phase.FINISH ? Phase.FINISHED : it).orElse(phase);
+    AnnotationSpec annotations =
+        AnnotationSpec.NONE.with(
+            new Join.Request(List.of(), Optional.empty(), requested, OptionalInt.empty()));
+    Snapshot snapshot =
+        new Snapshot(
+            "db-0",
+            new StatefulSetView.Known("shop", "db", 1, 0, false, true, annotations),
+            List.of(
+                new Pod(
+                    "db-0",
+                    0,
+                    "uid",
+                    NEW,
+                    Optional.empty(),
+                    true,
+                    Optional.empty(),
+                    Optional.empty())),
+            List.of(),
+            new SetRecord.Initiated("1", "65aa", 1)
+                .with(new Join(phase, List.of(OLD), List.of(), Set.of(0))),
+            new LeaseView.Free(),
+            Map.of("db-0", mongod()));
+    return new ObservedSet(object, "mongo", snapshot, SetStatus.unknown("rs0"), List.of(pod));
+  }
+
+  private Mongod mongod() {
+    int votes = phase.takesOver() ? 1 : 0;
+    List<Member> members =
+        List.of(
+            Member.voter(0, OLD).with(1 - votes, 1 - votes),
+            new Member(1, NEW, votes, votes, phase == Phase.FOLLOW, 0, false, false, Map.of()));
+    List<PeerView> peers =
+        members.stream()
+            .map(
+                it ->
+                    PeerView.of(
+                        it.id(),
+                        it.voting() ? MemberState.PRIMARY : MemberState.SECONDARY,
+                        true,
+                        new OpTime(1, 1000, 1)))
+            .toList();
+    ReplicaSetConfig config =
+        new ReplicaSetConfig("rs0", new ConfigVersion(1, 1), members, Optional.of("65aa"))
+            .without(it -> phase == Phase.FINISHED && it.id() == 0);
+    return new Mongod.InSet(
+        1,
+        peers.getLast().state(),
+        phase.takesOver(),
+        1,
+        config,
+        true,
+        peers,
+        Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
+        true);
+  }
+
+  @Override
+  public List<ConnectedClient> clients(ObservedSet seen, Member member) throws IOException {
+    if (!listsClients) {
+      throw new IOException("timeout");
+    }
+    return member.host().equals(OLD) ? oldClients : newClients;
+  }
+}

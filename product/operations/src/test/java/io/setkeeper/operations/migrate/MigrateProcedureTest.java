@@ -1,0 +1,207 @@
+package io.setkeeper.operations.migrate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.plan.migration.Migration.Goal;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.Join.Phase;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.mongodb.ConnectedClient;
+import io.setkeeper.mongodb.backup.CopyOrder;
+import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.Trial;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.testkit.FakeApi;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+
+class MigrateProcedureTest {
+  private static final ConnectedClient REPORTS = new ConnectedClient("10.0.0.7", "reports", 1);
+
+  private FakeApi api;
+  private Kube kube;
+  private JoinedSet set;
+  private Instant now = Instant.EPOCH;
+
+  @BeforeEach
+  void open(@TempDir Path directory) throws IOException {
+    api = new FakeApi().storing();
+    kube = Kube.open(api.kubeconfig(directory));
+    set = new JoinedSet(kube);
+  }
+
+  @AfterEach
+  void close() {
+    kube.close();
+    api.close();
+  }
+
+  private Instant tick() {
+    now = now.plus(ClientCheck.DISCOVERY.dividedBy(2));
+    return now;
+  }
+
+  private Operation operation(Goal goal, boolean skipsChecks) {
+    MigrateRequest request = new MigrateRequest(goal, skipsChecks, skipsChecks);
+    return new Operation(
+        () ->
+            new MigrateProcedure(
+                set,
+                new StatefulSetPatches(kube, JoinedSet.REF),
+                " --context prod",
+                this::tick,
+                request));
+  }
+
+  private String run(Goal goal) {
+    return Trial.results(operation(goal, false)).toString();
+  }
+
+  private String runAnyway(Goal goal) {
+    return Trial.results(operation(goal, true)).toString();
+  }
+
+  private void create(Kind kind, String namespace, String name, String json) {
+    ObjectNode object = Json.parse(json.replace('\'', '"'));
+    Json.with(object, "metadata").put("namespace", namespace).put("name", name);
+    kube.create(Ref.to(kind, namespace, name), object);
+  }
+
+  private void policy(String peer) {
+    create(
+        Kind.NETWORK_POLICY,
+        "shop",
+        "db-join",
+        "{'spec': {'podSelector': {'matchLabels': {'app': 'db'}}, 'ingress': [{'from': [%s]}]}}"
+            .formatted(peer));
+  }
+
+  @Test
+  void aMigrationGoesBackAndForthAndLeavesNothingBehind() {
+    set.oldClients.addAll(List.of(REPORTS, new ConnectedClient("127.0.0.1", "exporter", 1)));
+    set.newClients.add(REPORTS);
+    policy("{'podSelector': {'matchLabels': {'app': 'old'}}}");
+
+    assertThat(run(Goal.NEW_MEMBERS)).containsSubsequence("ANNOUNCE", "TAKE_OVER", "TAKEN_OVER");
+    assertThat(run(Goal.BACK)).contains("HANDED_BACK");
+    assertThat(run(Goal.NEW_MEMBERS)).contains("TAKEN_OVER");
+    assertThat(run(Goal.FINISH))
+        .contains("STILL_CONNECTED{clients=[10.0.0.7 (reports)]", "FINISHED");
+
+    assertThat(set.annotations()).containsOnlyKeys("team");
+    assertThat(api.stored()).containsExactly(JoinedSet.REF.path());
+  }
+
+  @Test
+  void aClientThatDoesNotConnectToTheNewMembersIsNamedByItsPodAndStopsTheTakeOver() {
+    create(Kind.POD, "legacy", "reports-1", "{'status': {'podIP': '10.0.0.7'}}");
+    set.oldClients.add(REPORTS);
+
+    assertThat(run(Goal.NEW_MEMBERS))
+        .contains("Blocked[why=CLIENTS_WOULD_BREAK{clients=[pod legacy/reports-1 (reports)]");
+    assertThat(set.phase()).isEqualTo(Phase.ANNOUNCE);
+    assertThat(runAnyway(Goal.NEW_MEMBERS)).contains("CLIENTS_WOULD_BREAK", "TAKEN_OVER");
+    assertThat(run(Goal.FINISH)).contains("Blocked[why=CLIENTS_WOULD_BREAK");
+  }
+
+  @Test
+  void clientsThatCantBeListedStopTheTakeOverButNotTheWayBack() {
+    set.listsClients = false;
+
+    assertThat(run(Goal.NEW_MEMBERS)).contains("Blocked[why=CLIENTS_UNKNOWN");
+    assertThat(runAnyway(Goal.NEW_MEMBERS)).contains("TAKEN_OVER");
+    assertThat(run(Goal.BACK)).contains("CLIENTS_UNKNOWN", "HANDED_BACK");
+  }
+
+  @Test
+  void nothingMovesUntilARestoreTestHasPassed() {
+    set.backups(Optional.empty());
+    assertThat(run(Goal.NEW_MEMBERS)).containsSubsequence("REQUESTING_BACKUP", "NO_RESTORE_TEST");
+
+    set.backups(Optional.of(new ProofResult(Instant.EPOCH, Duration.ZERO, "shop.orders differs")));
+    assertThat(run(Goal.NEW_MEMBERS)).contains("Blocked[why=RESTORE_TEST_FAILED");
+    assertThat(set.annotations())
+        .containsKey(CopyOrder.ANNOTATION)
+        .doesNotContainKey(Annotations.JOIN_PHASE);
+
+    set.backups(Optional.of(new ProofResult(Instant.EPOCH, Duration.ZERO, "")));
+    assertThat(run(Goal.NEW_MEMBERS)).contains("TAKEN_OVER");
+  }
+
+  @Test
+  void aDryRunListsStepsAndClientsAndChangesNothing() {
+    set.backups(Optional.empty());
+    set.oldClients.add(REPORTS);
+    Map<String, String> before = set.annotations();
+
+    try (Operation operation = operation(Goal.NEW_MEMBERS, false)) {
+      assertThat(operation.plan().toString())
+          .contains("ANNOUNCE", "TAKE_OVER", "NO_RESTORE_TEST", "(reports)");
+    }
+    assertThat(set.annotations()).isEqualTo(before);
+  }
+
+  @Test
+  void aCommandStopsWhenAnotherOneGoesBack() {
+    set.oldClients.add(REPORTS);
+    try (Operation first = operation(Goal.NEW_MEMBERS, false)) {
+      assertThat(Stream.generate(first::step).limit(3).toList().toString())
+          .contains("CHECKING_CLIENTS");
+      assertThat(run(Goal.BACK)).contains("HANDED_BACK");
+
+      assertThat(first.step().toString()).contains("TAKEN_BACK");
+    }
+  }
+
+  @Test
+  void aPolicyThatMayAdmitClientsIsKept() {
+    policy("{'ipBlock': {'cidr': '192.0.2.0/24'}}");
+
+    assertThat(run(Goal.NEW_MEMBERS) + run(Goal.FINISH)).contains("POLICY_KEPT");
+    assertThat(api.stored()).anyMatch(it -> it.endsWith("/db-join"));
+  }
+
+  @Test
+  void aHelmReleaseIsStoppedWithItsArbiterBeforeOnlyItsOwnClaimsAreDeleted() {
+    create(
+        Kind.STATEFUL_SET,
+        "legacy",
+        "old",
+        """
+        {'metadata': {'annotations': {'meta.helm.sh/release-name': 'mongodb'}},
+         'spec': {'volumeClaimTemplates': [{'metadata': {'name': 'datadir'}}]}}
+        """);
+    create(Kind.STATEFUL_SET, "legacy", "old-arbiter", "{}");
+    create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-0", "{}");
+    create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-new-0", "{}");
+
+    assertThat(run(Goal.NEW_MEMBERS) + run(Goal.FINISH))
+        .containsSubsequence(
+            "COPY_SECRETS",
+            "workloads=statefulset/old statefulset/old-arbiter",
+            "UNINSTALL{helmOptions= --kube-context prod, release=mongodb",
+            "DELETE_CLAIMS{claims=pvc/datadir-old-0,");
+  }
+
+  @Test
+  void aSourceThatTheUserMayNotReadGetsTheGeneralSteps() {
+    api.forbidding("GET /apis/apps/v1/namespaces/legacy/statefulsets/old", "forbidden");
+
+    assertThat(run(Goal.NEW_MEMBERS) + run(Goal.FINISH)).contains("STOP_MACHINES");
+  }
+}
