@@ -98,6 +98,12 @@ public final class CreateCommand implements Callable<Integer> {
   @Mixin private JoinOptions join = new JoinOptions();
 
   @Option(
+      names = "--join-context",
+      paramLabel = "CONTEXT",
+      description = "The source's context, if it runs in another Kubernetes cluster.")
+  private Optional<String> sourceContext = Optional.empty();
+
+  @Option(
       names = "--chart-values",
       description = "With --join, writes values for the Helm chart instead of manifests.")
   private boolean writesValues;
@@ -105,7 +111,7 @@ public final class CreateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NewSet asked = request();
-    Optional<JoinRequest> source = join.request(asked.namespace());
+    Optional<JoinRequest> source = join.request(asked.namespace(), sourceContext);
     if (writesValues) {
       join.given().forEach(JoinValues::requireSupported);
     }

@@ -73,7 +73,7 @@ public final class JoinOptions {
   }
 
   /** What the options ask for, for a new set in this namespace; empty without {@code --join}. */
-  public Optional<JoinRequest> request(String namespace) {
+  public Optional<JoinRequest> request(String namespace, Optional<String> context) {
     for (String option : given()) {
       if (source.isEmpty() && option.matches("--join-.*|--chart-values")) {
         throw new Refusal(option + " needs --join", "Name the running MongoDB: --join SOURCE");
@@ -83,6 +83,7 @@ public final class JoinOptions {
         it ->
             new JoinRequest(
                 JoinAddress.parse(it, namespace),
+                context,
                 user,
                 password,
                 key,

@@ -1,5 +1,6 @@
 package io.setkeeper.cli.sandbox;
 
+import io.setkeeper.cli.create.JoinOptions;
 import io.setkeeper.cli.option.CommandAfterDashes;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.StateOption;
@@ -7,6 +8,7 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.operations.files.Kustomization;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
+import io.setkeeper.operations.join.JoinRequest;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.connect.ChildProcess;
@@ -17,6 +19,7 @@ import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.SandboxSecrets;
 import io.setkeeper.server.up.ApplicationSetup;
 import io.setkeeper.server.up.CommandRun;
+import io.setkeeper.server.up.SandboxJoin;
 import io.setkeeper.server.up.UpObjects;
 import io.setkeeper.server.up.UpServer;
 import io.setkeeper.server.up.UpWorkflow;
@@ -41,6 +44,7 @@ import picocli.CommandLine.Option;
           + " is healthy. Ctrl-C stops the sandbox; its data is kept.",
       "With --shards, or the files of a sharded cluster, it waits until all shards are added."
           + " The connection string then points to the routers.",
+      "With --join, it joins a replica set on 127.0.0.1, to rehearse a migration. That implies --detach.",
       "A later up creates missing objects, and keeps changed ones.",
       "With -- COMMAND, it runs that command as soon as the replica set is healthy, with the"
           + " connection string in MONGODB_URI. Then it stops the sandbox, deletes its data, and"
@@ -87,6 +91,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
   private Optional<String> mongod = Optional.empty();
 
   @Mixin private DeploymentOptions deployment = new DeploymentOptions();
+  @Mixin private JoinOptions join = new JoinOptions();
 
   @Option(
       names = "--glusterfs",
@@ -125,12 +130,22 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
     setup.check(!command.isEmpty());
     deployment.size().check();
     Dist dist = training.map(Dist.ofProcess()::trainingTo).orElseGet(Dist::ofProcess);
-    List<SourceFile> sources = sources(dist);
+    Optional<JoinRequest> source = join.request(Manifests.DEFAULT_NAMESPACE, Optional.empty());
+    boolean hasFiles = !files.isEmpty() || kustomization.isPresent();
+    if (source.isPresent() && hasFiles) {
+      throw new Refusal(
+          "--join can't be combined with -f or -k",
+          "Omit --join for files from setkeeper create --join");
+    }
+    List<SourceFile> sources =
+        source.isPresent()
+            ? SandboxJoin.files(source.get(), dist, setup.database())
+            : sources(dist);
     sources.forEach(file -> file.warning().ifPresent(streams.err()::println));
     UpObjects objects =
         UpObjects.of(
             Manifests.of(sources, container -> Images.canRun(dist, container), out()::println),
-            files.isEmpty() && kustomization.isEmpty(),
+            !hasFiles && source.isEmpty(),
             deployment.size(),
             setup,
             deployment.backups());
@@ -139,12 +154,17 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
     if (command.isEmpty()) {
       UpServer server = UpServer.in(state.folder(), request, Lifetime.UNTIL_STOPPED);
       UpWorkflow workflow = workflow(server, objects);
-      if (detach || !server.ours()) {
+      if (detach || objects.joinSource() || !server.ours()) {
         workflow.detached(streams.err());
       } else {
         workflow.attached();
       }
       return ExitCode.OK;
+    }
+    if (objects.joinSource()) {
+      throw new Refusal(
+          "-- COMMAND stops the sandbox, whose members would stay in the source's config",
+          "Run the command after up");
     }
     UpServer server =
         state.isGiven()

@@ -44,6 +44,11 @@ public record HostPort(String host, int port) {
     }
   }
 
+  /** Whether the host means the machine that uses it. */
+  public boolean isLoopback() {
+    return host.matches("localhost|127(\\.\\d+){3}|\\[::1]");
+  }
+
   /** Whether the host is this IP address. An IPv6 address has several spellings. */
   public boolean hasAddress(String address) {
     return host.charAt(0) == '[' ? groups(host).equals(groups(address)) : host.equals(address);

@@ -87,7 +87,7 @@ record BaseManifest(NewSet set) {
             .map(
                 it ->
                     "    # The members join this running replica set, and never initiate one. setkeeper migrate continues from there.\n"
-                        + Yaml.map(it.annotations(), 4)
+                        + Yaml.map(it.allAnnotations(), 4)
                         + "\n")
             .orElse("");
     return text.replace("  annotations:\n", "  annotations:\n" + annotations);

@@ -44,6 +44,8 @@ public record JoinValues(NewSet set, Joining join) {
           "--database",
           "--user",
           "--roles",
+          "--member-names",
+          "--external-service",
           "--issuer",
           "--cluster-issuer",
           "--image-pull-secret");
@@ -60,6 +62,7 @@ public record JoinValues(NewSet set, Joining join) {
   public SetFiles files(Instant now) {
     List<ObjectNode> secrets = new ArrayList<>();
     join.authentication().ifPresent(_ -> secrets.add(SetFiles.authSecret(set)));
+    secrets.addAll(join.declaredSecrets());
     if (set.hasTls() && !(set.certificates() instanceof CertificateSource.Issuer)) {
       secrets.addAll(set.certificates().objects(set.names(), now));
     }
@@ -97,7 +100,22 @@ public record JoinValues(NewSet set, Joining join) {
     set.pullSecrets().forEach(it -> Json.list(values, "imagePullSecrets").add(it));
     ObjectNode storage = values.putObject("storage").put("size", members.storage().text());
     set.options().storageClass().ifPresent(it -> storage.put("className", it));
+    set.options().network().memberNames().ifPresent(it -> values.put("memberNames", it.toString()));
+    set.options()
+        .network()
+        .externalType()
+        .ifPresent(it -> values.putObject("external").put("serviceType", it.name()));
     security(values);
+    join.declarations()
+        .forEach(
+            (kind, secrets) ->
+                secrets.stream()
+                    .map(Json::name)
+                    .forEach(
+                        it ->
+                            Json.with(values, kind.word() + "s")
+                                .putObject(it.replace('.', '-'))
+                                .put("secret", it)));
     return values;
   }
 

@@ -4,6 +4,8 @@ import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberKeys;
+import io.setkeeper.core.users.Principal;
+import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
@@ -28,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param anyClient whether clients need no certificate
  * @param peers the source's members, as the peers of a NetworkPolicy
  * @param sourcePolicies the NetworkPolicies that the source needs for the new members
+ * @param declarations the Secrets of the users and roles that the source declares
  * @param notes what the user should know
  */
 public record Joining(
@@ -38,6 +41,7 @@ public record Joining(
     boolean anyClient,
     List<ObjectNode> peers,
     List<ObjectNode> sourcePolicies,
+    Map<Principal.Kind, List<ObjectNode>> declarations,
     List<String> notes) {
   /** The annotation with the source's workload, as {@code NAMESPACE/KIND/NAME}. */
   public static final String SOURCE = "join.setkeeper.io/source";
@@ -58,6 +62,30 @@ public record Joining(
     peers = List.copyOf(peers);
     sourcePolicies = List.copyOf(sourcePolicies);
     notes = List.copyOf(notes);
+  }
+
+  /**
+   * Whether a StatefulSet with these annotations joins a source on loopback, as only a sandbox can.
+   */
+  public static boolean isLocal(Map<String, String> annotations) {
+    List<HostPort> seeds = AnnotationReader.read(annotations).join().seeds();
+    return !seeds.isEmpty() && seeds.stream().allMatch(HostPort::isLoopback);
+  }
+
+  /** The Secrets of all {@link #declarations}. */
+  List<ObjectNode> declaredSecrets() {
+    return declarations.values().stream().flatMap(List::stream).distinct().toList();
+  }
+
+  /** The annotations that name these Secrets, and all others. */
+  Map<String, String> allAnnotations() {
+    Map<String, String> all = new TreeMap<>(annotations);
+    declarations.forEach(
+        (kind, secrets) ->
+            all.put(
+                kind.declaredBy(),
+                secrets.stream().map(Json::name).collect(Collectors.joining(","))));
+    return all;
   }
 
   /** The {@link #FILE} with all NetworkPolicies; empty if none is needed. */

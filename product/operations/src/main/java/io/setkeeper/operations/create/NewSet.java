@@ -153,7 +153,10 @@ public record NewSet(
   /** The names for its certificates. */
   public SetNames names() {
     int exposed = sharding.map(Sharding::routers).orElse(members.replicas());
-    List<String> external = options.network().certificateNames(exposed);
+    List<String> external =
+        join.filter(it -> Joining.isLocal(it.annotations())).isPresent()
+            ? List.of("127.0.0.1")
+            : options.network().certificateNames(exposed);
     return sharding.isPresent()
         ? SetNames.ofCluster(namespace(), name, domain, shards()).with(external)
         : new SetNames(namespace(), name, name, domain, external);

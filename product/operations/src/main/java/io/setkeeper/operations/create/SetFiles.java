@@ -116,6 +116,11 @@ public record SetFiles(List<Source> manifests, String secrets, List<Finding> fin
     if (set.declaresUser()) {
       credentials.add(user(set));
     }
+    set.join()
+        .map(Joining::declaredSecrets)
+        .orElseGet(List::of)
+        .forEach(
+            it -> credentials.add("# A user or role of the source.\n" + Yaml.block(it) + "\n"));
     Source logins = new Source("secrets.yaml", String.join(DIVIDER, credentials));
     ModernizeOptions options = set.options();
     Result result =

@@ -3,6 +3,7 @@ package io.setkeeper.operations.join;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
@@ -11,6 +12,7 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.mongodb.connection.Credentials;
@@ -87,8 +89,9 @@ final class JoinChecks {
   private void workload(SourceWorkload workload) {
     if (SourceKinds.ofWorkload(workload).isEmpty()) {
       found.addAll(SourceKinds.automation(workload, cluster));
+      SetkeeperSource.of(workload).ifPresent(it -> found.addAll(it.obstacles(set, cluster)));
     }
-    if (!workload.address().namespace().equals(set.namespace())) {
+    if (request.context().isPresent() || !workload.address().namespace().equals(set.namespace())) {
       return;
     }
     if (workload.address().name().equals(set.name())
@@ -141,9 +144,15 @@ final class JoinChecks {
         health(replication);
         config(replication);
         names(replication.config());
+        routes(replication.config());
         capacity(survey, replication);
         if (source.workload().isEmpty()) {
           SourceKinds.automation(survey.users()).ifPresent(found::add);
+          if (survey.users().contains("setkeeper@admin") && !replication.self().isLoopback()) {
+            risk(
+                "It has the user setkeeper, so its own sidecars may undo the migration",
+                "Name its StatefulSet instead: --join NAMESPACE/statefulset/NAME, with --join-context for another Kubernetes cluster.");
+          }
         }
       }
     }
@@ -294,7 +303,10 @@ final class JoinChecks {
     if (!config.horizons().isEmpty()) {
       add(
           "Its members have horizons, and mongod refuses members without the same ones",
-          "Remove them, which disconnects the clients that use them: cfg = rs.conf(); cfg.members.forEach(m => delete m.horizons); rs.reconfig(cfg)");
+          source.workload().flatMap(SetkeeperSource::of).isPresent()
+              ? "Replace them with routable names, which external clients can use too: "
+                  + RoutableNames.DOCS
+              : "Remove them, which disconnects the clients that use them: cfg = rs.conf(); cfg.members.forEach(m => delete m.horizons); rs.reconfig(cfg)");
     }
     if (set.options().network().external().flatMap(ExternalAccess::pattern).isPresent()) {
       add(
@@ -315,6 +327,34 @@ final class JoinChecks {
             "Use its full DNS name, on the primary: cfg = rs.conf(); cfg.members.find(m => m._id == %d).host = \"FULL-NAME:%d\"; rs.reconfig(cfg)"
                 .formatted(member.id(), member.host().port()));
       }
+    }
+  }
+
+  /** Across the border of a Kubernetes cluster, both sides need routable names. */
+  private void routes(ReplicaSetConfig config) {
+    if (source.inSameCluster(request).isPresent()) {
+      return;
+    }
+    List<String> hosts =
+        config.members().stream()
+            .map(Member::host)
+            .filter(it -> !it.isLoopback())
+            .map(HostPort::host)
+            .toList();
+    boolean isRemote = request.context().isPresent();
+    if (isRemote
+        && hosts.stream()
+            .anyMatch(it -> it.endsWith(".svc") || it.endsWith(".svc." + set.domain()))) {
+      add(
+          "Its members have names that resolve only in its own Kubernetes cluster",
+          "Give them routable names first. For a Setkeeper set, see " + RoutableNames.DOCS);
+    }
+    if (set.options().network().memberNames().flatMap(RoutableNames::inUse).isEmpty()
+        && (isRemote || hosts.stream().anyMatch(it -> JoinNetwork.namespaceOf(it).isEmpty()))) {
+      risk(
+          "It runs outside the Kubernetes cluster, where the new pods' DNS names usually don't resolve",
+          "Give the new members routable names, as in --member-names '%s-{ordinal}.db.example.org:27017' (%s)."
+              .formatted(set.name(), RoutableNames.DOCS));
     }
   }
 

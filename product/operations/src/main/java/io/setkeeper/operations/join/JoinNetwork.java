@@ -34,7 +34,7 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
   }
 
   static boolean isLoopback(String host) {
-    return host.matches("localhost|127(\\.\\d+){3}|\\[::1]");
+    return new HostPort(host, HostPort.DEFAULT_PORT).isLoopback();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.setkeeper.operations.join;
 
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.ShellWord;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -9,6 +10,7 @@ import java.util.function.Function;
 /**
  * What a user says about the source. Passwords, keys and certificates are {@link SecretReferences}.
  *
+ * @param context the source's Kubernetes cluster, if that is not the new set's
  * @param authorities the source's CA certificate, and perhaps its key
  * @param certificate a certificate for the new members, and its key
  * @param networks CIDRs from which the source's members connect
@@ -19,6 +21,7 @@ import java.util.function.Function;
  */
 public record JoinRequest(
     JoinAddress address,
+    Optional<String> context,
     Optional<String> user,
     Optional<String> password,
     Optional<String> key,
@@ -48,5 +51,12 @@ public record JoinRequest(
 
   Optional<JoinAddress.Uri> uri() {
     return address instanceof JoinAddress.Uri uri ? Optional.of(uri) : Optional.empty();
+  }
+
+  /** The options that name the source's Kubernetes cluster, given those of the new set. */
+  String sourceCluster(String own) {
+    return context
+        .map(it -> own.replaceFirst(" --context .*", "") + " --context " + ShellWord.of(it))
+        .orElse(own);
   }
 }

@@ -33,4 +33,9 @@ record JoinSource(
       ServerSurvey survey,
       Optional<MemberKeys> keys,
       Optional<SourceTls> tls) {}
+
+  /** The workload, if it shares its DNS names and NetworkPolicies with the new set. */
+  Optional<SourceWorkload> inSameCluster(JoinRequest request) {
+    return workload.filter(_ -> request.context().isEmpty());
+  }
 }

@@ -3,6 +3,7 @@ package io.setkeeper.operations.join;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.users.Principal;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.template.KnownImages;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Fits the request for a new set to the source that it joins. */
 public final class JoiningSet {
@@ -60,7 +62,12 @@ public final class JoiningSet {
           "--join can't be combined with --shards",
           "Migrate the replica set first, and then run setkeeper shard");
     }
-    Optional<Kube> kube = context.map(KubeContext::open);
+    Optional<Kube> kube =
+        request
+            .context()
+            .map(it -> KubeContext.read(context.flatMap(KubeContext::file), Optional.of(it)))
+            .or(() -> context)
+            .map(KubeContext::open);
     try {
       return fit(
           request, JoinSourceReader.read(request, kube, set.namespace(), now), set, cluster, now);
@@ -76,7 +83,8 @@ public final class JoiningSet {
   /** The part without I/O. */
   static NewSet fit(
       JoinRequest request, JoinSource source, NewSet set, String cluster, Instant now) {
-    List<Obstacle> obstacles = JoinChecks.obstacles(request, source, set, cluster, now);
+    List<Obstacle> obstacles =
+        JoinChecks.obstacles(request, source, set, request.sourceCluster(cluster), now);
     List<Obstacle> blocking =
         obstacles.stream().filter(it -> !it.isRisk() || !request.acceptsRisks()).toList();
     if (!blocking.isEmpty()) {
@@ -86,12 +94,13 @@ public final class JoiningSet {
   }
 
   private NewSet fitted(List<Obstacle> risks, String cluster) {
-    JoinNetwork network = new JoinNetwork(set, source.workload(), config);
+    JoinNetwork network = new JoinNetwork(set, source.inSameCluster(request), config);
     List<String> notes = new ArrayList<>();
     risks.forEach(it -> notes.add("You accepted a risk of the source: " + it.problem() + "."));
     notes.addAll(networkNotes(network, cluster));
     notes.addAll(securityNotes());
     notes.addAll(differences());
+    source.workload().flatMap(SetkeeperSource::of).ifPresent(it -> notes.addAll(it.notes()));
     Joining join =
         new Joining(
             config.setName(),
@@ -106,6 +115,7 @@ public final class JoiningSet {
             !survey.options().requiresClientCertificates(),
             network.peers(request.networks()),
             network.sourcePolicies(),
+            declarations(),
             notes);
     return new NewSet(
         set.name(),
@@ -128,8 +138,25 @@ public final class JoiningSet {
             .map(it -> it.host().toString())
             .collect(Collectors.joining(",")));
     config.replicaSetId().ifPresent(it -> annotations.put(Annotations.JOIN_ID, it));
-    source.workload().ifPresent(it -> annotations.put(Joining.SOURCE, it.address().toString()));
+    source
+        .inSameCluster(request)
+        .ifPresent(it -> annotations.put(Joining.SOURCE, it.address().toString()));
     return annotations;
+  }
+
+  /** In the source's own namespace, the copies would have the names of the originals. */
+  private Map<Principal.Kind, List<ObjectNode>> declarations() {
+    boolean sharesNamespace =
+        source
+            .inSameCluster(request)
+            .filter(it -> it.address().namespace().equals(set.namespace()))
+            .isPresent();
+    return source
+        .workload()
+        .filter(_ -> !sharesNamespace)
+        .flatMap(SetkeeperSource::of)
+        .map(it -> it.declarations(set.namespace()))
+        .orElseGet(Map::of);
   }
 
   private NewSet.Members members() {
@@ -182,7 +209,9 @@ public final class JoiningSet {
 
   /** A connection Secret has no client certificate. */
   private boolean declaresUser() {
-    return !hasApplicationUser() && !survey.options().requiresClientCertificates();
+    return !declarations().containsKey(Principal.Kind.USER)
+        && !hasApplicationUser()
+        && !survey.options().requiresClientCertificates();
   }
 
   private boolean hasApplicationUser() {
@@ -217,6 +246,9 @@ public final class JoiningSet {
     if (server.keys().isEmpty()) {
       notes.add(
           "Like the source, the new members have no authentication. After the migration, run setkeeper auth on.");
+    } else if (declarations().containsKey(Principal.Kind.USER)) {
+      notes.add(
+          "The source's declared users keep their passwords, and get connection Secrets in the new namespace.");
     } else if (hasApplicationUser()) {
       notes.add(
           "The source already has the user %s, which keeps its password."

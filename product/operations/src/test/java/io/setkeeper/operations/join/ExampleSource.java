@@ -82,6 +82,7 @@ final class ExampleSource {
   Optional<OplogWindow> oplog = Optional.empty();
   Optional<CertificateText> served = Optional.empty();
   Optional<CertificateText> given = Optional.empty();
+  Optional<String> context = Optional.empty();
   boolean defaultsToOne;
   boolean acceptsRisks;
   boolean hasImageAndStorage;
@@ -166,6 +167,7 @@ final class ExampleSource {
     return JoiningSet.fit(
         new JoinRequest(
             workload.address(),
+            context,
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

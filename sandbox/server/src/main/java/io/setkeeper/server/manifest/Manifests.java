@@ -1,5 +1,6 @@
 package io.setkeeper.server.manifest;
 
+import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -21,6 +22,7 @@ import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.operations.certificate.CertificateAuthority;
 import io.setkeeper.operations.certificate.CertificateSecrets;
+import io.setkeeper.operations.create.Joining;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Manifest;
@@ -29,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -159,6 +162,17 @@ public final class Manifests {
       Json.with(object, "spec").remove("volumeName");
     }
     makeClusterIp(object).ifPresent(out);
+    Map<String, String> annotations = Fields.strings(object, "metadata", "annotations");
+    if (annotations.containsKey(Annotations.MEMBER_NAMES)) {
+      Json.with(object, "metadata", "annotations").remove(Annotations.MEMBER_NAMES);
+      out.accept("%s runs without its routable names".formatted(item));
+    }
+    if (annotations.containsKey(Annotations.JOIN_SEEDS) && !Joining.isLocal(annotations)) {
+      Json.with(object, "metadata", "annotations")
+          .remove(List.of(Annotations.JOIN_SEEDS, Annotations.JOIN_ID));
+      out.accept(
+          "%s starts empty, because a sandbox joins only a source on 127.0.0.1".formatted(item));
+    }
     if (MaintenanceAnnotations.isScheduled(object)) {
       Json.with(object, "metadata", "annotations").remove(MaintenanceAnnotations.SCHEDULE);
       out.accept(

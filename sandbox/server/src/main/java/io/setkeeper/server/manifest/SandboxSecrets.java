@@ -2,11 +2,13 @@ package io.setkeeper.server.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.operations.certificate.CertificateSecrets;
+import io.setkeeper.operations.create.Joining;
 import io.setkeeper.operations.create.ManifestDirectory;
 import io.setkeeper.operations.files.SourceFile;
 import io.setkeeper.operations.files.SourceReader;
@@ -39,28 +41,47 @@ public final class SandboxSecrets {
     List<SourceFile> all = new ArrayList<>(files);
     for (SourceFile file : SourceReader.read(ManifestDirectory.unreadSecrets(names, files))) {
       String name = file.source().name();
-      all.add(SourceFile.made(name, text(name, ParsedFile.of(name, file.source().text()).trees())));
-      out.accept(name + ": the sandbox gets other passwords and keys");
+      List<ObjectNode> secrets = withoutBackups(ParsedFile.of(name, file.source().text()).trees());
+      if (secrets.isEmpty()) {
+        continue;
+      }
+      if (files.stream().noneMatch(SandboxSecrets::joinsLocalSource)) {
+        replaceValues(name, secrets);
+        out.accept(name + ": the sandbox gets other passwords and keys");
+      }
+      all.add(
+          SourceFile.made(
+              name,
+              secrets.stream()
+                  .map(it -> Yaml.block(it) + "\n")
+                  .collect(Collectors.joining("---\n"))));
     }
     return all;
   }
 
-  private static String text(String file, List<JsonNode> production) {
-    List<ObjectNode> secrets =
-        production.stream()
-            .filter(
-                it ->
-                    it.findValue("RESTIC_REPOSITORY") == null
-                        && it.findValue("RESTIC_PASSWORD") == null)
-            .filter(JsonNode::isObject)
-            .map(it -> (ObjectNode) it.deepCopy())
-            .collect(Collectors.toCollection(ArrayList::new));
+  /** Such a set needs the key and the CA of its source. */
+  private static boolean joinsLocalSource(SourceFile file) {
+    return ParsedFile.of(file.source().name(), file.source().text()).trees().stream()
+        .anyMatch(it -> Joining.isLocal(Fields.strings(it, "metadata", "annotations")));
+  }
+
+  private static List<ObjectNode> withoutBackups(List<JsonNode> production) {
+    return production.stream()
+        .filter(
+            it ->
+                it.findValue("RESTIC_REPOSITORY") == null
+                    && it.findValue("RESTIC_PASSWORD") == null)
+        .filter(JsonNode::isObject)
+        .map(it -> (ObjectNode) it.deepCopy())
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static void replaceValues(String file, List<ObjectNode> secrets) {
     secrets.addAll(missingCas(secrets));
     for (ObjectNode secret : secrets) {
       replaceLogin(secret);
       replaceCa(file, secret, secrets);
     }
-    return secrets.stream().map(it -> Yaml.block(it) + "\n").collect(Collectors.joining("---\n"));
   }
 
   /**

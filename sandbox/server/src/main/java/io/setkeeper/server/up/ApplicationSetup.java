@@ -112,6 +112,7 @@ public record ApplicationSetup(
       }
     }
     port.reserve(manifests, kube, place);
+    SandboxJoin.nameMembers(manifests, kube, place.folder(), port);
   }
 
   /** Fails early if mongod rejected an option. */

@@ -1,7 +1,9 @@
 package io.setkeeper.server.up;
 
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.proxy.MemberAddress;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Fixed ports for the proxies, so that the connection string is the same in every run. */
@@ -27,6 +30,33 @@ public record PortReservation(Optional<Integer> first) {
 
   /** The sandbox of the run before may still be ending. */
   private static final Duration GRACE = Duration.ofSeconds(2);
+
+  /** Below the ephemeral ports, and apart from those that other proxies search. */
+  private static final int FREE_FROM = 28_000;
+
+  private static final int BLOCK = 50;
+  private static final int BLOCKS = 40;
+
+  /** The first of so many ports in a row: the user's, or else free ones, with room to scale up. */
+  int firstOrFree(int count) {
+    // Sandboxes that start together should not choose the same ports.
+    int offset = (int) (ProcessHandle.current().pid() % BLOCKS);
+    return first
+        .or(
+            () ->
+                IntStream.range(0, BLOCKS)
+                    .mapToObj(it -> FREE_FROM + (offset + it) % BLOCKS * BLOCK)
+                    .filter(
+                        start ->
+                            IntStream.range(start, start + count)
+                                .allMatch(it -> obstacle(it).isEmpty()))
+                    .findFirst())
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    "No %d consecutive ports from %d on are free".formatted(count, FREE_FROM),
+                    "Name the first one: --port PORT"));
+  }
 
   void check() {
     if (first.isPresent() && (first.get() < 1 || first.get() > FixedPorts.LAST)) {
@@ -55,6 +85,16 @@ public record PortReservation(Optional<Integer> first) {
                     new Refusal(
                         "--port is for the routers of a sharded cluster, and the files have none",
                         "Name their file too, or omit --port"));
+    if (files
+        .existing(kube)
+        .filter(it -> !Meta.annotation(it, Annotations.MEMBER_NAMES).isEmpty())
+        .filter(it -> !Meta.annotation(it, FixedPorts.ANNOTATION).equals(first.get().toString()))
+        .isPresent()) {
+      throw new Refusal(
+          "--port can't move %s, whose members are named by their ports"
+              .formatted(files.manifest().ref()),
+          "Omit --port");
+    }
     Optional<MongoSet> existing =
         files.existing(kube).flatMap(it -> FixedPorts.servers(it, MongoSet.template(kube, it)));
     MongoSet set = existing.orElseGet(files::set);

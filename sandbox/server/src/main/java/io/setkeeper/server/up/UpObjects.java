@@ -31,12 +31,23 @@ public record UpObjects(
       DeploymentSize size,
       ApplicationSetup setup,
       SandboxBackups backup) {
+    if (SandboxJoin.isIn(files)
+        && (setup.auth() || setup.seed().isGiven() || size.shards().isPresent())) {
+      throw new Refusal(
+          "A set that joins another has the data and the authentication of its source",
+          "Omit --auth, --seed and --shards");
+    }
     // A backup copies a secondary, which takes a set of three.
     List<Manifest> created =
         size.withShards(setup.withAuthentication(files), areExamples && !backup.isGiven());
     UpObjects objects = new UpObjects(files, areExamples, size, setup, backup, created);
     objects.applyOptions(created);
     return objects;
+  }
+
+  /** Whether a set joins a source, which may then depend on the sandbox for its majority. */
+  public boolean joinSource() {
+    return SandboxJoin.isIn(files);
   }
 
   public boolean haveRouters() {

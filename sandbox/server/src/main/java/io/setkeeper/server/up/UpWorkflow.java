@@ -57,6 +57,11 @@ public record UpWorkflow(
   public void detached(PrintWriter hints) throws InterruptedException {
     try (ShutdownSignal.Action _ = ShutdownSignal.then("hint", this::sayThatItRuns)) {
       untilHealthy().ifPresent(_ -> mentionWebUi(hints));
+      if (objects.joinSource()) {
+        hints.println(
+            "The sandbox keeps running. To move the primary to it: setkeeper migrate"
+                + place().options(UpObjects.statefulSets(objects.files()).getLast().namespace()));
+      }
     }
   }
 

@@ -1,0 +1,130 @@
+package io.setkeeper.server.up;
+
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.modernize.Source;
+import io.setkeeper.manifests.template.ImageVersion;
+import io.setkeeper.manifests.template.KnownImages;
+import io.setkeeper.operations.certificate.CertificateSource;
+import io.setkeeper.operations.create.Joining;
+import io.setkeeper.operations.create.NewSet;
+import io.setkeeper.operations.create.Platform;
+import io.setkeeper.operations.create.SetFiles;
+import io.setkeeper.operations.files.SourceFile;
+import io.setkeeper.operations.join.JoinAddress;
+import io.setkeeper.operations.join.JoinRequest;
+import io.setkeeper.operations.join.JoiningSet;
+import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.server.Dist;
+import io.setkeeper.server.RecordedMongod;
+import io.setkeeper.server.StateFolder;
+import io.setkeeper.server.manifest.FixedPorts;
+import io.setkeeper.server.manifest.Manifests;
+import io.setkeeper.server.manifest.SetManifest;
+import io.setkeeper.server.mongod.MongodProgram;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Lets a sandbox join a replica set on this machine, to rehearse a migration. The source can't
+ * resolve the pods' names, so the members are named by their proxies, on fixed ports.
+ */
+public final class SandboxJoin {
+  private static final String NAME = "mongo";
+
+  private SandboxJoin() {}
+
+  /**
+   * Reads the source, and returns the files that {@code create --join} would write.
+   *
+   * @throws Refusal with all obstacles
+   */
+  public static List<SourceFile> files(JoinRequest request, Dist dist, Optional<String> database) {
+    if (!(request.address() instanceof JoinAddress.Uri uri)
+        || !uri.hosts().stream().allMatch(HostPort::isLoopback)) {
+      throw notLocal(request.address() + " is not a loopback address");
+    }
+    Quantity size = Quantity.parse("2Gi").orElseThrow();
+    NewSet asked =
+        new NewSet(
+            NAME,
+            NewSet.DEFAULT_DOMAIN,
+            new NewSet.Members(3, KnownImages.DEFAULT_MONGOD, size, "500m", size, Platform.DEFAULT),
+            new NewSet.User(NAME + "-app", database.orElse(NAME), "readWrite"),
+            new CertificateSource.OwnCa(),
+            List.of(),
+            new ModernizeOptions(
+                dist.sidecarImage(),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Manifests.DEFAULT_NAMESPACE),
+            Optional.empty());
+    NewSet set = JoiningSet.read(request, asked, Optional.empty(), "", Instant.now());
+    if (!Joining.isLocal(set.join().orElseThrow().annotations())) {
+      throw notLocal("The members of %s have no loopback addresses".formatted(uri));
+    }
+    SetFiles files = SetFiles.of(set, Instant.now());
+    return Stream.concat(
+            files.manifests().stream(),
+            Stream.of(new Source("secrets.yaml", files.secrets())).filter(_ -> files.hasSecrets()))
+        .map(it -> SourceFile.made(it.name(), it.text()))
+        .toList();
+  }
+
+  private static Refusal notLocal(String fact) {
+    return new Refusal(
+        fact + ", and a sandbox joins only a replica set on this machine",
+        "Rehearse with a copy whose members are named 127.0.0.1:PORT. For a Kubernetes cluster, use setkeeper create --join");
+  }
+
+  /** Whether a set in the files joins a source. */
+  static boolean isIn(List<Manifest> manifests) {
+    return SetManifest.in(manifests).stream().anyMatch(SandboxJoin::joins);
+  }
+
+  private static boolean joins(SetManifest set) {
+    return Joining.isLocal(Fields.strings(set.manifest().object(), "metadata", "annotations"));
+  }
+
+  /** Gives the members of each new set that joins a source their ports and names. */
+  static void nameMembers(
+      List<Manifest> manifests, Kube kube, StateFolder state, PortReservation ports) {
+    for (SetManifest set : SetManifest.in(manifests)) {
+      if (joins(set) && set.existing(kube).isEmpty()) {
+        requireSameVersion(set, RecordedMongod.running(state));
+        int first = ports.firstOrFree(set.set().replicas());
+        Json.with(set.manifest().object(), "metadata", "annotations")
+            .put(FixedPorts.ANNOTATION, Integer.toString(first))
+            .put(
+                Annotations.MEMBER_NAMES,
+                "127.0.0.1:{%d+ordinal}".formatted(first - set.set().firstOrdinal()));
+      }
+    }
+  }
+
+  private static void requireSameVersion(SetManifest set, MongodProgram program) {
+    Optional<MongoVersion> source = ImageVersion.inTag(set.mongod().container().image());
+    String remedy =
+        "Use the source's version in a new sandbox: --mongod %s --state DIR"
+            .formatted(source.map(Object::toString).orElse("VERSION"));
+    if (!(program instanceof MongodProgram.Native(var _, String version))) {
+      throw new Refusal(
+          "Joining a replica set needs a real mongod, and this sandbox has the stand-in", remedy);
+    }
+    if (source.isPresent() && !source.equals(MongoVersion.parse(version))) {
+      throw new Refusal(
+          "The source runs MongoDB %s, and this sandbox %s".formatted(source.get(), version),
+          remedy);
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package io.setkeeper.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.ClosedPort;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
+import io.setkeeper.testkit.Writer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A sandbox joins a mongod on loopback, and takes its place. */
+@Needs(Need.MONGOD)
+class MigrationRehearsalIT {
+  private static final String KEY = "keyOfTheSource";
+
+  private final Path folder;
+  private final Cli setkeeper;
+  private final int port;
+  private final String source;
+
+  MigrationRehearsalIT(@TempDir Path folder) {
+    this.folder = folder;
+    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
+    try (ClosedPort free = ClosedPort.reserve()) {
+      port = free.number();
+    }
+    source = "127.0.0.1:" + port;
+  }
+
+  @AfterEach
+  void down() {
+    setkeeper.run("down", "--volumes", "--force");
+  }
+
+  @Test
+  void aWriterLosesNothingWhileThePrimaryMovesToTheSandboxAndBackAndAgain() throws IOException {
+    Path key = Files.writeString(folder.resolve("key"), KEY);
+    Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
+    String members =
+        "mongodb://__system:%s@%s/?authSource=local&directConnection=true".formatted(KEY, source);
+    try (Background mongod = start("--replSet=legacy", "--keyFile=" + key)) {
+      command(
+          members,
+          "{replSetInitiate: {_id: 'legacy', members: [{_id: 0, host: '%s', priority: 5}]}}"
+              .formatted(source));
+      awaitLog(mongod, "Transition to primary complete");
+      command(members, "{createUser: 'ann', pwd: 'secret', roles: ['readWriteAnyDatabase']}");
+
+      try (Writer writer =
+          Writer.start("mongodb://ann:secret@%s/?replicaSet=legacy".formatted(source), "numbers")) {
+        setkeeper.up("--join=mongodb://" + source, "--join-key-from=" + key);
+        assertThat(voters(members)).containsExactly(source);
+
+        migrate(writer);
+        assertThat(voters(members)).hasSize(3).doesNotContain(source);
+
+        migrate(writer, "--back");
+        assertThat(voters(members)).containsExactly(source);
+
+        migrate(writer);
+        migrate(writer, "--finish");
+        Background.kill(mongod.process());
+
+        assertNothingLost(writer);
+        assertThat(setkeeper.ok("status", "--wait")).doesNotContain(source);
+      }
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Needs({Need.MONGOD, Need.MONGOSH})
+  void aStandaloneMovesAfterOneRestartAndThenGetsTlsAndSurvivesARestart() throws IOException {
+    Shell shell = new Shell(setkeeper, folder);
+    String uri = "mongodb://" + source;
+    String create = "setkeeper create shop --replicas 1 --join " + uri;
+    Run refusal;
+    try (Background standalone = start()) {
+      command(uri, "{insert: 'early', documents: [{_id: 1}]}");
+      refusal = shell.run(create);
+      assertThat(refusal.exitCode()).as("%s", refusal).isEqualTo(2);
+      standalone.process().toHandle().destroy();
+      assertThat(standalone.endsWithin(Run.SHORT)).isTrue();
+    }
+    try (Background mongod = start("--replSet=rs0")) {
+      shell.ok(
+          refusal.all().lines().filter(it -> it.contains("rs.initiate")).findFirst().orElseThrow());
+      awaitLog(mongod, "Transition to primary complete");
+      try (Writer writer = Writer.start(uri + "/?replicaSet=rs0", "numbers")) {
+        shell.ok(create);
+        setkeeper.up("-f", folder.resolve("shop").toString(), "--replicas=3");
+        migrate(writer);
+        migrate(writer, "--finish");
+        assertNothingLost(writer);
+      }
+    }
+
+    setkeeper.ok("tls", "on", "--timeout=3m");
+    setkeeper.ok("down");
+    setkeeper.up();
+
+    assertThat(command(setkeeper.ok("uri"), "{count: 'early'}")).containsEntry("n", 1);
+  }
+
+  private void migrate(Writer writer, String... options) {
+    setkeeper
+        .run(Stream.concat(Stream.of("migrate", "--timeout=3m"), Stream.of(options)).toList())
+        .succeeded();
+    writer.awaitMore(5);
+  }
+
+  private static void assertNothingLost(Writer writer) {
+    writer.awaitMore(5);
+    Writer.Result result = writer.finish();
+    assertThat(result.failed()).isEmpty();
+    assertThat(result.missing()).isEmpty();
+  }
+
+  private Background start(String... options) throws IOException {
+    Path data = Files.createDirectories(folder.resolve("data"));
+    Stream<String> usual =
+        Stream.of(
+            Need.MONGOD.program().toString(),
+            "--nounixsocket",
+            "--dbpath=" + data,
+            "--port=" + port);
+    Background mongod =
+        Background.start(new ProcessBuilder(Stream.concat(usual, Stream.of(options)).toList()));
+    awaitLog(mongod, "Waiting for connections");
+    return mongod;
+  }
+
+  private static void awaitLog(Background mongod, String text) {
+    await()
+        .atMost(Run.SHORT)
+        .until(() -> mongod.out().contains(text) || !mongod.process().isAlive());
+    assertThat(mongod.out()).contains(text);
+  }
+
+  /** Asks the primary, because the source may learn of a config later. */
+  private static List<String> voters(String direct) {
+    return command(
+            direct.replace("directConnection=true", "replicaSet=legacy"), "{replSetGetConfig: 1}")
+        .get("config", Document.class)
+        .getList("members", Document.class)
+        .stream()
+        .filter(it -> it.getInteger("votes") > 0)
+        .map(it -> it.getString("host"))
+        .toList();
+  }
+
+  private static Document command(String uri, String json) {
+    try (MongoClient client = MongoClients.create(uri)) {
+      return client.getDatabase("admin").runCommand(Document.parse(json));
+    }
+  }
+}
