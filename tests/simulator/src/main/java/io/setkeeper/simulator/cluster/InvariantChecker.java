@@ -1,5 +1,7 @@
 package io.setkeeper.simulator.cluster;
 
+import io.setkeeper.core.state.Join;
+import java.util.Objects;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.invariant.AcknowledgedWrites;
 import io.setkeeper.core.invariant.ForcedByOrder;
@@ -57,11 +59,12 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   private final Trace trace;
   private final ApiServer api;
   private final Mongods mongods;
+private final SourceSet source;
   private final Supplier<Collection<Volume>> volumes;
   private final Predicate<String> guarded;
   private final OverlappingMajorities configs =
       new OverlappingMajorities(this::pod, this::isReplaced);
-  private final IdsUsedOnce ids = new IdsUsedOnce(this::pod);
+  private IdsUsedOnce ids = new IdsUsedOnce(this::pod);
   private final AcknowledgedWrites<Entry> writes = new AcknowledgedWrites<>();
   private final TerminationsLeaveMajority departures =
       new TerminationsLeaveMajority(member -> pod(member.host()));
@@ -85,13 +88,13 @@ public final class InvariantChecker implements Observer, SidecarObserver {
       VirtualTime timeline,
       Trace trace,
       ApiServer api,
-      Mongods mongods,
-      Supplier<Collection<Volume>> volumes,
+      Mongods mongods, SourceSet source, Supplier<Collection<Volume>> volumes,
       Predicate<String> guarded) {
     this.timeline = timeline;
     this.trace = trace;
     this.api = api;
     this.mongods = mongods;
+this.source = source;
     this.volumes = volumes;
     this.guarded = guarded;
   }
@@ -276,7 +279,8 @@ public final class InvariantChecker implements Observer, SidecarObserver {
       found(PausedTouchesNothing.acts(snapshot.self(), api.wantedSince(readStart)));
     }
     switch (action) {
-      case Action.Reconfig(var from, var to) -> reconfig(snapshot, from, to, readStart);
+      case Action.Reconfig(var from, var to) -> reconfig(snapshot, snapshot.ownMongod(), from, to, readStart);
+case Action.OnSource(var primary, Action.Reconfig(var from, var to)) -> reconfig(snapshot, Objects.requireNonNull(snapshot.sources().get(primary)), from, to, readStart);
       case Action.ForceReconfig(var from, var to) when ForcedByOrder.isFence(from, to) ->
           found(fenced(snapshot.self(), from));
       case Action.ForceReconfig(var from, var to) ->
@@ -314,6 +318,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   /** Notes that a user deleted the record. */
   void recordDeleted() {
     departures.forgotten();
+ids = new IdsUsedOnce(this::pod);
   }
 
   /** Checks the request to raise the FCV: a mongod of another release would end for good. */
@@ -364,7 +369,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   }
 
   private void reconfig(
-      Snapshot snapshot, ReplicaSetConfig from, ReplicaSetConfig to, long readStart) {
+      Snapshot snapshot, Mongod primary, ReplicaSetConfig from, ReplicaSetConfig to, long readStart) {
     found(
         StatefulSetKnown.asked(
             snapshot.self(), snapshot.statefulSet(), Duration.ofMillis(api.awayFor(readStart))));
@@ -373,14 +378,20 @@ public final class InvariantChecker implements Observer, SidecarObserver {
     List<StatefulSetView.Known> wanted = api.wantedSince(readStart);
     found(
         RemovedOnRequest.asked(
-            from, to, member -> wanted.stream().anyMatch(set -> mayGo(set, member))));
-    if (snapshot.ownMongod() instanceof Mongod.InSet own) {
+            from, to, member -> leavesByMigration(member) || wanted.stream().anyMatch(set -> mayGo(set, member))));
+if (primary instanceof Mongod.InSet own) {
       found(HealthyMajority.asked(to, own));
       found(NoVoteWithoutData.asked(to, own));
     }
   }
 
-  private boolean mayGo(StatefulSetView.Known set, Member member) {
+  /** An arbiter can't stay without a vote, so it leaves whenever its side gives up the votes. */
+private boolean leavesByMigration(Member member) {
+Join.Phase last = source.includes(member) ? Join.Phase.FINISH : Join.Phase.LEAVE;
+return api.wasRequested(phase -> phase == last || (member.arbiterOnly() && phase.takesOver()));
+}
+
+private boolean mayGo(StatefulSetView.Known set, Member member) {
     OptionalInt ordinal = set.ordinalOf(new HostPort(pod(member.host()), 1));
     boolean scaledAway =
         set.definesMembers() && ordinal.isPresent() && !set.wants(ordinal.getAsInt());

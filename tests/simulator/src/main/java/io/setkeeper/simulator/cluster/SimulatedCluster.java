@@ -1,5 +1,7 @@
 package io.setkeeper.simulator.cluster;
 
+import io.setkeeper.core.state.Join;
+import java.util.stream.Stream;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.invariant.ConvergedState;
 import io.setkeeper.core.invariant.Violation;
@@ -49,6 +51,7 @@ public final class SimulatedCluster {
   private final ApiServer api;
   private final SimulatedSidecars sidecars;
   private final Nodes nodes;
+private final SourceSet source;
   private final InvariantChecker checker;
   private final Marks marks = new Marks();
   private final SimulatedUsers users = new SimulatedUsers();
@@ -64,7 +67,8 @@ public final class SimulatedCluster {
           (from, to) -> trace.add(timeline.now(), "network", Trace.Kind.LOST, from + " to " + to));
     }
     this.mongods = new Mongods(timeline, network, random.split(), trace, settings.timing());
-    StatefulSetView.Known set =
+    this.source = new SourceSet(mongods, timeline, trace);
+StatefulSetView.Known set =
         new StatefulSetView.Known(
             "default", Names.SET, settings.replicas(), 0, false, true, settings.annotations());
     this.api =
@@ -75,7 +79,7 @@ public final class SimulatedCluster {
                 set, List.of(), List.of(), new SetRecord.None(), new LeaseView.Free()));
     this.checker =
         new InvariantChecker(
-            timeline, trace, api, mongods, this::volumes, pod -> guards().hadTime(pod));
+            timeline, trace, api, mongods, source, this::volumes, pod -> source.places().contains(pod) || guards().hadTime(pod));
     MarkRecorder reached =
         new MarkRecorder(marks, mongods, () -> primary().isPresent(), timeline::now);
     mongods.observe(checker);
@@ -101,7 +105,7 @@ public final class SimulatedCluster {
         new Nodes(api, mongods, timeline, random.split(), trace, settings.nodes(), sidecars);
     nodes.observe(checker.rollOuts(marks));
     nodes.control(settings.ordered());
-    new WritingClient(nodes, timeline, random.split());
+    new WritingClient(this::running, timeline, random.split());
   }
 
   public VirtualTime timeline() {
@@ -136,7 +140,12 @@ public final class SimulatedCluster {
     return nodes;
   }
 
-  public SimulatedUsers users() {
+  public SourceSet source() { return source; }
+
+/** The recorded phase of the migration; empty if there is none. */
+public Optional<Join.Phase> phase() { return api.state().record() instanceof SetRecord.Initiated record ? record.join().map(Join::phase) : Optional.empty(); }
+
+public SimulatedUsers users() {
     return users;
   }
 
@@ -206,9 +215,7 @@ public final class SimulatedCluster {
 
   /** Returns the newest primary that accepts writes. */
   public Optional<SimulatedMongod> primary() {
-    return nodes.pods().stream()
-        .map(PodRun::mongod)
-        .flatMap(Optional::stream)
+    return running().stream()
         .filter(SimulatedMongod::writable)
         .max(Comparator.comparingLong(SimulatedMongod::term));
   }
@@ -220,11 +227,16 @@ public final class SimulatedCluster {
       return Optional.of("there is no writable primary");
     }
     return primary.get().ask() instanceof Mongod.InSet in
-        ? ConvergedState.lacks(statefulSet(), in, Names::host)
+        ? lacks(in)
         : Optional.of(primary.get().place() + " does not answer");
   }
 
-  /** Empties a pod's volume, and tells the checker to forget what it held. */
+  private Optional<String> lacks(Mongod.InSet primary) {
+if (phase().isPresent()) { return new MigratedState(source, statefulSet(), primary).lacks(phase().orElseThrow()); }
+return primary.config().members().stream().anyMatch(source::includes) ? Optional.of("the migration is not recorded") : ConvergedState.lacks(statefulSet(), primary, Names::host);
+}
+
+/** Empties a pod's volume, and tells the checker to forget what it held. */
   public void wipe(PodRun pod) {
     nodes.wipe(pod);
     checker.emptied(pod.name());
@@ -270,7 +282,11 @@ public final class SimulatedCluster {
     checker.forgiven();
   }
 
-  private Collection<Volume> volumes() {
-    return nodes.volumes();
-  }
+  /** The volumes of the pods and of the source. */
+public Collection<Volume> volumes() { return Stream.concat(nodes.volumes().stream(), source.volumes().stream()).toList(); }
+
+private List<SimulatedMongod> running() {
+List<SimulatedMongod> running = new ArrayList<>(source.running());
+nodes.pods().forEach(pod -> pod.mongod().ifPresent(running::add));
+return running; }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.cluster;
 
+import java.util.function.Supplier;
 import io.setkeeper.simulator.kubernetes.Nodes;
 import io.setkeeper.simulator.kubernetes.PodRun;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
@@ -16,13 +17,13 @@ final class WritingClient {
   private static final long QUICKEST = 200;
   private static final long SLOWEST = 1_000;
 
-  private final Nodes nodes;
+  private final Supplier<List<SimulatedMongod>> running;
   private final VirtualTime timeline;
   private final SeededRandom random;
   private long number;
 
-  WritingClient(Nodes nodes, VirtualTime timeline, SeededRandom random) {
-    this.nodes = nodes;
+  WritingClient(Supplier<List<SimulatedMongod>> running, VirtualTime timeline, SeededRandom random) {
+    this.running = running;
     this.timeline = timeline;
     this.random = random;
     next();
@@ -33,10 +34,7 @@ final class WritingClient {
   }
 
   private void write() {
-    List<SimulatedMongod> primaries = new ArrayList<>();
-    for (PodRun pod : nodes.pods()) {
-      pod.mongod().filter(m -> m.writable() && !m.frozen()).ifPresent(primaries::add);
-    }
+    List<SimulatedMongod> primaries = running.get().stream().filter(m -> m.writable() && !m.frozen()).toList();
     if (!primaries.isEmpty()) {
       random.oneOf(primaries).write(++number, ack -> {});
     }

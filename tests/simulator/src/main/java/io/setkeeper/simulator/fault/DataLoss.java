@@ -74,8 +74,7 @@ final class DataLoss {
                 .filter(volume -> volume.oplog().holds(pod.volume().oplog()))
                 .count()
             == voters.size();
-    boolean noOlderConfig =
-        cluster.nodes().volumes().stream()
+    boolean noOlderConfig = cluster.volumes().stream()
             .flatMap(v -> v.config().stream())
             .allMatch(c -> c.version().equals(config.get().version()));
     return everywhere && noOlderConfig && voters.size() > 1 && pod.mongod().isPresent();
@@ -83,7 +82,7 @@ final class DataLoss {
 
   private Optional<Volume> volume(Member member) {
     OptionalInt ordinal = cluster.statefulSet().ordinalOf(member.host());
-    return ordinal.isPresent() ? cluster.nodes().volume(ordinal.getAsInt()) : Optional.empty();
+    return ordinal.isPresent() ? cluster.nodes().volume(ordinal.getAsInt()) : cluster.source().volume(member);
   }
 
   /**
@@ -117,7 +116,7 @@ final class DataLoss {
    */
   void loseMajority() {
     Optional<ReplicaSetConfig> config = cluster.primary().flatMap(SimulatedMongod::config);
-    if (!isRepaired() || config.isEmpty() || cluster.lacks().isPresent()) {
+    if (hasSource() || !isRepaired() || config.isEmpty() || cluster.lacks().isPresent()) {
       return;
     }
     List<Member> withData =
@@ -191,7 +190,7 @@ final class DataLoss {
 
   /** Empties every volume, so that nothing of the set is left. */
   void loseEverything() {
-    if (cluster.primary().isEmpty() || !isRepaired()) {
+    if (hasSource() || cluster.primary().isEmpty() || !isRepaired()) {
       return;
     }
     cluster.traceFault("every volume is lost");
@@ -201,7 +200,10 @@ final class DataLoss {
     operator.call();
   }
 
-  void end() {
+  /** No sidecar can fence the members of a source, so forced recoveries are left out beside one. */
+private boolean hasSource() { return !cluster.source().volumes().stream().allMatch(Volume::isEmpty); }
+
+void end() {
     giveNodes();
   }
 }

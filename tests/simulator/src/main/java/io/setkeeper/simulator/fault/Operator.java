@@ -122,7 +122,7 @@ final class Operator implements SidecarObserver {
   private boolean bringBackVoters() {
     int replicas = cluster.statefulSet().replicas();
     IntStream voters =
-        cluster.nodes().volumes().stream()
+        cluster.volumes().stream()
             .flatMap(volume -> volume.config().stream())
             .flatMap(config -> config.voters().stream())
             .map(voter -> cluster.statefulSet().ordinalOf(voter.host()))

@@ -87,8 +87,7 @@ public final class StatefulSetEdits {
           before.compatibility(),
           before.electionTimeout(),
           before.external(),
-          Join.Request.NONE,
-          Optional.empty(),
+before.join(), before.memberNames(),
           draft.faults);
     };
   }

@@ -1,5 +1,7 @@
 package io.setkeeper.simulator.keeper;
 
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.LeaseView;
@@ -19,10 +21,12 @@ import java.util.function.Supplier;
 /**
  * The executor of a sidecar's actions. It performs an action once, as the production adapters do.
  * The answer may be lost on the way.
+ *
+ * @param target the place of the mongod that gets the commands
  */
 record ActionExecutor(
     SimulationContext context,
-    String self,
+    String self, String target,
     RemoteCalls calls,
     WatchCache cache,
     Supplier<Instant> clock) {
@@ -35,8 +39,9 @@ record ActionExecutor(
   /** The time-out of the production adapter for a command to a mongod, in milliseconds. */
   private static final long MONGOD_TIMEOUT = 15_000;
 
-  void perform(Action action, Consumer<Outcome> then) {
+  void perform(Snapshot snapshot, Action action, Consumer<Outcome> then) {
     switch (action) {
+case Action.OnSource(var primary, Action sent) -> new ActionExecutor(context, self, context.mongods().resolve(primary).orElseThrow(), calls, cache, clock).perform(snapshot, sent, then);
       case Action.TakeLease take -> takeLease(then);
       case Action.WriteRecord(SetRecord from, SetRecord to) -> write(from, to, then);
       case Action.Initiate initiate -> initiate(initiate, then);
@@ -53,16 +58,22 @@ record ActionExecutor(
                               context.users().perform(m, context.reachesApi(self), change))),
               then);
       case Action.StepUp stepUp -> command(SimulatedMongod::stepUp, then);
-      case Action.StepDown stepDown -> command(SimulatedMongod::stepDown, then);
+      case Action.StepDown stepDown -> stepDown(snapshot, then);
       case Action.Freeze(var period, var until) ->
           command((m, answer) -> m.freeze(period.toMillis(), answer), then);
-      case Action.OnSource sent -> throw new IllegalStateException("there is no source: " + sent);
       case Action.RaiseCompatibility(var to) ->
           command((m, answer) -> m.raiseFeatures(to, answer), then);
     }
   }
 
-  private void initiate(Action.Initiate action, Consumer<Outcome> then) {
+  /** A migration lets the former primary run for election again (module keeper, Switchover). */
+private void stepDown(Snapshot snapshot, Consumer<Outcome> then) {
+boolean handsBack = snapshot.join().filter(it -> !it.phase().takesOver()).isPresent() && snapshot.selfPod().filter(Pod::terminating).isEmpty();
+command(SimulatedMongod::stepDown, outcome -> {
+if (outcome instanceof Outcome.Done && (handsBack || !target.equals(self))) { command((m, answer) -> m.freeze(0, answer), _ -> then.accept(outcome)); } else { then.accept(outcome); } });
+}
+
+private void initiate(Action.Initiate action, Consumer<Outcome> then) {
     write(
         action.record(),
         action.record(),
@@ -81,13 +92,13 @@ record ActionExecutor(
   private void afterReading(
       BiConsumer<SimulatedMongod, Consumer<Outcome>> order, Consumer<Outcome> then) {
     calls.<Boolean>call(
-        self,
+        target,
         READ_TIMEOUT,
         answer -> {
-          if (context.mongods().refuses(self)) {
+          if (context.mongods().refuses(target)) {
             answer.accept(false);
           } else {
-            context.mongods().at(self).ifPresent(mongod -> mongod.read(() -> answer.accept(true)));
+            context.mongods().at(target).ifPresent(mongod -> mongod.read(() -> answer.accept(true)));
           }
         },
         got -> {
@@ -102,13 +113,13 @@ record ActionExecutor(
   private void command(
       BiConsumer<SimulatedMongod, Consumer<Outcome>> order, Consumer<Outcome> then) {
     calls.<Outcome>call(
-        self,
+        target,
         MONGOD_TIMEOUT,
         answer -> {
-          if (context.mongods().refuses(self)) {
+          if (context.mongods().refuses(target)) {
             answer.accept(new Outcome.Refused("Connection refused"));
           } else {
-            context.mongods().at(self).ifPresent(mongod -> order.accept(mongod, answer));
+            context.mongods().at(target).ifPresent(mongod -> order.accept(mongod, answer));
           }
         },
         got -> then.accept(got.orElseGet(ActionExecutor::unanswered)));

@@ -68,7 +68,7 @@ public final class SimulatedSidecar implements Sidecar {
     this.hello = new HelloConnection(context, self);
     this.hook = new PreStopHook(context, self);
     this.reader = new SnapshotReader(context, self, calls, cache, hello, hook::in, this::clock);
-    this.executor = new ActionExecutor(context, self, calls, cache, this::clock);
+    this.executor = new ActionExecutor(context, self, self, calls, cache, this::clock);
     calls.after(0, () -> startPass(ClusterAccess.Freshness.CACHED));
   }
 
@@ -207,7 +207,7 @@ public final class SimulatedSidecar implements Sidecar {
 
   private void perform(Reconciliation.Plan thought, Action action, long began) {
     context.observers().forEach(o -> o.acts(thought.snapshot(), action, began));
-    executor.perform(action, outcome -> done(thought, action, outcome, began));
+    executor.perform(thought.snapshot(), action, outcome -> done(thought, action, outcome, began));
   }
 
   private void done(Reconciliation.Plan thought, Action action, Outcome outcome, long began) {

@@ -1,5 +1,7 @@
 package io.setkeeper.simulator.kubernetes;
 
+import io.setkeeper.core.state.Join;
+import java.util.function.Predicate;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.loop.LeaseAge;
 import io.setkeeper.core.state.LeaseView;
@@ -107,7 +109,10 @@ public final class ApiServer {
     return wanted;
   }
 
-  /** Changes the StatefulSet as a user does. */
+  /** Returns whether such a phase of a migration was ever requested. */
+public boolean wasRequested(Predicate<Join.Phase> phase) { return history.stream().anyMatch(it -> it.statefulSet().annotations().join().phase().filter(phase).isPresent()); }
+
+/** Changes the StatefulSet as a user does. */
   public void order(String what, UnaryOperator<StatefulSetView.Known> change) {
     StatefulSetView.Known changed = change.apply(state.statefulSet());
     trace.add(timeline.now(), LANE, Trace.Kind.ORDER, what);

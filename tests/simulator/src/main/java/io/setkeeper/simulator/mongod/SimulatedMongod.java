@@ -26,6 +26,7 @@ public final class SimulatedMongod {
   private static final long LOADING_MILLIS = 100;
 
   final MongodContext self;
+private boolean terminating;
 
   @SuppressWarnings("this-escape")
   SimulatedMongod(Mongods all, String place, Volume volume, MongoVersion release) {
@@ -79,7 +80,10 @@ public final class SimulatedMongod {
     return self.alive;
   }
 
-  public boolean frozen() {
+  /** Returns whether the process has received SIGTERM. */
+public boolean isTerminating() { return terminating; }
+
+public boolean frozen() {
     return self.frozen;
   }
 
@@ -123,6 +127,7 @@ public final class SimulatedMongod {
    * members can't notice (recorded: quiesce).
    */
   public void terminate() {
+terminating = true;
     Consumer<Reply> end =
         reply -> {
           self.quiesces = self.state == MemberState.SECONDARY;

@@ -72,8 +72,9 @@ public final class Mutation {
   }
 
   private static Result run(Mutant mutant, long seed) {
-    return mutant.coordinator() == CoordinatorFlaw.NONE
-        ? Simulation.run(seed, mutant, Trace.silent())
+    if (mutant.needsSource()) { return Simulation.runMigration(seed, mutant, Trace.silent()); }
+return mutant.coordinator() == CoordinatorFlaw.NONE
+        ? Simulation.runOwnSet(seed, mutant, Trace.silent())
         : Simulation.runSharding(seed, mutant);
   }
 

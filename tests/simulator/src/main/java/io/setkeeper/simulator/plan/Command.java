@@ -65,7 +65,13 @@ public final class Command {
     new Command(cluster, cluster.random().split(), PlanMutation.NONE, task).run();
   }
 
-  /** Begins no more steps. What was begun goes on, and a stuck pod is still deleted. */
+  /** Calls {@code migrate} after so many milliseconds. */
+public static Command migrate(Migrating task, SimulatedCluster cluster, SeededRandom random, PlanMutation mutation, long delay) {
+Command command = new Command(cluster, random, mutation, task);
+cluster.after(delay, command::run);
+return command; }
+
+/** Begins no more steps. What was begun goes on, and a stuck pod is still deleted. */
   public void end() {
     over = true;
     task.giveUp();
@@ -76,7 +82,7 @@ public final class Command {
       task.actAsUser();
       proceed(task.called());
     }
-    boolean killed = random.happens(0.05);
+    boolean killed = task.isKilled(random);
     cluster.after(killed ? random.between(5_000, 40_000) : EVERY, this::run);
   }
 

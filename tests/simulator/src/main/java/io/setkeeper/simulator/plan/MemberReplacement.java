@@ -89,7 +89,7 @@ final class MemberReplacement implements Task<ReplaceStep> {
   private ReplaceState state() {
     int ordinal = chosen.orElseThrow();
     return new ReplaceState(
-        snapshot(),
+        new SetReader(cluster).snapshot(),
         ordinal,
         Names.pod(ordinal),
         stage(ordinal),
@@ -112,19 +112,4 @@ final class MemberReplacement implements Task<ReplaceStep> {
     return moves.held().contains(ordinal) ? Stage.BEGUN : Stage.NOT_BEGUN;
   }
 
-  /** As the command does, it takes the first writable member for the primary. */
-  private Snapshot snapshot() {
-    Map<String, Mongod> answers = new HashMap<>();
-    String self = "";
-    for (PodRun pod : cluster.nodes().pods()) {
-      Optional<SimulatedMongod> mongod = pod.mongod().filter(it -> !it.frozen());
-      mongod.ifPresent(it -> answers.put(pod.name(), it.ask()));
-      if (self.isEmpty() && mongod.filter(SimulatedMongod::writable).isPresent()) {
-        self = pod.name();
-      }
-    }
-    ClusterState api = cluster.api().state();
-    return new Snapshot(
-        self, api.statefulSet(), api.pods(), api.claims(), api.record(), api.lease(), answers);
-  }
 }

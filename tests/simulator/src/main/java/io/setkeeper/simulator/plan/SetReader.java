@@ -1,5 +1,9 @@
 package io.setkeeper.simulator.plan;
 
+import io.setkeeper.simulator.kubernetes.ClusterState;
+import java.util.HashMap;
+import io.setkeeper.core.state.Snapshot;
+import java.util.Map;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.state.Compatibility;
@@ -71,4 +75,21 @@ record SetReader(SimulatedCluster cluster) {
   private Nodes nodes() {
     return cluster.nodes();
   }
+
+  /** As the command does, it takes the first writable member for the primary. */
+  Snapshot snapshot() {
+    Map<String, Mongod> answers = new HashMap<>();
+    String self = "";
+    for (PodRun pod : cluster.nodes().pods()) {
+      Optional<SimulatedMongod> mongod = pod.mongod().filter(it -> !it.frozen());
+      mongod.ifPresent(it -> answers.put(pod.name(), it.ask()));
+      if (self.isEmpty() && mongod.filter(SimulatedMongod::writable).isPresent()) {
+        self = pod.name();
+      }
+    }
+    ClusterState api = cluster.api().state();
+    return new Snapshot(
+        self, api.statefulSet(), api.pods(), api.claims(), api.record(), api.lease(), answers);
+  }
+
 }

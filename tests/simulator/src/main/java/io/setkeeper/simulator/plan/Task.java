@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.plan;
 
+import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.simulator.keeper.PlanMutation;
@@ -41,6 +42,9 @@ interface Task<S> {
   /** Does what the user does beside the command, such as a change of mind or of a manifest. */
   default void actAsUser() {}
 
-  /** Undoes what a user would not leave behind who gives up in the middle. */
+  /** Draws whether the command is killed now, to be called again later. */
+default boolean isKilled(SeededRandom chance) { return chance.happens(0.05); }
+
+/** Undoes what a user would not leave behind who gives up in the middle. */
   default void giveUp() {}
 }

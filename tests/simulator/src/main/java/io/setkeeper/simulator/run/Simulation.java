@@ -1,5 +1,8 @@
 package io.setkeeper.simulator.run;
 
+import io.setkeeper.simulator.migration.MigrationRun;
+import java.util.function.Supplier;
+import java.util.List;
 import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.FailoverSettings;
@@ -37,7 +40,7 @@ import java.util.stream.Stream;
  */
 public final class Simulation {
   private static final long FAULTS_END = 180_000;
-  private static final long END = 300_000;
+  private static final long CALM = 120_000;
   private static final long MORE = 120_000;
 
   /** Eight pods, each with a grace period of 60 s, are replaced by then. */
@@ -66,7 +69,10 @@ public final class Simulation {
   /** One seed in so many runs a sharded cluster after its replica set. */
   private static final long SHARDING_EVERY = 5;
 
-  private Simulation() {}
+  /** In one seed of so many, the pods join a source instead of forming a set. */
+private static final long MIGRATION_EVERY = 7;
+
+private Simulation() {}
 
   /** Runs only the sharded cluster of a seed. */
   public static Result runSharding(long seed, KeeperMutation mutation) {
@@ -77,7 +83,24 @@ public final class Simulation {
   }
 
   /** Runs a seed. */
-  public static Result run(long seed, KeeperMutation mutation, Trace trace) {
+public static Result run(long seed, KeeperMutation mutation, Trace trace) {
+return seed % MIGRATION_EVERY == 0 ? runMigration(seed, mutation, trace) : runOwnSet(seed, mutation, trace);
+}
+
+/** Runs a seed with pods that join a source. */
+public static Result runMigration(long seed, KeeperMutation mutation, Trace trace) {
+SeededRandom random = new SeededRandom(seed);
+AnnotationSpec annotations = random.happens(0.1) ? StatefulSetEdits.arbiter(2).apply(AnnotationSpec.NONE) : AnnotationSpec.NONE;
+SimulationSettings settings = SimulationSettings.randomized(random.split(), annotations, mutation);
+SimulatedCluster cluster = new SimulatedCluster(settings.replicas(0), random, trace);
+if (seed % SPREAD_EVERY == 0) { cluster.spreadOverNodes(); }
+MigrationRun migration = new MigrationRun(cluster, random.split(), mutation.plans());
+long wholeAfter = migration.runWithFaults() ? untilWhole(cluster, migration::lacks, MigrationRun.SETTLES, MigrationRun.DEADLINE) : -1;
+return result(seed, cluster, cluster.violation(), wholeAfter);
+}
+
+/** Runs a seed with pods that form their own set, or whose set is adopted. */
+public static Result runOwnSet(long seed, KeeperMutation mutation, Trace trace) {
     SeededRandom random = new SeededRandom(seed);
     SeededRandom faultRandom = random.split();
     boolean adopted = random.happens(0.15);
@@ -120,17 +143,18 @@ public final class Simulation {
       faults.end();
       command.ifPresent(Command::end);
       external.ifPresent(ExternalChanges::end);
-      wholeAfter = untilWhole(cluster);
+      wholeAfter = untilWhole(cluster, cluster::lacks, CALM, CALM + MORE);
       external.ifPresent(ExternalChanges::checkEnd);
     }
     Optional<Violation> violation = cluster.violation();
     if (violation.isEmpty() && seed % SHARDING_EVERY == 0) {
       violation = ShardingRun.run(seed, mutation.coordinator(), cluster.marks(), trace);
     }
-    return new Result(
-        seed,
-        violation,
-        cluster.marks().counts(),
+    return result(seed, cluster, violation, wholeAfter);
+}
+
+private static Result result(long seed, SimulatedCluster cluster, Optional<Violation> violation, long wholeAfter) {
+return new Result(seed, violation, cluster.marks().counts(),
         new Result.Statistics(
             cluster.timeline().now(),
             wholeAfter,
@@ -151,11 +175,13 @@ public final class Simulation {
         .map(kind -> Command.later(kind, cluster, random.split(), mutation.plans()));
   }
 
-  private static long untilWhole(SimulatedCluster cluster) {
+  /** Runs without faults for at least {@code least} milliseconds, and until nothing lacks. */
+private static long untilWhole(SimulatedCluster cluster, Supplier<Optional<String>> lacks, long least, long most) {
+long start = cluster.timeline().now();
     long since = -1;
-    long latest = END + MORE;
-    for (long moment = FAULTS_END + CHECK;
-        moment <= END || (moment <= latest && cluster.lacks().isPresent());
+    long latest = start + most;
+    for (long moment = start + CHECK;
+        moment <= start + least || (moment <= latest && lacks.get().isPresent());
         moment += CHECK) {
       if (!cluster.runUntil(moment)) {
         return -1;
@@ -163,18 +189,18 @@ public final class Simulation {
       if (cluster.nodes().arePodsChanging()) {
         latest = Math.max(latest, Math.min(moment + MORE, LATEST));
       }
-      if (cluster.lacks().isPresent()) {
+      if (lacks.get().isPresent()) {
         since = -1;
       } else if (since < 0) {
         since = moment;
       }
     }
-    cluster.checker().found(cluster.lacks().map(what -> new Violation("whole-in-the-end", what)));
+    cluster.checker().found(lacks.get().map(what -> new Violation("whole-in-the-end", what)));
     Optional<SimulatedMongod> primary = cluster.primary();
     primary.ifPresent(cluster.checker()::lastPrimary);
     if (since >= 0 && cluster.timeline().now() - since >= USERS_SETTLE) {
       primary.ifPresent(new UserInvariants(cluster)::checkEnd);
     }
-    return since < 0 ? -1 : since - FAULTS_END;
+    return since < 0 ? -1 : since - start;
   }
 }

@@ -54,7 +54,7 @@ class SeedsOnceViolatingTest {
     "268662408699511, voters-keep-their-volumes",
   })
   void holdNow(long seed, String violated) {
-    Result result = Simulation.run(seed, KeeperMutation.NONE, Trace.silent());
+    Result result = Simulation.runOwnSet(seed, KeeperMutation.NONE, Trace.silent());
     assertThat(result.violation()).as("seed %d, which violated %s", seed, violated).isEmpty();
   }
 }
