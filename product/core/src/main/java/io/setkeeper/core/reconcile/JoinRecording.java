@@ -126,17 +126,27 @@ record JoinRecording(PrimaryView view, SetRecord.Initiated record, Join join) {
     }
     boolean removed =
         join.added().stream().anyMatch(it -> view.wanted().wants(it) && !added.contains(it));
-    return join.removals() + (removed || isAdditionUndone() ? 1 : 0); }
+    return join.removals() + (removed || isAdditionUndone() ? 1 : 0);
+  }
 
-/** Whether pods were added and removed again between two passes: that takes two configs. */
-private boolean isAdditionUndone() {
-return record.reserved().filter(it -> configsSince(it) >= 2 && view.config().highestId() < it.firstId()).isPresent(); }
+  /** Whether pods were added and removed again between two passes: that takes two configs. */
+  private boolean isAdditionUndone() {
+    return record
+        .reserved()
+        .filter(it -> configsSince(it) >= 2 && view.config().highestId() < it.firstId())
+        .isPresent();
+  }
 
-/** The record without a reservation for an earlier config, so that a removal counts once. */
-private SetRecord.Initiated withoutUsedReservation() {
-return record.reserved().filter(it -> configsSince(it) > 0).isPresent() ? record.withHighestId(record.highestId()) : record; }
+  /** The record without a reservation for an earlier config, so that a removal counts once. */
+  private SetRecord.Initiated withoutUsedReservation() {
+    return record.reserved().filter(it -> configsSince(it) > 0).isPresent()
+        ? record.withHighestId(record.highestId())
+        : record;
+  }
 
-private long configsSince(SetRecord.SetApart reservation) { return view.config().version().version() - reservation.base().version(); }
+  private long configsSince(SetRecord.SetApart reservation) {
+    return view.config().version().version() - reservation.base().version();
+  }
 
   private Join.Request request() {
     return view.wanted().annotations().join();

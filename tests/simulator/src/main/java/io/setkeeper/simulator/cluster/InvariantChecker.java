@@ -1,7 +1,5 @@
 package io.setkeeper.simulator.cluster;
 
-import io.setkeeper.core.state.Join;
-import java.util.Objects;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.invariant.AcknowledgedWrites;
 import io.setkeeper.core.invariant.ForcedByOrder;
@@ -18,6 +16,7 @@ import io.setkeeper.core.invariant.TerminationsLeaveMajority;
 import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
@@ -47,6 +46,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -59,7 +59,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   private final Trace trace;
   private final ApiServer api;
   private final Mongods mongods;
-private final SourceSet source;
+  private final SourceSet source;
   private final Supplier<Collection<Volume>> volumes;
   private final Predicate<String> guarded;
   private final OverlappingMajorities configs =
@@ -88,13 +88,15 @@ private final SourceSet source;
       VirtualTime timeline,
       Trace trace,
       ApiServer api,
-      Mongods mongods, SourceSet source, Supplier<Collection<Volume>> volumes,
+      Mongods mongods,
+      SourceSet source,
+      Supplier<Collection<Volume>> volumes,
       Predicate<String> guarded) {
     this.timeline = timeline;
     this.trace = trace;
     this.api = api;
     this.mongods = mongods;
-this.source = source;
+    this.source = source;
     this.volumes = volumes;
     this.guarded = guarded;
   }
@@ -279,8 +281,15 @@ this.source = source;
       found(PausedTouchesNothing.acts(snapshot.self(), api.wantedSince(readStart)));
     }
     switch (action) {
-      case Action.Reconfig(var from, var to) -> reconfig(snapshot, snapshot.ownMongod(), from, to, readStart);
-case Action.OnSource(var primary, Action.Reconfig(var from, var to)) -> reconfig(snapshot, Objects.requireNonNull(snapshot.sources().get(primary)), from, to, readStart);
+      case Action.Reconfig(var from, var to) ->
+          reconfig(snapshot, snapshot.ownMongod(), from, to, readStart);
+      case Action.OnSource(var primary, Action.Reconfig(var from, var to)) ->
+          reconfig(
+              snapshot,
+              Objects.requireNonNull(snapshot.sources().get(primary)),
+              from,
+              to,
+              readStart);
       case Action.ForceReconfig(var from, var to) when ForcedByOrder.isFence(from, to) ->
           found(fenced(snapshot.self(), from));
       case Action.ForceReconfig(var from, var to) ->
@@ -318,7 +327,7 @@ case Action.OnSource(var primary, Action.Reconfig(var from, var to)) -> reconfig
   /** Notes that a user deleted the record. */
   void recordDeleted() {
     departures.forgotten();
-ids = new IdsUsedOnce(this::pod);
+    ids = new IdsUsedOnce(this::pod);
   }
 
   /** Checks the request to raise the FCV: a mongod of another release would end for good. */
@@ -369,7 +378,11 @@ ids = new IdsUsedOnce(this::pod);
   }
 
   private void reconfig(
-      Snapshot snapshot, Mongod primary, ReplicaSetConfig from, ReplicaSetConfig to, long readStart) {
+      Snapshot snapshot,
+      Mongod primary,
+      ReplicaSetConfig from,
+      ReplicaSetConfig to,
+      long readStart) {
     found(
         StatefulSetKnown.asked(
             snapshot.self(), snapshot.statefulSet(), Duration.ofMillis(api.awayFor(readStart))));
@@ -378,20 +391,23 @@ ids = new IdsUsedOnce(this::pod);
     List<StatefulSetView.Known> wanted = api.wantedSince(readStart);
     found(
         RemovedOnRequest.asked(
-            from, to, member -> leavesByMigration(member) || wanted.stream().anyMatch(set -> mayGo(set, member))));
-if (primary instanceof Mongod.InSet own) {
+            from,
+            to,
+            member ->
+                leavesByMigration(member) || wanted.stream().anyMatch(set -> mayGo(set, member))));
+    if (primary instanceof Mongod.InSet own) {
       found(HealthyMajority.asked(to, own));
       found(NoVoteWithoutData.asked(to, own));
     }
   }
 
   /** An arbiter can't stay without a vote, so it leaves whenever its side gives up the votes. */
-private boolean leavesByMigration(Member member) {
-Join.Phase last = source.includes(member) ? Join.Phase.FINISH : Join.Phase.LEAVE;
-return api.wasRequested(phase -> phase == last || (member.arbiterOnly() && phase.takesOver()));
-}
+  private boolean leavesByMigration(Member member) {
+    Join.Phase last = source.includes(member) ? Join.Phase.FINISH : Join.Phase.LEAVE;
+    return api.wasRequested(phase -> phase == last || (member.arbiterOnly() && phase.takesOver()));
+  }
 
-private boolean mayGo(StatefulSetView.Known set, Member member) {
+  private boolean mayGo(StatefulSetView.Known set, Member member) {
     OptionalInt ordinal = set.ordinalOf(new HostPort(pod(member.host()), 1));
     boolean scaledAway =
         set.definesMembers() && ordinal.isPresent() && !set.wants(ordinal.getAsInt());

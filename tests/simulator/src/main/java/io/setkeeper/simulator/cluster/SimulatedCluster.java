@@ -1,12 +1,11 @@
 package io.setkeeper.simulator.cluster;
 
-import io.setkeeper.core.state.Join;
-import java.util.stream.Stream;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.invariant.ConvergedState;
 import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Claim;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.SetRecord;
@@ -37,6 +36,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The simulated cluster: a replica set with its pods, sidecars, nodes, API server and network, in
@@ -51,7 +51,7 @@ public final class SimulatedCluster {
   private final ApiServer api;
   private final SimulatedSidecars sidecars;
   private final Nodes nodes;
-private final SourceSet source;
+  private final SourceSet source;
   private final InvariantChecker checker;
   private final Marks marks = new Marks();
   private final SimulatedUsers users = new SimulatedUsers();
@@ -68,7 +68,7 @@ private final SourceSet source;
     }
     this.mongods = new Mongods(timeline, network, random.split(), trace, settings.timing());
     this.source = new SourceSet(mongods, timeline, trace);
-StatefulSetView.Known set =
+    StatefulSetView.Known set =
         new StatefulSetView.Known(
             "default", Names.SET, settings.replicas(), 0, false, true, settings.annotations());
     this.api =
@@ -79,7 +79,13 @@ StatefulSetView.Known set =
                 set, List.of(), List.of(), new SetRecord.None(), new LeaseView.Free()));
     this.checker =
         new InvariantChecker(
-            timeline, trace, api, mongods, source, this::volumes, pod -> source.places().contains(pod) || guards().hadTime(pod));
+            timeline,
+            trace,
+            api,
+            mongods,
+            source,
+            this::volumes,
+            pod -> source.places().contains(pod) || guards().hadTime(pod));
     MarkRecorder reached =
         new MarkRecorder(marks, mongods, () -> primary().isPresent(), timeline::now);
     mongods.observe(checker);
@@ -140,12 +146,18 @@ StatefulSetView.Known set =
     return nodes;
   }
 
-  public SourceSet source() { return source; }
+  public SourceSet source() {
+    return source;
+  }
 
-/** The recorded phase of the migration; empty if there is none. */
-public Optional<Join.Phase> phase() { return api.state().record() instanceof SetRecord.Initiated record ? record.join().map(Join::phase) : Optional.empty(); }
+  /** The recorded phase of the migration; empty if there is none. */
+  public Optional<Join.Phase> phase() {
+    return api.state().record() instanceof SetRecord.Initiated record
+        ? record.join().map(Join::phase)
+        : Optional.empty();
+  }
 
-public SimulatedUsers users() {
+  public SimulatedUsers users() {
     return users;
   }
 
@@ -232,11 +244,15 @@ public SimulatedUsers users() {
   }
 
   private Optional<String> lacks(Mongod.InSet primary) {
-if (phase().isPresent()) { return new MigratedState(source, statefulSet(), primary).lacks(phase().orElseThrow()); }
-return primary.config().members().stream().anyMatch(source::includes) ? Optional.of("the migration is not recorded") : ConvergedState.lacks(statefulSet(), primary, Names::host);
-}
+    if (phase().isPresent()) {
+      return new MigratedState(source, statefulSet(), primary).lacks(phase().orElseThrow());
+    }
+    return primary.config().members().stream().anyMatch(source::includes)
+        ? Optional.of("the migration is not recorded")
+        : ConvergedState.lacks(statefulSet(), primary, Names::host);
+  }
 
-/** Empties a pod's volume, and tells the checker to forget what it held. */
+  /** Empties a pod's volume, and tells the checker to forget what it held. */
   public void wipe(PodRun pod) {
     nodes.wipe(pod);
     checker.emptied(pod.name());
@@ -283,10 +299,13 @@ return primary.config().members().stream().anyMatch(source::includes) ? Optional
   }
 
   /** The volumes of the pods and of the source. */
-public Collection<Volume> volumes() { return Stream.concat(nodes.volumes().stream(), source.volumes().stream()).toList(); }
+  public Collection<Volume> volumes() {
+    return Stream.concat(nodes.volumes().stream(), source.volumes().stream()).toList();
+  }
 
-private List<SimulatedMongod> running() {
-List<SimulatedMongod> running = new ArrayList<>(source.running());
-nodes.pods().forEach(pod -> pod.mongod().ifPresent(running::add));
-return running; }
+  private List<SimulatedMongod> running() {
+    List<SimulatedMongod> running = new ArrayList<>(source.running());
+    nodes.pods().forEach(pod -> pod.mongod().ifPresent(running::add));
+    return running;
+  }
 }

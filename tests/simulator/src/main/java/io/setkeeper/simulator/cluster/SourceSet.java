@@ -1,20 +1,21 @@
 package io.setkeeper.simulator.cluster;
 
-import io.setkeeper.simulator.kubernetes.Names;
-import io.setkeeper.simulator.mongod.Volume;
-import java.util.TreeMap;
-import java.util.Optional;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.simulator.kubernetes.Names;
+import io.setkeeper.simulator.mongod.Mongods;
+import io.setkeeper.simulator.mongod.SimulatedMongod;
+import io.setkeeper.simulator.mongod.Volume;
+import io.setkeeper.simulator.time.VirtualTime;
 import io.setkeeper.simulator.trace.Trace;
 import java.util.Collection;
-import io.setkeeper.simulator.mongod.SimulatedMongod;
-import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.ReplicaSetConfig;
-import java.util.Objects;
 import java.util.List;
-import io.setkeeper.simulator.time.VirtualTime;
 import java.util.Map;
-import io.setkeeper.simulator.mongod.Mongods;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
 /**
  * The source of a migration: mongods on machines outside Kubernetes, without sidecars. It has no
  * members in a run whose pods form their own set.
@@ -50,7 +51,9 @@ public final class SourceSet {
       mongods.name(member.host(), place);
       start(place);
     }
-    timeline.after(STARTUP, () -> running().getFirst().initiate(ReplicaSetConfig.initial(Names.SET, members), _ -> {}));
+    timeline.after(
+        STARTUP,
+        () -> running().getFirst().initiate(ReplicaSetConfig.initial(Names.SET, members), _ -> {}));
   }
 
   /** Switches all machines off for good, and deletes their volumes. */

@@ -1,13 +1,10 @@
 package io.setkeeper.simulator.cluster;
 
-import java.util.function.Supplier;
-import io.setkeeper.simulator.kubernetes.Nodes;
-import io.setkeeper.simulator.kubernetes.PodRun;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.time.VirtualTime;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The simulated application. It writes with {@code w: "majority"} all the time, to any member that
@@ -22,7 +19,8 @@ final class WritingClient {
   private final SeededRandom random;
   private long number;
 
-  WritingClient(Supplier<List<SimulatedMongod>> running, VirtualTime timeline, SeededRandom random) {
+  WritingClient(
+      Supplier<List<SimulatedMongod>> running, VirtualTime timeline, SeededRandom random) {
     this.running = running;
     this.timeline = timeline;
     this.random = random;
@@ -34,7 +32,8 @@ final class WritingClient {
   }
 
   private void write() {
-    List<SimulatedMongod> primaries = running.get().stream().filter(m -> m.writable() && !m.frozen()).toList();
+    List<SimulatedMongod> primaries =
+        running.get().stream().filter(m -> m.writable() && !m.frozen()).toList();
     if (!primaries.isEmpty()) {
       random.oneOf(primaries).write(++number, ack -> {});
     }

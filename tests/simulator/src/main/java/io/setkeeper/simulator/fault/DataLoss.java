@@ -74,7 +74,8 @@ final class DataLoss {
                 .filter(volume -> volume.oplog().holds(pod.volume().oplog()))
                 .count()
             == voters.size();
-    boolean noOlderConfig = cluster.volumes().stream()
+    boolean noOlderConfig =
+        cluster.volumes().stream()
             .flatMap(v -> v.config().stream())
             .allMatch(c -> c.version().equals(config.get().version()));
     return everywhere && noOlderConfig && voters.size() > 1 && pod.mongod().isPresent();
@@ -82,7 +83,9 @@ final class DataLoss {
 
   private Optional<Volume> volume(Member member) {
     OptionalInt ordinal = cluster.statefulSet().ordinalOf(member.host());
-    return ordinal.isPresent() ? cluster.nodes().volume(ordinal.getAsInt()) : cluster.source().volume(member);
+    return ordinal.isPresent()
+        ? cluster.nodes().volume(ordinal.getAsInt())
+        : cluster.source().volume(member);
   }
 
   /**
@@ -201,9 +204,11 @@ final class DataLoss {
   }
 
   /** No sidecar can fence the members of a source, so forced recoveries are left out beside one. */
-private boolean hasSource() { return !cluster.source().volumes().stream().allMatch(Volume::isEmpty); }
+  private boolean hasSource() {
+    return !cluster.source().volumes().stream().allMatch(Volume::isEmpty);
+  }
 
-void end() {
+  void end() {
     giveNodes();
   }
 }

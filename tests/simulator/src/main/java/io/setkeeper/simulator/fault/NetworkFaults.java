@@ -26,7 +26,7 @@ final class NetworkFaults {
     List<String> one = new ArrayList<>();
     List<String> other = new ArrayList<>();
     pods.forEach(pod -> (random.happens(0.5) ? one : other).add(pod.name()));
-cluster.source().places().forEach(place -> (random.happens(0.5) ? one : other).add(place));
+    cluster.source().places().forEach(place -> (random.happens(0.5) ? one : other).add(place));
     if (random.happens(0.5)) {
       (random.happens(0.5) ? one : other).add(Network.API);
     }

@@ -1,22 +1,22 @@
 package io.setkeeper.simulator.fault;
 
-import io.setkeeper.simulator.mark.MigrationMarks;
-import io.setkeeper.simulator.cluster.SourceSet;
-import io.setkeeper.simulator.kubernetes.PodRun;
+import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
-import java.util.Optional;
-import java.util.function.Consumer;
+import io.setkeeper.simulator.cluster.SourceSet;
 import io.setkeeper.simulator.keeper.SidecarObserver;
-import io.setkeeper.simulator.mongod.SimulatedMongod;
-import io.setkeeper.core.decision.Action;
+import io.setkeeper.simulator.kubernetes.PodRun;
+import io.setkeeper.simulator.mark.MigrationMarks;
 import io.setkeeper.simulator.mongod.Observer;
+import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.time.SeededRandom;
 import java.util.List;
+import java.util.function.Consumer;
+
 /**
- * The faults of a migration. Members of the source fail at any time, and its last primary also right
- * after a sidecar's action, so that short phases are hit too.
+ * The faults of a migration. Members of the source fail at any time, and its last primary also
+ * right after a sidecar's action, so that short phases are hit too.
  */
 public final class SourceFaults implements SidecarObserver, Observer {
   private final SimulatedCluster cluster;
@@ -64,7 +64,8 @@ public final class SourceFaults implements SidecarObserver, Observer {
 
   @Override
   public void acts(Snapshot snapshot, Action action, long readStart) {
-    boolean isLastStep = cluster.phase().filter(it -> it == Join.Phase.FINISH || it == Join.Phase.LEAVE).isPresent();
+    boolean isLastStep =
+        cluster.phase().filter(it -> it == Join.Phase.FINISH || it == Join.Phase.LEAVE).isPresent();
     if (random.happens(isLastStep ? 0.3 : inAction)) {
       context.later(0, 30, () -> die(lastPrimary));
     }
@@ -73,13 +74,16 @@ public final class SourceFaults implements SidecarObserver, Observer {
   private void next() {
     String place = random.happens(0.5) ? lastPrimary : random.oneOf(source.places());
     List<String> pods = cluster.nodes().pods().stream().map(PodRun::name).toList();
-    random.<Runnable>oneOf(List.of(
-        () -> die(place),
-        () -> disturb(place, " freezes", SimulatedMongod::freeze),
-        () -> disturb(place, " shuts down", SimulatedMongod::terminate),
-        () -> network.separate(source.places(), pods, 2_000, 40_000),
-        () -> pods.forEach(pod -> network.oneWay(pod, place)),
-        () -> pods.forEach(pod -> network.oneWay(place, pod)))).run();
+    random
+        .<Runnable>oneOf(
+            List.of(
+                () -> die(place),
+                () -> disturb(place, " freezes", SimulatedMongod::freeze),
+                () -> disturb(place, " shuts down", SimulatedMongod::terminate),
+                () -> network.separate(source.places(), pods, 2_000, 40_000),
+                () -> pods.forEach(pod -> network.oneWay(pod, place)),
+                () -> pods.forEach(pod -> network.oneWay(place, pod))))
+        .run();
     context.later(200, slowest, this::next);
   }
 
@@ -106,10 +110,15 @@ public final class SourceFaults implements SidecarObserver, Observer {
   }
 
   private void repair(String place) {
-    cluster.mongods().at(place).filter(SimulatedMongod::frozen).ifPresent(mongod -> {
-      cluster.traceFault(place + " continues");
-      mongod.thaw();
-    });
+    cluster
+        .mongods()
+        .at(place)
+        .filter(SimulatedMongod::frozen)
+        .ifPresent(
+            mongod -> {
+              cluster.traceFault(place + " continues");
+              mongod.thaw();
+            });
     source.start(place);
     if (cluster.mongods().at(place).filter(SimulatedMongod::isTerminating).isPresent()) {
       cluster.after(1_000, () -> repair(place));
@@ -118,7 +127,9 @@ public final class SourceFaults implements SidecarObserver, Observer {
 
   /** Creates the namespace again from its manifests, while the source does not depend on it. */
   private void rebuild() {
-    if (cluster.api().isUp() && cluster.statefulSet().annotations().joins() && !cluster.api().wasRequested(Join.Phase::takesOver)) {
+    if (cluster.api().isUp()
+        && cluster.statefulSet().annotations().joins()
+        && !cluster.api().wasRequested(Join.Phase::takesOver)) {
       cluster.traceFault("the pods' volumes and the state ConfigMap are lost");
       cluster.wipeAll();
       cluster.nodes().pods().forEach(cluster.nodes()::crashSidecar);
@@ -130,7 +141,8 @@ public final class SourceFaults implements SidecarObserver, Observer {
   /** Replaces the StatefulSet by one without the annotations, once the migration is recorded. */
   private void loseAnnotations() {
     if (cluster.phase().isPresent()) {
-      cluster.annotate("the annotations of the migration are lost", it -> it.with(Join.Request.NONE));
+      cluster.annotate(
+          "the annotations of the migration are lost", it -> it.with(Join.Request.NONE));
     }
   }
 }

@@ -3,7 +3,6 @@ package io.setkeeper.simulator.fault;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.RecoveryOrder;
 import io.setkeeper.core.state.StatefulSetView;
@@ -87,7 +86,8 @@ public final class StatefulSetEdits {
           before.compatibility(),
           before.electionTimeout(),
           before.external(),
-before.join(), before.memberNames(),
+          before.join(),
+          before.memberNames(),
           draft.faults);
     };
   }

@@ -1,11 +1,11 @@
 package io.setkeeper.simulator.keeper;
 
-import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SetRecord;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.kubernetes.ApiServer;
 import io.setkeeper.simulator.kubernetes.WatchCache;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
@@ -26,7 +26,8 @@ import java.util.function.Supplier;
  */
 record ActionExecutor(
     SimulationContext context,
-    String self, String target,
+    String self,
+    String target,
     RemoteCalls calls,
     WatchCache cache,
     Supplier<Instant> clock) {
@@ -41,7 +42,15 @@ record ActionExecutor(
 
   void perform(Snapshot snapshot, Action action, Consumer<Outcome> then) {
     switch (action) {
-case Action.OnSource(var primary, Action sent) -> new ActionExecutor(context, self, context.mongods().resolve(primary).orElseThrow(), calls, cache, clock).perform(snapshot, sent, then);
+      case Action.OnSource(var primary, Action sent) ->
+          new ActionExecutor(
+                  context,
+                  self,
+                  context.mongods().resolve(primary).orElseThrow(),
+                  calls,
+                  cache,
+                  clock)
+              .perform(snapshot, sent, then);
       case Action.TakeLease take -> takeLease(then);
       case Action.WriteRecord(SetRecord from, SetRecord to) -> write(from, to, then);
       case Action.Initiate initiate -> initiate(initiate, then);
@@ -67,13 +76,22 @@ case Action.OnSource(var primary, Action sent) -> new ActionExecutor(context, se
   }
 
   /** A migration lets the former primary run for election again (module keeper, Switchover). */
-private void stepDown(Snapshot snapshot, Consumer<Outcome> then) {
-boolean handsBack = snapshot.join().filter(it -> !it.phase().takesOver()).isPresent() && snapshot.selfPod().filter(Pod::terminating).isEmpty();
-command(SimulatedMongod::stepDown, outcome -> {
-if (outcome instanceof Outcome.Done && (handsBack || !target.equals(self))) { command((m, answer) -> m.freeze(0, answer), _ -> then.accept(outcome)); } else { then.accept(outcome); } });
-}
+  private void stepDown(Snapshot snapshot, Consumer<Outcome> then) {
+    boolean handsBack =
+        snapshot.join().filter(it -> !it.phase().takesOver()).isPresent()
+            && snapshot.selfPod().filter(Pod::terminating).isEmpty();
+    command(
+        SimulatedMongod::stepDown,
+        outcome -> {
+          if (outcome instanceof Outcome.Done && (handsBack || !target.equals(self))) {
+            command((m, answer) -> m.freeze(0, answer), _ -> then.accept(outcome));
+          } else {
+            then.accept(outcome);
+          }
+        });
+  }
 
-private void initiate(Action.Initiate action, Consumer<Outcome> then) {
+  private void initiate(Action.Initiate action, Consumer<Outcome> then) {
     write(
         action.record(),
         action.record(),
@@ -98,7 +116,10 @@ private void initiate(Action.Initiate action, Consumer<Outcome> then) {
           if (context.mongods().refuses(target)) {
             answer.accept(false);
           } else {
-            context.mongods().at(target).ifPresent(mongod -> mongod.read(() -> answer.accept(true)));
+            context
+                .mongods()
+                .at(target)
+                .ifPresent(mongod -> mongod.read(() -> answer.accept(true)));
           }
         },
         got -> {

@@ -1,7 +1,7 @@
 package io.setkeeper.simulator.keeper;
 
-import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.state.Snapshot;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -12,7 +12,8 @@ import java.util.function.UnaryOperator;
  * @param skips the steps that it leaves out
  * @param reads what it makes of a snapshot
  */
-public record PlanMutation(UnaryOperator<SetState> sees, Predicate<Object> skips, UnaryOperator<Snapshot> reads) {
+public record PlanMutation(
+    UnaryOperator<SetState> sees, Predicate<Object> skips, UnaryOperator<Snapshot> reads) {
   /** No mutation: the command decides as in production. */
   public static final PlanMutation NONE = seeing(set -> set);
 
@@ -24,5 +25,7 @@ public record PlanMutation(UnaryOperator<SetState> sees, Predicate<Object> skips
     return new PlanMutation(set -> set, skips, it -> it);
   }
 
-public static PlanMutation reading(UnaryOperator<Snapshot> reads) { return new PlanMutation(set -> set, _ -> false, reads); }
+  public static PlanMutation reading(UnaryOperator<Snapshot> reads) {
+    return new PlanMutation(set -> set, _ -> false, reads);
+  }
 }

@@ -1,9 +1,9 @@
 package io.setkeeper.simulator.keeper;
 
-import io.setkeeper.core.loop.SourceTargets;
 import io.setkeeper.core.loop.ClusterAccess;
 import io.setkeeper.core.loop.PrimaryConnection;
 import io.setkeeper.core.loop.ProbeTargets;
+import io.setkeeper.core.loop.SourceTargets;
 import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.HostPort;
@@ -31,8 +31,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * The reader of a sidecar's snapshots. It works like the production sidecar (module keeper,
- * SidecarClusterAccess): it reads Kubernetes first, then its own mongod, then a migration's source, then the other mongods
- * that may matter. Each answer is from a different moment.
+ * SidecarClusterAccess): it reads Kubernetes first, then its own mongod, then a migration's source,
+ * then the other mongods that may matter. Each answer is from a different moment.
  */
 final class SnapshotReader {
   /**
@@ -169,27 +169,61 @@ final class SnapshotReader {
 
   private void askMongods(Seen shown, Consumer<Snapshot> then) {
     Seen seen = shown.with(ending.apply(shown.pods()));
-askAt(self, own -> askSource(new Snapshot(self, seen.statefulSet(), seen.pods(), seen.claims(), seen.record(), seen.lease(), Map.of(self, own)), then));
-}
+    askAt(
+        self,
+        own ->
+            askSource(
+                new Snapshot(
+                    self,
+                    seen.statefulSet(),
+                    seen.pods(),
+                    seen.claims(),
+                    seen.record(),
+                    seen.lease(),
+                    Map.of(self, own)),
+                then));
+  }
 
-private void askSource(Snapshot read, Consumer<Snapshot> then) {
-List<HostPort> hosts = SourceTargets.next(read);
-if (hosts.isEmpty()) { askPods(read, then); return; }
-Map<HostPort, Mongod> answers = new HashMap<>(read.sources());
-for (HostPort host : hosts) {
-askAt(context.mongods().resolve(host).orElseThrow(), answer -> {
-answers.put(host, answer);
-if (answers.keySet().containsAll(hosts)) { askSource(read.withSources(answers), then); }
-}); } }
+  private void askSource(Snapshot read, Consumer<Snapshot> then) {
+    List<HostPort> hosts = SourceTargets.next(read);
+    if (hosts.isEmpty()) {
+      askPods(read, then);
+      return;
+    }
+    Map<HostPort, Mongod> answers = new HashMap<>(read.sources());
+    for (HostPort host : hosts) {
+      askAt(
+          context.mongods().resolve(host).orElseThrow(),
+          answer -> {
+            answers.put(host, answer);
+            if (answers.keySet().containsAll(hosts)) {
+              askSource(read.withSources(answers), then);
+            }
+          });
+    }
+  }
 
-private void askPods(Snapshot read, Consumer<Snapshot> then) {
-ProbeTargets whom = new ProbeTargets(self, read.statefulSet(), read.pods(), this::connectionBroke);
-whom.primary(read.ownMongod()).flatMap(SnapshotReader::address).ifPresent(hello::keepTo);
-List<Pod> others = whom.others(read.ownMongod(), read);
-if (others.isEmpty()) { then.accept(completed(read)); return; }
-Map<String, Mongod> answers = new HashMap<>(read.mongods());
-for (Pod pod : others) { ask(pod, answer -> { answers.put(pod.name(), answer); if (answers.size() > others.size()) { then.accept(completed(read.withMongods(answers))); } }); }
-}
+  private void askPods(Snapshot read, Consumer<Snapshot> then) {
+    ProbeTargets whom =
+        new ProbeTargets(self, read.statefulSet(), read.pods(), this::connectionBroke);
+    whom.primary(read.ownMongod()).flatMap(SnapshotReader::address).ifPresent(hello::keepTo);
+    List<Pod> others = whom.others(read.ownMongod(), read);
+    if (others.isEmpty()) {
+      then.accept(completed(read));
+      return;
+    }
+    Map<String, Mongod> answers = new HashMap<>(read.mongods());
+    for (Pod pod : others) {
+      ask(
+          pod,
+          answer -> {
+            answers.put(pod.name(), answer);
+            if (answers.size() > others.size()) {
+              then.accept(completed(read.withMongods(answers)));
+            }
+          });
+    }
+  }
 
   private boolean connectionBroke(Pod pod) {
     return address(pod).filter(primary::isBroken).isPresent();
@@ -237,7 +271,8 @@ for (Pod pod : others) { ask(pod, answer -> { answers.put(pod.name(), answer); i
                 .map(it -> context.users().read(it, context.reachesApi(self)))
                 .orElse(UsersView.NONE)
             : UsersView.NONE;
-    
-    return Horizons.withProtections(read.withUsers(users), pod -> context.mongods().protection(pod.name()));
+
+    return Horizons.withProtections(
+        read.withUsers(users), pod -> context.mongods().protection(pod.name()));
   }
 }

@@ -1,9 +1,8 @@
 package io.setkeeper.simulator.kubernetes;
 
-import io.setkeeper.core.state.Join;
-import java.util.function.Predicate;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.loop.LeaseAge;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.StatefulSetView;
@@ -12,6 +11,7 @@ import io.setkeeper.simulator.trace.Trace;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -110,9 +110,12 @@ public final class ApiServer {
   }
 
   /** Returns whether such a phase of a migration was ever requested. */
-public boolean wasRequested(Predicate<Join.Phase> phase) { return history.stream().anyMatch(it -> it.statefulSet().annotations().join().phase().filter(phase).isPresent()); }
+  public boolean wasRequested(Predicate<Join.Phase> phase) {
+    return history.stream()
+        .anyMatch(it -> it.statefulSet().annotations().join().phase().filter(phase).isPresent());
+  }
 
-/** Changes the StatefulSet as a user does. */
+  /** Changes the StatefulSet as a user does. */
   public void order(String what, UnaryOperator<StatefulSetView.Known> change) {
     StatefulSetView.Known changed = change.apply(state.statefulSet());
     trace.add(timeline.now(), LANE, Trace.Kind.ORDER, what);

@@ -118,7 +118,7 @@ public final class ExpectedMarks {
     marks.addAll(List.of(ADDED_WITH_HORIZONS, HORIZONS_REFUSED, HORIZONS_REMOVED));
     marks.addAll(List.of(USER_UPDATED, USER_DROPPED));
     marks.addAll(ShardingMarks.all());
-marks.addAll(MigrationMarks.all());
+    marks.addAll(MigrationMarks.all());
     LegacyFailure.ofDecisions().forEach(failure -> marks.add(failure.mark()));
     return marks;
   }

@@ -1,10 +1,11 @@
 package io.setkeeper.simulator.mark;
 
 import io.setkeeper.core.plan.migration.Migration;
-import java.util.ArrayList;
 import io.setkeeper.core.state.Join;
-import java.util.stream.Stream;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+
 /** The marks that the runs with a source must reach. */
 public final class MigrationMarks {
   public static final String JOINS = "the pods are to join a source";
@@ -14,7 +15,8 @@ public final class MigrationMarks {
   public static final String RETRIED = "pods that automation kept removing are added on request";
   public static final String REBUILT = "joining pods lose their volumes and the state ConfigMap";
 
-  private static final List<String> RULES = List.of("finish-migration", "hand-back", "join-source", "leave-source", "take-over");
+  private static final List<String> RULES =
+      List.of("finish-migration", "hand-back", "join-source", "leave-source", "take-over");
 
   private MigrationMarks() {}
 
@@ -32,12 +34,15 @@ public final class MigrationMarks {
   }
 
   static List<String> all() {
-    List<String> marks = new ArrayList<>(List.of(JOINS, ARBITER_RETURNS, SEVEN_VOTERS, REVERSED, RETRIED, REBUILT));
+    List<String> marks =
+        new ArrayList<>(List.of(JOINS, ARBITER_RETURNS, SEVEN_VOTERS, REVERSED, RETRIED, REBUILT));
     RULES.forEach(rule -> marks.add(ExpectedMarks.rule(rule)));
     for (Migration.Goal goal : Migration.Goal.values()) {
       marks.addAll(List.of(reached(goal), commandKilled(goal)));
     }
-    Stream.of(Join.Phase.values()).filter(it -> it != Join.Phase.FINISHED).forEach(it -> marks.add(primaryDies(it)));
+    Stream.of(Join.Phase.values())
+        .filter(it -> it != Join.Phase.FINISHED)
+        .forEach(it -> marks.add(primaryDies(it)));
     return marks;
   }
 }

@@ -1,17 +1,18 @@
 package io.setkeeper.simulator.migration;
 
-import io.setkeeper.simulator.mark.MigrationMarks;
-import io.setkeeper.simulator.cluster.SourceSet;
-import io.setkeeper.simulator.cluster.SimulatedCluster;
+import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Policy;
-import io.setkeeper.core.state.Member;
+import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
-import java.util.List;
-import io.setkeeper.core.invariant.Violation;
+import io.setkeeper.simulator.cluster.SimulatedCluster;
+import io.setkeeper.simulator.cluster.SourceSet;
 import io.setkeeper.simulator.keeper.SidecarObserver;
-import io.setkeeper.core.decision.Action;
+import io.setkeeper.simulator.mark.MigrationMarks;
+import java.util.List;
+
 /** The invariants that protect a source and its clients, and the marks of its reconfigs. */
 final class MigrationInvariants implements SidecarObserver {
   private static final String UNAFFECTED = "source-unaffected";
@@ -30,7 +31,8 @@ final class MigrationInvariants implements SidecarObserver {
     if (sent instanceof Action.Reconfig(var from, var to)) {
       check(from, to);
       mark(from, to);
-    } else if (sent instanceof Action.StepDown && !cluster.api().wasRequested(Join.Phase::takesOver)) {
+    } else if (sent instanceof Action.StepDown
+        && !cluster.api().wasRequested(Join.Phase::takesOver)) {
       violates(UNAFFECTED, "the source's primary is asked to step down");
     }
   }
@@ -45,7 +47,8 @@ final class MigrationInvariants implements SidecarObserver {
     if (!ofSource(to).equals(ofSource(from)) || !to.voters().equals(from.voters())) {
       violates(UNAFFECTED, "a vote or a member of the source changes before the take-over");
     }
-    if (!cluster.api().wasRequested(Join.Phase.ANNOUNCE::equals) && !to.without(source::includes).members().stream().allMatch(Member::hidden)) {
+    if (!cluster.api().wasRequested(Join.Phase.ANNOUNCE::equals)
+        && !to.without(source::includes).members().stream().allMatch(Member::hidden)) {
       violates(UNAFFECTED, "a pod becomes visible to the source's clients");
     }
   }
@@ -54,7 +57,8 @@ final class MigrationInvariants implements SidecarObserver {
     if (ofSource(to).size() > ofSource(from).size()) {
       cluster.marks().reached(MigrationMarks.ARBITER_RETURNS);
     }
-    if (ofSource(from).stream().filter(Member::voting).count() == Policy.MAX_VOTERS && to.voters().size() < Policy.MAX_VOTERS) {
+    if (ofSource(from).stream().filter(Member::voting).count() == Policy.MAX_VOTERS
+        && to.voters().size() < Policy.MAX_VOTERS) {
       cluster.marks().reached(MigrationMarks.SEVEN_VOTERS);
     }
   }

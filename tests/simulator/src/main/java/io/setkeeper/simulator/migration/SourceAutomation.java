@@ -1,27 +1,29 @@
 package io.setkeeper.simulator.migration;
 
-import io.setkeeper.simulator.mark.MigrationMarks;
-import java.util.regex.Matcher;
-import io.setkeeper.simulator.cluster.SimulatedCluster;
+import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.invariant.Violation;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.simulator.cluster.SimulatedCluster;
+import io.setkeeper.simulator.keeper.SidecarObserver;
+import io.setkeeper.simulator.mark.MigrationMarks;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.time.SeededRandom;
-import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.Join;
-import io.setkeeper.core.state.Annotations;
-import io.setkeeper.core.state.Snapshot;
-import java.util.OptionalInt;
 import java.util.List;
-import io.setkeeper.core.invariant.Violation;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.setkeeper.simulator.keeper.SidecarObserver;
-import io.setkeeper.core.decision.Decision;
+
 /**
- * An operator of the source that removes the members that it does not know. The user stops it when a
- * sidecar says so, and runs the printed command.
+ * An operator of the source that removes the members that it does not know. The user stops it when
+ * a sidecar says so, and runs the printed command.
  */
 final class SourceAutomation implements SidecarObserver {
-  private static final Pattern RETRY = Pattern.compile(Pattern.quote(Annotations.JOIN_RETRY) + "='?(\\d+)");
+  private static final Pattern RETRY =
+      Pattern.compile(Pattern.quote(Annotations.JOIN_RETRY) + "='?(\\d+)");
 
   /** A sidecar misses a removal if a fault has kept it from recording the addition. */
   private static final int MOST_REMOVALS = 10;
@@ -48,7 +50,9 @@ final class SourceAutomation implements SidecarObserver {
 
   private void reconcile() {
     if (runs) {
-      cluster.source().running().stream().filter(it -> it.writable() && !it.frozen()).forEach(this::removePods);
+      cluster.source().running().stream()
+          .filter(it -> it.writable() && !it.frozen())
+          .forEach(this::removePods);
       cluster.after(period, this::reconcile);
     }
   }
@@ -65,7 +69,10 @@ final class SourceAutomation implements SidecarObserver {
     if (outcome instanceof Outcome.Done) {
       cluster.traceFault("the source's automation removes the pods");
       if (++removals > MOST_REMOVALS) {
-        cluster.violates(new Violation("yields-to-automation", "the pods were added and removed %d times".formatted(removals)));
+        cluster.violates(
+            new Violation(
+                "yields-to-automation",
+                "the pods were added and removed %d times".formatted(removals)));
       }
     }
   }
@@ -83,7 +90,9 @@ final class SourceAutomation implements SidecarObserver {
     Join.Request now = cluster.statefulSet().annotations().join();
     if (cluster.api().isUp() && !now.retry().equals(value)) {
       stop();
-      cluster.annotate("the automation is stopped, and a retry requested", it -> it.with(new Join.Request(now.seeds(), now.replicaSetId(), now.phase(), value)));
+      cluster.annotate(
+          "the automation is stopped, and a retry requested",
+          it -> it.with(new Join.Request(now.seeds(), now.replicaSetId(), now.phase(), value)));
       cluster.marks().reached(MigrationMarks.RETRIED);
     }
   }

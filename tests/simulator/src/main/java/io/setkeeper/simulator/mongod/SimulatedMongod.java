@@ -26,7 +26,7 @@ public final class SimulatedMongod {
   private static final long LOADING_MILLIS = 100;
 
   final MongodContext self;
-private boolean terminating;
+  private boolean terminating;
 
   @SuppressWarnings("this-escape")
   SimulatedMongod(Mongods all, String place, Volume volume, MongoVersion release) {
@@ -81,9 +81,11 @@ private boolean terminating;
   }
 
   /** Returns whether the process has received SIGTERM. */
-public boolean isTerminating() { return terminating; }
+  public boolean isTerminating() {
+    return terminating;
+  }
 
-public boolean frozen() {
+  public boolean frozen() {
     return self.frozen;
   }
 
@@ -127,7 +129,7 @@ public boolean frozen() {
    * members can't notice (recorded: quiesce).
    */
   public void terminate() {
-terminating = true;
+    terminating = true;
     Consumer<Reply> end =
         reply -> {
           self.quiesces = self.state == MemberState.SECONDARY;

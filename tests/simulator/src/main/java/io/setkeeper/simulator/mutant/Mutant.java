@@ -1,7 +1,5 @@
 package io.setkeeper.simulator.mutant;
 
-import java.util.EnumSet;
-import io.setkeeper.core.state.Join;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.plan.CertificateStep;
@@ -16,6 +14,7 @@ import io.setkeeper.core.plan.storage.ResizeStep;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.FailoverSettings;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -32,6 +31,7 @@ import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.keeper.PlanMutation;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -369,21 +369,41 @@ public enum Mutant implements KeeperMutation {
       "voters-keep-their-volumes",
       PlanMutation.skipping(ReplaceStep.TAKE_VOTE::equals)),
 
-INITIATES_BESIDE_THE_SOURCE("forms its own set if no seed answers", "one-initiation", MigrationFlaws::withoutSilentSeeds),
+  INITIATES_BESIDE_THE_SOURCE(
+      "forms its own set if no seed answers", "one-initiation", MigrationFlaws::withoutSilentSeeds),
 
-JOINS_VISIBLY("does not hide joining pods", "source-unaffected", s -> MigrationFlaws.requesting(s, it -> it == Join.Phase.FOLLOW ? Join.Phase.ANNOUNCE : it)),
+  JOINS_VISIBLY(
+      "does not hide joining pods",
+      "source-unaffected",
+      s -> MigrationFlaws.requesting(s, it -> it == Join.Phase.FOLLOW ? Join.Phase.ANNOUNCE : it)),
 
-TAKES_OVER_UNASKED("gives announced pods votes", "source-unaffected", s -> MigrationFlaws.requesting(s, it -> it == Join.Phase.ANNOUNCE ? Join.Phase.TAKE_OVER : it)),
+  TAKES_OVER_UNASKED(
+      "gives announced pods votes",
+      "source-unaffected",
+      s ->
+          MigrationFlaws.requesting(
+              s, it -> it == Join.Phase.ANNOUNCE ? Join.Phase.TAKE_OVER : it)),
 
-FINISHES_UNASKED("removes the source after the take-over", "removed-on-request", s -> MigrationFlaws.requesting(s, it -> it.takesOver() ? Join.Phase.FINISH : it)),
+  FINISHES_UNASKED(
+      "removes the source after the take-over",
+      "removed-on-request",
+      s -> MigrationFlaws.requesting(s, it -> it.takesOver() ? Join.Phase.FINISH : it)),
 
-TAKES_ALL_SOURCE_VOTES("takes the source's votes in one config", "one-voting-change", MigrationFlaws::takingAllVotes),
+  TAKES_ALL_SOURCE_VOTES(
+      "takes the source's votes in one config",
+      "one-voting-change",
+      MigrationFlaws::takingAllVotes),
 
-FORGETS_SOURCE_PRIORITIES("hands back with priority 1", "whole-in-the-end", MigrationFlaws::withoutPriorities),
+  FORGETS_SOURCE_PRIORITIES(
+      "hands back with priority 1", "whole-in-the-end", MigrationFlaws::withoutPriorities),
 
-FIGHTS_AUTOMATION("always adds removed pods again", "yields-to-automation", MigrationFlaws::withoutRemovals),
+  FIGHTS_AUTOMATION(
+      "always adds removed pods again", "yields-to-automation", MigrationFlaws::withoutRemovals),
 
-ABORTS_EARLY("reports an abort before the pods have left", "voters-keep-their-volumes", PlanMutation.reading(MigrationFlaws::alreadyLeft)),
+  ABORTS_EARLY(
+      "reports an abort before the pods have left",
+      "voters-keep-their-volumes",
+      PlanMutation.reading(MigrationFlaws::alreadyLeft)),
 
   DRAINS_WHAT_IS_MISSING(
       "drains a shard whose StatefulSet is missing",
@@ -501,9 +521,11 @@ ABORTS_EARLY("reports an abort before the pods have left", "voters-keep-their-vo
   }
 
   /** Whether only a run with a source detects the mutant. */
-boolean needsSource() { return EnumSet.range(INITIATES_BESIDE_THE_SOURCE, ABORTS_EARLY).contains(this); }
+  boolean needsSource() {
+    return EnumSet.range(INITIATES_BESIDE_THE_SOURCE, ABORTS_EARLY).contains(this);
+  }
 
-/** The invariant that detects the mutant. */
+  /** The invariant that detects the mutant. */
   public String caughtBy() {
     return caughtBy;
   }

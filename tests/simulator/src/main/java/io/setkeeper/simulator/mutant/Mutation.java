@@ -72,8 +72,10 @@ public final class Mutation {
   }
 
   private static Result run(Mutant mutant, long seed) {
-    if (mutant.needsSource()) { return Simulation.runMigration(seed, mutant, Trace.silent()); }
-return mutant.coordinator() == CoordinatorFlaw.NONE
+    if (mutant.needsSource()) {
+      return Simulation.runMigration(seed, mutant, Trace.silent());
+    }
+    return mutant.coordinator() == CoordinatorFlaw.NONE
         ? Simulation.runOwnSet(seed, mutant, Trace.silent())
         : Simulation.runSharding(seed, mutant);
   }

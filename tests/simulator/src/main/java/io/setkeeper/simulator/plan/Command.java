@@ -66,12 +66,18 @@ public final class Command {
   }
 
   /** Calls {@code migrate} after so many milliseconds. */
-public static Command migrate(Migrating task, SimulatedCluster cluster, SeededRandom random, PlanMutation mutation, long delay) {
-Command command = new Command(cluster, random, mutation, task);
-cluster.after(delay, command::run);
-return command; }
+  public static Command migrate(
+      Migrating task,
+      SimulatedCluster cluster,
+      SeededRandom random,
+      PlanMutation mutation,
+      long delay) {
+    Command command = new Command(cluster, random, mutation, task);
+    cluster.after(delay, command::run);
+    return command;
+  }
 
-/** Begins no more steps. What was begun goes on, and a stuck pod is still deleted. */
+  /** Begins no more steps. What was begun goes on, and a stuck pod is still deleted. */
   public void end() {
     over = true;
     task.giveUp();

@@ -6,19 +6,13 @@ import io.setkeeper.core.plan.storage.Replace;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceState.Stage;
 import io.setkeeper.core.plan.storage.ReplaceStep;
-import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
-import io.setkeeper.simulator.kubernetes.ClusterState;
 import io.setkeeper.simulator.kubernetes.Names;
 import io.setkeeper.simulator.kubernetes.PodRun;
 import io.setkeeper.simulator.mark.ExpectedMarks;
-import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.time.SeededRandom;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -111,5 +105,4 @@ final class MemberReplacement implements Task<ReplaceStep> {
     }
     return moves.held().contains(ordinal) ? Stage.BEGUN : Stage.NOT_BEGUN;
   }
-
 }

@@ -1,38 +1,37 @@
 package io.setkeeper.simulator.plan;
 
-import java.util.stream.Stream;
-import io.setkeeper.simulator.mark.MigrationMarks;
-import io.setkeeper.core.plan.migration.MigrationPlanReason;
-import io.setkeeper.core.state.Join;
-import java.util.Deque;
-import java.util.ArrayDeque;
-import io.setkeeper.simulator.cluster.SimulatedCluster;
-import java.util.Optional;
-import io.setkeeper.core.plan.SetState;
-import java.util.function.BooleanSupplier;
 import io.setkeeper.core.plan.Next;
-import io.setkeeper.simulator.keeper.PlanMutation;
-import io.setkeeper.simulator.mongod.SimulatedMongod;
-import io.setkeeper.simulator.time.SeededRandom;
-import java.util.List;
+import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.migration.Migration;
 import io.setkeeper.core.plan.migration.Migration.Goal;
+import io.setkeeper.core.plan.migration.MigrationPlanReason;
 import io.setkeeper.core.plan.migration.MigrationStep;
+import io.setkeeper.core.state.Join;
+import io.setkeeper.simulator.cluster.SimulatedCluster;
+import io.setkeeper.simulator.keeper.PlanMutation;
+import io.setkeeper.simulator.mark.MigrationMarks;
+import io.setkeeper.simulator.mongod.SimulatedMongod;
+import io.setkeeper.simulator.time.SeededRandom;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The task of {@code setkeeper migrate}, with one goal after another. Some users go on to the next
  * goal before the command has ended, and some set the phase by hand, without its checks.
  */
 public final class Migrating implements Task<MigrationStep> {
-  private static final List<List<Goal>> SEQUENCES = List.of(
-      
-      List.of(Goal.NEW_MEMBERS, Goal.FINISH),
-      List.of(Goal.NEW_MEMBERS, Goal.FINISH, Goal.BACK),
-      List.of(Goal.NEW_MEMBERS, Goal.BACK),
-      List.of(Goal.NEW_MEMBERS, Goal.BACK, Goal.NEW_MEMBERS, Goal.FINISH),
-      
-      List.of(Goal.NEW_MEMBERS, Goal.ABORT),
-      List.of(Goal.BACK, Goal.ABORT, Goal.NEW_MEMBERS, Goal.FINISH));
+  private static final List<List<Goal>> SEQUENCES =
+      List.of(
+          List.of(Goal.NEW_MEMBERS, Goal.FINISH),
+          List.of(Goal.NEW_MEMBERS, Goal.FINISH, Goal.BACK),
+          List.of(Goal.NEW_MEMBERS, Goal.BACK),
+          List.of(Goal.NEW_MEMBERS, Goal.BACK, Goal.NEW_MEMBERS, Goal.FINISH),
+          List.of(Goal.NEW_MEMBERS, Goal.ABORT),
+          List.of(Goal.BACK, Goal.ABORT, Goal.NEW_MEMBERS, Goal.FINISH));
 
   private final SimulatedCluster cluster;
   private final SeededRandom random;
@@ -42,9 +41,9 @@ public final class Migrating implements Task<MigrationStep> {
   private final boolean byHand;
   private Goal goal;
   private int steps;
-private boolean hasBegun;
+  private boolean hasBegun;
   private boolean hasJustBegun;
-private boolean hasEnded;
+  private boolean hasEnded;
   private String status = "it was not called";
 
   /**
@@ -61,14 +60,22 @@ private boolean hasEnded;
   }
 
   /** The number of phases that the user's goals will request. */
-public int plannedSteps() { return Stream.concat(Stream.of(goal), later.stream()).mapToInt(it -> it == Goal.NEW_MEMBERS ? 2 : 1).sum(); }
+  public int plannedSteps() {
+    return Stream.concat(Stream.of(goal), later.stream())
+        .mapToInt(it -> it == Goal.NEW_MEMBERS ? 2 : 1)
+        .sum();
+  }
 
-/** Whether the step with this number, counted from 1, may still come. */
-public boolean isBefore(long step) { return steps < step && !(hasEnded && later.isEmpty()); }
+  /** Whether the step with this number, counted from 1, may still come. */
+  public boolean isBefore(long step) {
+    return steps < step && !(hasEnded && later.isEmpty());
+  }
 
-/** Why the last command has not ended; empty if it has. */
+  /** Why the last command has not ended; empty if it has. */
   public Optional<String> unfinished() {
-    return hasEnded ? Optional.empty() : Optional.of("migrate has not reached %s: %s".formatted(goal, status));
+    return hasEnded
+        ? Optional.empty()
+        : Optional.of("migrate has not reached %s: %s".formatted(goal, status));
   }
 
   @Override
@@ -91,22 +98,33 @@ public boolean isBefore(long step) { return steps < step && !(hasEnded && later.
     if (hasEnded || !mayStart.getAsBoolean()) {
       return new Next.Finished<>();
     }
-    Optional<MigrationStep> unchecked = byHand ? left(set).stream().findFirst().filter(it -> it.phase().isPresent() && !hasFinishBegun()) : Optional.empty();
+    Optional<MigrationStep> unchecked =
+        byHand
+            ? left(set).stream()
+                .findFirst()
+                .filter(it -> it.phase().isPresent() && !hasFinishBegun())
+            : Optional.empty();
     if (unchecked.isPresent()) {
       return new Next.Do<>(unchecked.get());
     }
-    Next<MigrationStep> next = Migration.next(mutation.reads().apply(new SetReader(cluster).snapshot()), goal);
+    Next<MigrationStep> next =
+        Migration.next(mutation.reads().apply(new SetReader(cluster).snapshot()), goal);
     status = next.toString();
     if (next instanceof Next.Finished<MigrationStep>) {
       succeed();
     } else if (next instanceof Next.Refuse<MigrationStep>(var why)) {
-      hasEnded = why.code() == MigrationPlanReason.IRREVERSIBLE || why.code() == MigrationPlanReason.NOT_TAKEN_OVER;
+      hasEnded =
+          why.code() == MigrationPlanReason.IRREVERSIBLE
+              || why.code() == MigrationPlanReason.NOT_TAKEN_OVER;
     }
     return next;
   }
 
   private boolean hasFinishBegun() {
-    return cluster.phase().filter(it -> it == Join.Phase.FINISH || it == Join.Phase.FINISHED).isPresent();
+    return cluster
+        .phase()
+        .filter(it -> it == Join.Phase.FINISH || it == Join.Phase.FINISHED)
+        .isPresent();
   }
 
   /** After the last step, the user deletes the side that the command has declared unused. */
@@ -129,27 +147,37 @@ public boolean isBefore(long step) { return steps < step && !(hasEnded && later.
   @Override
   public void begin(MigrationStep step) {
     steps++;
-hasJustBegun = true;
-hasBegun = true;
+    hasJustBegun = true;
+    hasBegun = true;
     if (step == MigrationStep.HAND_BACK && bothSidesVote()) {
       cluster.marks().reached(MigrationMarks.REVERSED);
     }
     Join.Request now = cluster.statefulSet().annotations().join();
-    Join.Request next = step.phase().isEmpty() ? Join.Request.NONE : new Join.Request(now.seeds(), now.replicaSetId(), step.phase(), now.retry());
-    cluster.annotate("phase: " + step.phase().map(Join.Phase::text).orElse("none"), it -> it.with(next));
+    Join.Request next =
+        step.phase().isEmpty()
+            ? Join.Request.NONE
+            : new Join.Request(now.seeds(), now.replicaSetId(), step.phase(), now.retry());
+    cluster.annotate(
+        "phase: " + step.phase().map(Join.Phase::text).orElse("none"), it -> it.with(next));
   }
 
   private boolean bothSidesVote() {
-    return cluster.primary().flatMap(SimulatedMongod::config).stream().flatMap(it -> it.voters().stream()).map(cluster.source()::includes).distinct().count() > 1;
+    return cluster.primary().flatMap(SimulatedMongod::config).stream()
+            .flatMap(it -> it.voters().stream())
+            .map(cluster.source()::includes)
+            .distinct()
+            .count()
+        > 1;
   }
 
   @Override
   public boolean isKilled(SeededRandom chance) {
-boolean killed = chance.happens(hasJustBegun ? 0.4 : 0.02);
-hasJustBegun = false;
-if (killed && hasBegun && !hasEnded) {
-      cluster.marks().reached(MigrationMarks.commandKilled(goal)); }
-return killed;
+    boolean killed = chance.happens(hasJustBegun ? 0.4 : 0.02);
+    hasJustBegun = false;
+    if (killed && hasBegun && !hasEnded) {
+      cluster.marks().reached(MigrationMarks.commandKilled(goal));
+    }
+    return killed;
   }
 
   /** The last command must reach its goal once the faults have ended. */

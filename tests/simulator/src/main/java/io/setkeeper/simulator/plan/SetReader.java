@@ -1,20 +1,20 @@
 package io.setkeeper.simulator.plan;
 
-import io.setkeeper.simulator.kubernetes.ClusterState;
-import java.util.HashMap;
-import io.setkeeper.core.state.Snapshot;
-import java.util.Map;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
+import io.setkeeper.simulator.kubernetes.ClusterState;
 import io.setkeeper.simulator.kubernetes.Nodes;
 import io.setkeeper.simulator.kubernetes.PodRun;
 import io.setkeeper.simulator.mongod.Entry;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -91,5 +91,4 @@ record SetReader(SimulatedCluster cluster) {
     return new Snapshot(
         self, api.statefulSet(), api.pods(), api.claims(), api.record(), api.lease(), answers);
   }
-
 }

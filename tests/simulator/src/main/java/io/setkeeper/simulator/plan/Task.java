@@ -1,9 +1,9 @@
 package io.setkeeper.simulator.plan;
 
-import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.core.plan.Next;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.simulator.keeper.PlanMutation;
+import io.setkeeper.simulator.time.SeededRandom;
 import java.util.List;
 
 /**
@@ -43,8 +43,10 @@ interface Task<S> {
   default void actAsUser() {}
 
   /** Draws whether the command is killed now, to be called again later. */
-default boolean isKilled(SeededRandom chance) { return chance.happens(0.05); }
+  default boolean isKilled(SeededRandom chance) {
+    return chance.happens(0.05);
+  }
 
-/** Undoes what a user would not leave behind who gives up in the middle. */
+  /** Undoes what a user would not leave behind who gives up in the middle. */
   default void giveUp() {}
 }

@@ -1,8 +1,5 @@
 package io.setkeeper.simulator.run;
 
-import io.setkeeper.simulator.migration.MigrationRun;
-import java.util.function.Supplier;
-import java.util.List;
 import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.FailoverSettings;
@@ -14,6 +11,7 @@ import io.setkeeper.simulator.fault.Faults;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.mark.Marks;
+import io.setkeeper.simulator.migration.MigrationRun;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.plan.Command;
 import io.setkeeper.simulator.sharding.ShardingRun;
@@ -22,6 +20,7 @@ import io.setkeeper.simulator.trace.Trace;
 import io.setkeeper.simulator.users.UserEdits;
 import io.setkeeper.simulator.users.UserInvariants;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -70,9 +69,9 @@ public final class Simulation {
   private static final long SHARDING_EVERY = 5;
 
   /** In one seed of so many, the pods join a source instead of forming a set. */
-private static final long MIGRATION_EVERY = 7;
+  private static final long MIGRATION_EVERY = 7;
 
-private Simulation() {}
+  private Simulation() {}
 
   /** Runs only the sharded cluster of a seed. */
   public static Result runSharding(long seed, KeeperMutation mutation) {
@@ -83,24 +82,35 @@ private Simulation() {}
   }
 
   /** Runs a seed. */
-public static Result run(long seed, KeeperMutation mutation, Trace trace) {
-return seed % MIGRATION_EVERY == 0 ? runMigration(seed, mutation, trace) : runOwnSet(seed, mutation, trace);
-}
+  public static Result run(long seed, KeeperMutation mutation, Trace trace) {
+    return seed % MIGRATION_EVERY == 0
+        ? runMigration(seed, mutation, trace)
+        : runOwnSet(seed, mutation, trace);
+  }
 
-/** Runs a seed with pods that join a source. */
-public static Result runMigration(long seed, KeeperMutation mutation, Trace trace) {
-SeededRandom random = new SeededRandom(seed);
-AnnotationSpec annotations = random.happens(0.1) ? StatefulSetEdits.arbiter(2).apply(AnnotationSpec.NONE) : AnnotationSpec.NONE;
-SimulationSettings settings = SimulationSettings.randomized(random.split(), annotations, mutation);
-SimulatedCluster cluster = new SimulatedCluster(settings.replicas(0), random, trace);
-if (seed % SPREAD_EVERY == 0) { cluster.spreadOverNodes(); }
-MigrationRun migration = new MigrationRun(cluster, random.split(), mutation.plans());
-long wholeAfter = migration.runWithFaults() ? untilWhole(cluster, migration::lacks, MigrationRun.SETTLES, MigrationRun.DEADLINE) : -1;
-return result(seed, cluster, cluster.violation(), wholeAfter);
-}
+  /** Runs a seed with pods that join a source. */
+  public static Result runMigration(long seed, KeeperMutation mutation, Trace trace) {
+    SeededRandom random = new SeededRandom(seed);
+    AnnotationSpec annotations =
+        random.happens(0.1)
+            ? StatefulSetEdits.arbiter(2).apply(AnnotationSpec.NONE)
+            : AnnotationSpec.NONE;
+    SimulationSettings settings =
+        SimulationSettings.randomized(random.split(), annotations, mutation);
+    SimulatedCluster cluster = new SimulatedCluster(settings.replicas(0), random, trace);
+    if (seed % SPREAD_EVERY == 0) {
+      cluster.spreadOverNodes();
+    }
+    MigrationRun migration = new MigrationRun(cluster, random.split(), mutation.plans());
+    long wholeAfter =
+        migration.runWithFaults()
+            ? untilWhole(cluster, migration::lacks, MigrationRun.SETTLES, MigrationRun.DEADLINE)
+            : -1;
+    return result(seed, cluster, cluster.violation(), wholeAfter);
+  }
 
-/** Runs a seed with pods that form their own set, or whose set is adopted. */
-public static Result runOwnSet(long seed, KeeperMutation mutation, Trace trace) {
+  /** Runs a seed with pods that form their own set, or whose set is adopted. */
+  public static Result runOwnSet(long seed, KeeperMutation mutation, Trace trace) {
     SeededRandom random = new SeededRandom(seed);
     SeededRandom faultRandom = random.split();
     boolean adopted = random.happens(0.15);
@@ -151,10 +161,14 @@ public static Result runOwnSet(long seed, KeeperMutation mutation, Trace trace) 
       violation = ShardingRun.run(seed, mutation.coordinator(), cluster.marks(), trace);
     }
     return result(seed, cluster, violation, wholeAfter);
-}
+  }
 
-private static Result result(long seed, SimulatedCluster cluster, Optional<Violation> violation, long wholeAfter) {
-return new Result(seed, violation, cluster.marks().counts(),
+  private static Result result(
+      long seed, SimulatedCluster cluster, Optional<Violation> violation, long wholeAfter) {
+    return new Result(
+        seed,
+        violation,
+        cluster.marks().counts(),
         new Result.Statistics(
             cluster.timeline().now(),
             wholeAfter,
@@ -176,8 +190,9 @@ return new Result(seed, violation, cluster.marks().counts(),
   }
 
   /** Runs without faults for at least {@code least} milliseconds, and until nothing lacks. */
-private static long untilWhole(SimulatedCluster cluster, Supplier<Optional<String>> lacks, long least, long most) {
-long start = cluster.timeline().now();
+  private static long untilWhole(
+      SimulatedCluster cluster, Supplier<Optional<String>> lacks, long least, long most) {
+    long start = cluster.timeline().now();
     long since = -1;
     long latest = start + most;
     for (long moment = start + CHECK;
