@@ -26,7 +26,8 @@ public final class MemberNames {
         : wanted
             .annotations()
             .memberNames()
-            .map(it -> it.ordinalOf(host))
+            .filter(_ -> snapshot.join().filter(it -> it.seeds().contains(host)).isEmpty())
+            .map(it -> it.ordinalOf(host, wanted.firstOrdinal()))
             .orElseGet(OptionalInt::empty);
   }
 

@@ -32,6 +32,7 @@ public record AddressPattern(String text) {
   private static final int HIGHEST_PORT = 65_535;
   private static final int LONGEST_HOST = 253;
   private static final int MOST_DIGITS = 9;
+  private static final int MOST_MEMBERS = 50;
 
   /**
    * Reads a pattern.
@@ -151,10 +152,17 @@ public record AddressPattern(String text) {
         .map(HostPort::parse);
   }
 
-  /** The ordinal of the pod with this address; empty if the pattern gives it to none. */
-  public OptionalInt ordinalOf(HostPort address) {
+  /**
+   * The ordinal of the pod with this address, among as many pods as a set can have. Later ports or
+   * addresses may belong to other servers.
+   */
+  public OptionalInt ordinalOf(HostPort address, int firstOrdinal) {
     return candidates(address.toString())
-        .filter(it -> it >= 0 && address(it).equals(Optional.of(address)))
+        .filter(
+            it ->
+                it >= 0
+                    && it < firstOrdinal + MOST_MEMBERS
+                    && address(it).equals(Optional.of(address)))
         .findFirst();
   }
 

@@ -318,6 +318,17 @@ final class JoinChecks {
   private void names(ReplicaSetConfig config) {
     for (Member member : config.members()) {
       String host = member.host().host();
+      if (set.options()
+          .network()
+          .memberNames()
+          .flatMap(RoutableNames::inUse)
+          .filter(it -> it.ordinalOf(member.host(), 0).isPresent())
+          .isPresent()) {
+        add(
+            "Its member %s matches --member-names, so it would count as a pod"
+                .formatted(member.host()),
+            "Choose another pattern, or list the new members' addresses, with commas.");
+      }
       if (source
           .workload()
           .filter(it -> !JoinNetwork.resolves(host, it, set.namespace()))

@@ -37,8 +37,8 @@ public record PortReservation(Optional<Integer> first) {
   private static final int BLOCK = 50;
   private static final int BLOCKS = 40;
 
-  /** The first of so many ports in a row: the user's, or else free ones, with room to scale up. */
-  int firstOrFree(int count) {
+  /** The first of consecutive ports: the user's, or else free ones, with room to scale up. */
+  int firstOrFree() {
     // Sandboxes that start together should not choose the same ports.
     int offset = (int) (ProcessHandle.current().pid() % BLOCKS);
     return first
@@ -48,13 +48,13 @@ public record PortReservation(Optional<Integer> first) {
                     .mapToObj(it -> FREE_FROM + (offset + it) % BLOCKS * BLOCK)
                     .filter(
                         start ->
-                            IntStream.range(start, start + count)
+                            IntStream.range(start, start + BLOCK)
                                 .allMatch(it -> obstacle(it).isEmpty()))
                     .findFirst())
         .orElseThrow(
             () ->
                 new Refusal(
-                    "No %d consecutive ports from %d on are free".formatted(count, FREE_FROM),
+                    "No %d consecutive ports from %d on are free".formatted(BLOCK, FREE_FROM),
                     "Name the first one: --port PORT"));
   }
 

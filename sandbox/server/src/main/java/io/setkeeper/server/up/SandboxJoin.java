@@ -102,7 +102,7 @@ public final class SandboxJoin {
     for (SetManifest set : SetManifest.in(manifests)) {
       if (joins(set) && set.existing(kube).isEmpty()) {
         requireSameVersion(set, RecordedMongod.running(state));
-        int first = ports.firstOrFree(set.set().replicas());
+        int first = ports.firstOrFree();
         Json.with(set.manifest().object(), "metadata", "annotations")
             .put(FixedPorts.ANNOTATION, Integer.toString(first))
             .put(
