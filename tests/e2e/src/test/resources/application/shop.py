@@ -2,15 +2,17 @@
 
 shop.py                   tries what it may and may not do, and prints how each attempt ends
 shop.py write NAME BYTES  inserts documents of that size until it is stopped, and prints the result of each write
+shop.py book NAME         counts with retryable writes and with transactions, watches the latter, and prints each number
 """
 
 import itertools
 import os
 import re
 import sys
+import threading
 import time
 
-from pymongo import MongoClient
+from pymongo import MongoClient, ReturnDocument
 from pymongo.errors import OperationFailure, PyMongoError, ServerSelectionTimeoutError
 
 
@@ -53,6 +55,42 @@ def write(uri, name, size):
         time.sleep(0.2)
 
 
+def book(uri, name):
+    shop = MongoClient(uri, appname=name, w="majority").get_default_database()
+
+    def report(kind, result, begun):
+        os.write(1, f"{time.time() * 1000:.0f} {(time.time() - begun) * 1000:.0f} {kind} {result}\n".encode())
+
+    def increment(counter, session=None):
+        return shop.counters.find_one_and_update(
+            {"_id": f"{name}/{counter}"}, {"$inc": {"value": 1}}, upsert=True, return_document=ReturnDocument.AFTER, session=session
+        )["value"]
+
+    def booking(session):
+        number = increment("transactions", session)
+        shop.bookings.insert_one({"writer": name, "number": number, "time": time.time()}, session=session)
+        return number
+
+    def transaction():
+        with shop.client.start_session() as session:
+            return session.with_transaction(booking)
+
+    def repeat(kind, work):
+        while True:
+            begun = time.time()
+            try:
+                report(kind, work(), begun)
+            except PyMongoError as error:
+                report("failed", f"{kind}: {error!r}", begun)
+            time.sleep(0.2)
+
+    with shop.bookings.watch([{"$match": {"fullDocument.writer": name}}]) as changes:
+        threading.Thread(target=repeat, args=("write", lambda: increment("writes"))).start()
+        threading.Thread(target=repeat, args=("transaction", transaction)).start()
+        for change in changes:
+            report("event", change["fullDocument"]["number"], change["fullDocument"]["time"])
+
+
 def explore(uri):
     attempt("transaction", uri, order)
     attempt("orders", uri, count)
@@ -64,5 +102,7 @@ def explore(uri):
 if __name__ == "__main__":
     if sys.argv[1:2] == ["write"]:
         write(os.environ["MONGODB_URI"], sys.argv[2], int(sys.argv[3]))
+    elif sys.argv[1:2] == ["book"]:
+        book(os.environ["MONGODB_URI"], sys.argv[2])
     else:
         explore(os.environ["MONGODB_URI"])

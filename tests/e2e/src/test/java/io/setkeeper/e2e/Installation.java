@@ -52,16 +52,23 @@ sealed interface Installation {
       String create = "setkeeper create shop";
       assertThat(new Page("README.zh-CN.md").block("sh", create))
           .isEqualTo(README.block("sh", create));
+      assertThat(write(terminal, README.command(create), target))
+          .contains(ApplicationPod.documented().indent(2));
+      terminal.type(README.command("kubectl create -f"));
+      terminal.type(README.command("kubectl apply"));
+    }
+
+    /** Types a documented {@code create} command, adapts its files, and returns its output. */
+    String write(Terminal where, String command, Target target) throws IOException {
       String said =
-          terminal.type(
-              README.command(create).replaceAll(" --(sidecar-image|backup) \\S+", "")
+          where.type(
+              command.replaceAll(" --(sidecar-image|backup) \\S+", "")
                   + " --sidecar-image %s --mongodb-image %s --cpu 50m --backup %s %s"
                       .formatted(
                           target.keeperImage(),
                           target.mongodImage(),
                           bucket.addressInCluster(),
                           options));
-      assertThat(said).contains(ApplicationPod.documented().indent(2));
       Path directory = terminal.shell().directory().resolve(files());
       bucket.addKeysTo(directory.resolve("private/secrets.yaml"));
       try (var manifests = Files.newDirectoryStream(directory, "*.yaml")) {
@@ -78,8 +85,7 @@ sealed interface Installation {
                           + "$0"));
         }
       }
-      terminal.type(README.command("kubectl create -f"));
-      terminal.type(README.command("kubectl apply"));
+      return said;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.setkeeper.e2e.MigrationSteps.Fault;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -40,7 +41,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * application has only the connection Secret, and writes all the time.
  *
  * <p>{@code -De2e.lifecycle=chart} installs it with Helm, and {@code -De2e.lifecycle=sharded} as a
- * sharded cluster.
+ * sharded cluster. With {@code bitnami} or {@code machines}, it is migrated from that {@link
+ * MigrationSource}.
  */
 @Tag("cluster")
 @Tag("lifecycle")
@@ -84,7 +86,7 @@ class LifecycleIT {
   private Instant lastStepFinished = Instant.EPOCH;
 
   @BeforeAll
-  void install(@TempDir Path directory) throws IOException {
+  void install(@TempDir Path directory) throws Exception {
     formerImage = target.releaseImages().reversed().get(1);
     nodes = Nodes.up();
     bucket = new Bucket(target.node().orElseThrow(), directory);
@@ -96,17 +98,36 @@ class LifecycleIT {
     application = new Application(set);
     installation =
         switch (VARIANT) {
-          case "create" -> new Installation.Created(terminal, bucket, "");
+          case "create", "bitnami", "machines" -> new Installation.Created(terminal, bucket, "");
           case "sharded" -> new Installation.Created(terminal, bucket, "--shards 1");
           case "chart" -> new Installation.Chart(terminal, bucket);
           default ->
-              throw new IllegalArgumentException("-De2e.lifecycle takes create, chart or sharded");
+              throw new IllegalArgumentException(
+                  "-De2e.lifecycle takes create, chart, sharded, bitnami or machines");
         };
     restrictPods();
-    installation.install(target.withMongod(formerImage));
-    new ApplicationPod(set).loadImage(directory);
+    if (VARIANT.matches("bitnami|machines") && installation instanceof Installation.Created files) {
+      new ApplicationPod(set).loadImage(directory);
+      migrateTo(files);
+    } else {
+      installation.install(target.withMongod(formerImage));
+      new ApplicationPod(set).loadImage(directory);
+    }
     awaitHealthy();
     var _ = application.start();
+  }
+
+  private void migrateTo(Installation.Created files) throws Exception {
+    try (MigrationSteps migration = new MigrationSteps(VARIANT, set, files)) {
+      migration.startSource();
+      migration.create();
+      migration.join(Fault.NONE);
+      migration.migrate(Fault.NONE);
+      migration.finish(Fault.NONE);
+      migration.removeSource();
+      migration.stopClients();
+      migration.enableTls();
+    }
   }
 
   @AfterAll

@@ -39,12 +39,21 @@ record ReferenceSet(TestSet members) {
     return new ReferenceSet(members.securedBy(new ReferenceSet(members)::secure));
   }
 
-  private void secure(MongoClientSettings.Builder settings) {
+  /** The same for a set that has no TLS yet. */
+  static ReferenceSet withoutTls(TestSet members) {
+    return new ReferenceSet(members.securedBy(new ReferenceSet(members)::authenticate));
+  }
+
+  private void authenticate(MongoClientSettings.Builder settings) {
     settings.credential(
         MongoCredential.createCredential(
             secret("shop-auth", "username"),
             "admin",
             secret("shop-auth", "password").toCharArray()));
+  }
+
+  private void secure(MongoClientSettings.Builder settings) {
+    authenticate(settings);
     settings.applyToSslSettings(
         tls ->
             tls.enabled(true)

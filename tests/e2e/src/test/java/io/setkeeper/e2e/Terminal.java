@@ -34,6 +34,19 @@ record Terminal(Shell shell, String namespace) {
     return new Terminal(new Shell(shell.setkeeper().with(variables), shell.directory()), namespace);
   }
 
+  /** The same terminal, but {@code setkeeper} runs in the network of a node. */
+  Terminal inside(Node node) {
+    Cli cli =
+        new Cli(
+            () -> {
+              ProcessBuilder builder = shell.setkeeper().builder();
+              return builder.command(node.inside(builder.command()));
+            },
+            List.of(),
+            Run.LONG);
+    return new Terminal(new Shell(cli, shell.directory()), namespace);
+  }
+
   /** Runs commands that must all succeed, and returns their output on both streams. */
   String type(String commands) {
     return run(commands).succeeded().all();
