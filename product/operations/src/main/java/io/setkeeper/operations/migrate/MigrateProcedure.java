@@ -98,6 +98,7 @@ public final class MigrateProcedure implements SetProcedure {
       throw new BlockedException(why);
     }
     List<StepReason> obstacles = new ArrayList<>();
+    activeSource(set).ifPresent(obstacles::add);
     List<StepReason> notes = new ArrayList<>(begin(set));
     Stream<StepResult> wait =
         next instanceof Next.Wait<MigrationStep>(StepReason why)
@@ -239,6 +240,12 @@ public final class MigrateProcedure implements SetProcedure {
                         Meta.annotation(pod, OwnPod.REASON))));
   }
 
+  private Optional<StepReason> activeSource(ObservedSet set) {
+    return movesForward(set)
+        ? OldInstallation.read(patches.kube(), set).flatMap(OldInstallation::activeSidecars)
+        : Optional.empty();
+  }
+
   private boolean movesForward(ObservedSet set) {
     return left(set).stream().anyMatch(FORWARD::contains);
   }
@@ -266,6 +273,10 @@ public final class MigrateProcedure implements SetProcedure {
   private StepResult apply(MigrationStep step, ObservedSet set) {
     if (step == MigrationStep.CLEAN_UP) {
       return cleanUp(set);
+    }
+    Optional<StepReason> active = activeSource(set);
+    if (active.isPresent()) {
+      return StepResult.Blocked.refused(active.get());
     }
     if (hasNewerRequest(set)) {
       return new StepResult.Waiting(OperationReason.CONFLICT.with());

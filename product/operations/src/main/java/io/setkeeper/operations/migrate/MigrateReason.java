@@ -18,6 +18,7 @@ public enum MigrateReason implements StepReason.Code {
   WAITS("why"),
   SIDECAR("pod decision reason"),
   STILL_REQUESTED(""),
+  SOURCE_NOT_PAUSED("name sourceNamespace"),
   NO_BACKUPS(""),
   NO_RESTORE_TEST(""),
   BACKUP_TROUBLE("trouble"),

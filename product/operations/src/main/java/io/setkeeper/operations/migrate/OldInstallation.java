@@ -1,6 +1,7 @@
 package io.setkeeper.operations.migrate;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.drift.JoinObjects;
 import io.setkeeper.manifests.json.Fields;
@@ -93,6 +94,20 @@ record OldInstallation(
                     StatefulSetObject.ordinal(claim, Json.name(it) + "-" + set.name()).isPresent());
   }
 
+  private boolean isSetkeeper() {
+    return PodTemplate.of(workload).allContainers().stream().anyMatch(Container::isSetkeeper);
+  }
+
+  /**
+   * The obstacle of a source whose own sidecars have been resumed, for example by a GitOps tool.
+   */
+  Optional<StepReason> activeSidecars() {
+    return isSetkeeper()
+            && !AnnotationReader.read(Fields.strings(workload, "metadata", "annotations")).paused()
+        ? Optional.of(MigrateReason.SOURCE_NOT_PAUSED.with(address.name(), address.namespace()))
+        : Optional.empty();
+  }
+
   /** The steps, in the order in which the user must take them. */
   List<StepReason> removal(String kubectlOptions) {
     String namespace = address.namespace();
@@ -104,7 +119,7 @@ record OldInstallation(
     if (release.isPresent() || owner.isPresent()) {
       steps.add(MigrateReason.COPY_SECRETS.with(namespace));
     }
-    if (PodTemplate.of(workload).allContainers().stream().anyMatch(Container::isSetkeeper)) {
+    if (isSetkeeper()) {
       steps.add(MigrateReason.STAYS_PAUSED.with());
     }
     if (!claims.isEmpty() && mayLoseClaims()) {

@@ -204,4 +204,15 @@ class MigrateProcedureTest {
 
     assertThat(run(Goal.NEW_MEMBERS) + run(Goal.FINISH)).contains("STOP_MACHINES");
   }
+
+  @Test
+  void aSetkeeperSourceMustStillBePaused() {
+    create(
+        Kind.STATEFUL_SET,
+        "legacy",
+        "old",
+        "{'spec': {'template': {'spec': {'containers': [{'name': 'a', 'image': 'setkeeper/keeper:1'}]}}}}");
+
+    assertThat(run(Goal.NEW_MEMBERS)).contains("SOURCE_NOT_PAUSED").doesNotContain("ANNOUNCE");
+  }
 }
