@@ -66,7 +66,7 @@ public final class SourceFaults implements SidecarObserver, Observer {
   public void acts(Snapshot snapshot, Action action, long readStart) {
     boolean isLastStep =
         cluster.phase().filter(it -> it == Join.Phase.FINISH || it == Join.Phase.LEAVE).isPresent();
-    if (random.happens(isLastStep ? 0.3 : inAction)) {
+    if (random.happens(isLastStep ? 0.6 : inAction)) {
       context.later(0, 30, () -> die(lastPrimary));
     }
   }

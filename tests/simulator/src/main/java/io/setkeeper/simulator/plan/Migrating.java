@@ -149,7 +149,7 @@ public final class Migrating implements Task<MigrationStep> {
     steps++;
     hasJustBegun = true;
     hasBegun = true;
-    if (step == MigrationStep.HAND_BACK && bothSidesVote()) {
+    if (step != MigrationStep.REMOVE_SOURCE && bothSidesVote()) {
       cluster.marks().reached(MigrationMarks.REVERSED);
     }
     Join.Request now = cluster.statefulSet().annotations().join();
