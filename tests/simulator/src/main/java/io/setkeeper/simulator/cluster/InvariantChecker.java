@@ -74,6 +74,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   private Optional<SimulatedMongod> newestPrimary = Optional.empty();
   private Optional<Violation> violation = Optional.empty();
   private boolean beyondLimits;
+  private boolean recordWasDeleted;
 
   private record Config(Optional<String> set, ConfigVersion version) {
     static Config of(ReplicaSetConfig config) {
@@ -219,9 +220,16 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   }
 
   private void isCommitted(ReplicaSetConfig config) {
-    if (committed.add(Config.of(config))) {
+    if (committed.add(Config.of(config)) && areIdsKnown(config)) {
       ids.committed(config);
     }
+  }
+
+  /** After the loss of the record, a source may remove a member before any sidecar has seen it. */
+  private boolean areIdsKnown(ReplicaSetConfig config) {
+    return !recordWasDeleted
+        || (api.state().record() instanceof SetRecord.Initiated record
+            && record.highestId() >= config.highestId());
   }
 
   @Override
@@ -327,6 +335,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   /** Notes that a user deleted the record. */
   void recordDeleted() {
     departures.forgotten();
+    recordWasDeleted = true;
     ids = new IdsUsedOnce(this::pod);
   }
 
