@@ -82,14 +82,7 @@ record BaseManifest(NewSet set) {
     if (set.loginMode() == LoginMode.OFF) {
       text = text.replaceFirst(" +initContainers:\\R.*\\R.*\\R", "");
     }
-    String annotations =
-        set.join()
-            .map(
-                it ->
-                    "    # The members join this running replica set, and never initiate one. setkeeper migrate continues from there.\n"
-                        + Yaml.map(it.allAnnotations(), 4)
-                        + "\n")
-            .orElse("");
+    String annotations = set.join().map(it -> Yaml.map(it.allAnnotations(), 4) + "\n").orElse("");
     return text.replace("  annotations:\n", "  annotations:\n" + annotations);
   }
 

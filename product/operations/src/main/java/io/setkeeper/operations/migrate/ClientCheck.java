@@ -78,7 +78,10 @@ final class ClientCheck {
     List<Member> own = sides.own();
     // While the new members are hidden, the source's secondaries at least reveal direct
     // connections.
-    List<Member> successors = sides.visible(own).isEmpty() ? source : own;
+    List<Member> successors =
+        sides.visible(own).isEmpty()
+            ? source.stream().filter(it -> !sides.primary().equals(Optional.of(it))).toList()
+            : own;
     return switch (step) {
       case TAKE_OVER -> compare(set, sides.primaryAmong(source), sides.visible(successors), false);
       case HAND_BACK -> compare(set, sides.primaryAmong(own), sides.visible(source), false);
