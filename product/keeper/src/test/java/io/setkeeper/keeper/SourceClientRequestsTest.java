@@ -11,6 +11,7 @@ import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
@@ -35,7 +36,7 @@ class SourceClientRequestsTest {
   /** Reserves a port, on which nothing listens. */
   private static Socket closedPort() throws IOException {
     Socket socket = new Socket();
-    socket.bind(new InetSocketAddress("127.0.0.1", 0));
+    socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
     return socket;
   }
 
