@@ -6,6 +6,8 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.join.SourcePrimary;
+import io.setkeeper.core.quorum.MemberNames;
+import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Compatibility;
@@ -21,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The decisions of a sidecar during a migration, unless its own mongod is primary. They replace
@@ -108,6 +111,12 @@ final class Joining {
 
   static Decision decide(
       Snapshot snapshot, StatefulSetView.Known wanted, Policy policy, Instant now) {
+    Optional<HostPort> namesake = namesake(snapshot, wanted);
+    if (namesake.isPresent()) {
+      return refuses(
+          "its member %s has a name that a pod of this StatefulSet could have; choose other names in %s or, if it is left from an earlier migration, remove it with rs.remove()"
+              .formatted(namesake.get(), Annotations.MEMBER_NAMES));
+    }
     Optional<SourcePrimary> managed = SourcePrimary.managedBy(snapshot);
     if (managed.isPresent()) {
       return manage(snapshot, wanted, managed.get(), policy, now);
@@ -136,6 +145,27 @@ final class Joining {
     return snapshot.pods().stream().anyMatch(Pod::isPrimary)
         ? waits("Waiting to be added by the primary's sidecar", "this pod's mongod is not a member")
         : waitsForSource(snapshot);
+  }
+
+  /**
+   * A member with a pod's name, before any pod has joined. It would lose its vote, or be removed as
+   * scaled down. Members that a sidecar has just added have its tag.
+   */
+  private static Optional<HostPort> namesake(Snapshot snapshot, StatefulSetView.Known wanted) {
+    if (snapshot.join().filter(it -> it.added().isEmpty()).isEmpty()
+        || snapshot.mongods().values().stream().anyMatch(Mongod.InSet.class::isInstance)) {
+      return Optional.empty();
+    }
+    return SourceMembers.answers(snapshot)
+        .flatMap(
+            it ->
+                it.getValue() instanceof Mongod.InSet in && in.writable()
+                    ? in.config().members().stream()
+                    : Stream.empty())
+        .filter(it -> !(it.hidden() && it.tags().containsKey(AnnotatedSettings.TAG)))
+        .map(Member::host)
+        .filter(it -> MemberNames.ordinal(snapshot, wanted, it).isPresent())
+        .findFirst();
   }
 
   private static Decision manage(

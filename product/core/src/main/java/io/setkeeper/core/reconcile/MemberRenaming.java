@@ -116,6 +116,12 @@ final class MemberRenaming {
   }
 
   private static Optional<Member> memberOf(PrimaryView view, Pod pod) {
+    // A source that can't resolve the pod's DNS name has never sent it a config.
+    if (isRoutable(pod)
+        && view.snapshot().mongod(pod.name()) instanceof Mongod.Uninitiated other
+        && other.empty()) {
+      return view.config().member(pod.clusterHost()).filter(it -> it.votes() == 0);
+    }
     if (!(view.snapshot().mongod(pod.name()) instanceof Mongod.InSet in)
         || !in.config().replicaSetId().equals(view.config().replicaSetId())) {
       return Optional.empty();

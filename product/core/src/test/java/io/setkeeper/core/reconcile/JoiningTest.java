@@ -108,6 +108,13 @@ class JoiningTest {
   }
 
   @Test
+  void aSourceMemberWithAPodsNameIsNotRemovedAsScaledDown() {
+    world.install(world.config.change(2, it -> it.at(Scene.host(5))));
+    assertThat(world.settle().reason().why()).contains(Scene.host(5) + " has a name that a pod");
+    assertThat(world.changes).isEmpty();
+  }
+
+  @Test
   void invalidSeedsStartNoSet() {
     world.annotations = Asked.unreadable(Annotations.JOIN_SEEDS);
     assertThat(world.settle()).isInstanceOf(Decision.Refuse.class);

@@ -96,6 +96,21 @@ class MemberRenamingTest {
   }
 
   @Test
+  void anEmptyMemberThatWasNeverReachedGetsItsRoutableName() {
+    Scene scene =
+        withRoutableNames()
+            .replicas(4)
+            .pod(3)
+            .member(Member.newcomer(3, Scene.host(3)))
+            .down(3)
+            .empty(3)
+            .highestId(3)
+            .memberNames(NAMES);
+
+    assertThat(Expect.reconfig(scene).member(3)).contains(Member.newcomer(3, routable(3)));
+  }
+
+  @Test
   void thePrimaryGetsItsRoutableNameFirst() {
     Scene scene =
         Scene.wholeSetOf(3)
