@@ -32,7 +32,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
           """
           affinity auth backup clusterDomain commonAnnotations commonLabels confirm
           disruptionBudget enabled external fullnameOverride global imagePullSecrets ipFamilies join
-          keeper labels maintenance mongod monitoring nameOverride networkPolicy nodeSelector podAnnotations
+          keeper labels maintenance memberNames mongod monitoring nameOverride networkPolicy nodeSelector podAnnotations
           podLabels podManagementPolicy podSecurityContext primaryService priorityClassName
           replicaSet replicas roles service serviceAccount sharding statefulSet storage
           terminationGracePeriodSeconds tls tolerations users withoutCluster zones
