@@ -8,6 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.pod.StandaloneConversion;
+import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.survey.StartupOptions;
 import io.setkeeper.remote.ShellWord;
@@ -34,13 +35,19 @@ record StandaloneRestart(
     }
     if (workload.filter(it -> !keepsData(it)).isPresent()) {
       return Obstacle.of(
-          "%s. A restart would delete its data, because %s is not on a persistent volume"
+          "%s. A restart may delete its data, because %s has no persistent volume"
               .formatted(PROBLEM, options().dataDirectory()),
           SourceKinds.COPY);
     }
     return Obstacle.of(
         PROBLEM,
-        "Restart it once as a replica set. Its data and users stay. It is unavailable from the restart until the initiation:\n"
+        workload
+                .map(
+                    it ->
+                        "Check that the nodes can still pull %s, and that it is still MongoDB %s.\n"
+                            .formatted(it.container().image(), server.survey().version()))
+                .orElse("")
+            + "Restart it once as a replica set. Its data and users stay. It is unavailable from the restart until the initiation:\n"
             + (workload.map(this::restart).orElseGet(this::manualRestart) + "\n" + initiation())
                 .indent(2)
             + workload
@@ -60,10 +67,15 @@ record StandaloneRestart(
     return options().loginMode() != LoginMode.OFF && options().keyFile().isEmpty();
   }
 
+  /** The official image declares a volume at its data directory, which hides a mount above it. */
   private boolean keepsData(SourceWorkload source) {
+    boolean needsOwnMount =
+        KnownImages.isOfficial(source.container().image())
+            && options().dataDirectory().equals("/data/db");
     return livePod(source)
         .mount(source.container(), options().dataDirectory())
         .filter(it -> !it.volume().has("emptyDir") && !it.volume().has("ephemeral"))
+        .filter(it -> !needsOwnMount || Json.text(it.mount(), "mountPath").startsWith("/data/db"))
         .isPresent();
   }
 

@@ -268,8 +268,20 @@ class JoiningSetTest {
     Json.list(source.pod(), "volumes").set(1, yaml("{name: data, emptyDir: {}}"));
 
     assertThatThrownBy(source::join)
-        .hasMessageContaining("would delete its data")
+        .hasMessageContaining("may delete its data")
         .hasMessageNotContaining("kubectl patch");
+  }
+
+  @Test
+  void aMountAboveTheOfficialImagesOwnVolumeKeepsNoData() {
+    standalone();
+    source
+        .container()
+        .put("image", "mongo:7.0")
+        .withObject("/volumeMounts/1")
+        .put("mountPath", "/data");
+
+    assertRefused("may delete its data");
   }
 
   /** The chart's tests render this file. */
