@@ -87,14 +87,15 @@ record OldInstallation(
   private static boolean owns(JsonNode workload, String claim) {
     StatefulSetObject set = new StatefulSetObject(workload);
     return set.claimTemplates().isEmpty()
-        ? new PodObject(set.templateTree()).claims().equals(List.of(claim))
+        ? !isSetkeeper(workload)
+            && new PodObject(set.templateTree()).claims().equals(List.of(claim))
         : set.claimTemplates().stream()
             .anyMatch(
                 it ->
                     StatefulSetObject.ordinal(claim, Json.name(it) + "-" + set.name()).isPresent());
   }
 
-  private boolean isSetkeeper() {
+  private static boolean isSetkeeper(JsonNode workload) {
     return PodTemplate.of(workload).allContainers().stream().anyMatch(Container::isSetkeeper);
   }
 
@@ -102,7 +103,7 @@ record OldInstallation(
    * The obstacle of a source whose own sidecars have been resumed, for example by a GitOps tool.
    */
   Optional<StepReason> activeSidecars() {
-    return isSetkeeper()
+    return isSetkeeper(workload)
             && !AnnotationReader.read(Fields.strings(workload, "metadata", "annotations")).paused()
         ? Optional.of(MigrateReason.SOURCE_NOT_PAUSED.with(address.name(), address.namespace()))
         : Optional.empty();
@@ -119,11 +120,11 @@ record OldInstallation(
     if (release.isPresent() || owner.isPresent()) {
       steps.add(MigrateReason.COPY_SECRETS.with(namespace));
     }
-    if (isSetkeeper()) {
+    if (isSetkeeper(workload)) {
       steps.add(MigrateReason.STAYS_PAUSED.with());
     }
-    if (!claims.isEmpty() && mayLoseClaims()) {
-      steps.add(MigrateReason.CLAIM_IS_DELETED.with(refs("pvc", claims)));
+    if (!claimsAtRisk().isEmpty()) {
+      steps.add(MigrateReason.CLAIM_IS_DELETED.with(refs("pvc", claimsAtRisk())));
     }
     if (owner.isPresent()) {
       steps.add(
@@ -149,13 +150,18 @@ record OldInstallation(
   }
 
   /**
-   * A standalone's PVC is among its manifests, and a retention policy can delete a StatefulSet's.
+   * A standalone's PVCs are among its manifests, and a retention policy can delete a StatefulSet's.
    */
-  private boolean mayLoseClaims() {
-    return new StatefulSetObject(workload).claimTemplates().isEmpty()
-        || Meta.controller(workload).isPresent()
-        || Fields.strings(workload, "spec", "persistentVolumeClaimRetentionPolicy")
-            .containsValue("Delete");
+  private List<String> claimsAtRisk() {
+    StatefulSetObject set = new StatefulSetObject(workload);
+    if (set.claimTemplates().isEmpty()) {
+      return new PodObject(set.templateTree()).claims();
+    }
+    boolean areDeleted =
+        Meta.controller(workload).isPresent()
+            || Fields.strings(workload, "spec", "persistentVolumeClaimRetentionPolicy")
+                .containsValue("Delete");
+    return areDeleted ? claims : List.of();
   }
 
   private static String refs(String kind, List<String> names) {
