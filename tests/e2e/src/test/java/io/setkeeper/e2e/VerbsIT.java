@@ -88,9 +88,15 @@ class VerbsIT {
 
       TestSet.patiently("a healthy row")
           .untilAsserted(
-              () ->
-                  assertThat(get(api + "sets").findValuesAsString("condition"))
-                      .containsExactly("healthy"));
+              () -> {
+                JsonNode sets = get(api + "sets");
+                // The volumes are on this machine's disk, which may be nearly full.
+                boolean isFull =
+                    sets.findValuesAsString("reason").stream()
+                        .anyMatch(it -> it.startsWith("the disk of mongo-"));
+                assertThat(sets.findValuesAsString("condition"))
+                    .containsExactly(isFull ? "problem" : "healthy");
+              });
       TestSet.patiently("two sync sources")
           .untilAsserted(
               () ->
