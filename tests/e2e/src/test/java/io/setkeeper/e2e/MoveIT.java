@@ -76,6 +76,7 @@ class MoveIT {
       from.type("setkeeper backup now -n shop --context prod");
       said = to.type(Printed.command(said, "setkeeper migrate", "--finish"));
       to.type(Printed.command(said, "kubectl scale"));
+      to.type(Printed.command(said, "kubectl delete configmap"));
 
       assertThatBothClientsWrite();
     }

@@ -7,6 +7,7 @@ import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.users.UserChange;
 import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.core.users.UsersView;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,10 +77,26 @@ final class DeclaredUsers {
   /** The source of a migration may have declared the same user, and its clients still use it. */
   private static boolean isPostponed(PrimaryView view, UserStatus status) {
     return view.snapshot().join().isPresent()
+        && !onlyChangesItsSecret(view, status)
         && status
             .change()
             .filter(it -> it.type() == UserChange.Type.UPDATE || it.type() == UserChange.Type.DROP)
             .isPresent();
+  }
+
+  /** A copy of the source's declaration under another name changes no password and no role. */
+  private static boolean onlyChangesItsSecret(PrimaryView view, UserStatus status) {
+    return view.snapshot().users() instanceof UsersView.Known users
+        && users.declared().stream()
+            .anyMatch(
+                it ->
+                    it.differences().isEmpty()
+                        && status
+                            .change()
+                            .equals(
+                                Optional.of(
+                                    new UserChange(
+                                        UserChange.Type.UPDATE, it.principal(), it.secret()))));
   }
 
   private static Optional<String> first(List<UserStatus> all, UserStatus.State state) {

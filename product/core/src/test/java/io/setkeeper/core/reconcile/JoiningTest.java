@@ -269,6 +269,28 @@ class JoiningTest {
         .startsWith("Not changing existing users");
   }
 
+  @Test
+  void anUnchangedUserOfTheSourceMovesToItsNewSecret() {
+    world.settle();
+    UsersView copied =
+        new UsersView.Known(
+            new UserAnnotations(Map.of()),
+            List.of(
+                new UsersView.Declared(
+                    "new",
+                    UserScene.APP,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    new UsersView.Binding.Current())),
+            List.of(),
+            List.of(new UsersView.Stored(UserScene.APP, "1", Optional.of("old"))),
+            Map.of());
+
+    assertThat(JoinWorld.decide(world.snapshot(0).withUsers(copied)))
+        .matches(it -> it instanceof Decision.Act(Action.OnSource(_, Action.ChangeUser _), _));
+  }
+
   private static Optional<String> objection(Snapshot snapshot) {
     return Readiness.waitingFor("a pass")
         .after(snapshot, Duration.ofSeconds(10), Scene.NOW)

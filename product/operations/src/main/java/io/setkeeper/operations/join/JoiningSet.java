@@ -144,7 +144,6 @@ public final class JoiningSet {
     return annotations;
   }
 
-  /** In the source's own namespace, the copies would have the names of the originals. */
   private Map<Principal.Kind, List<ObjectNode>> declarations() {
     boolean sharesNamespace =
         source
@@ -153,9 +152,8 @@ public final class JoiningSet {
             .isPresent();
     return source
         .workload()
-        .filter(_ -> !sharesNamespace)
         .flatMap(SetkeeperSource::of)
-        .map(it -> it.declarations(set.namespace()))
+        .map(it -> it.declarations(set, sharesNamespace))
         .orElseGet(Map::of);
   }
 
@@ -248,7 +246,7 @@ public final class JoiningSet {
           "Like the source, the new members have no authentication. After the migration, run setkeeper auth on.");
     } else if (declarations().containsKey(Principal.Kind.USER)) {
       notes.add(
-          "The source's declared users keep their passwords, and get connection Secrets in the new namespace.");
+          "The source's declared users keep their passwords, and get new connection Secrets.");
     } else if (hasApplicationUser()) {
       notes.add(
           "The source already has the user %s, which keeps its password."

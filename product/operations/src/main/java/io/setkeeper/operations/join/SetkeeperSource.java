@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -79,8 +80,11 @@ record SetkeeperSource(SourceWorkload workload) {
     return found;
   }
 
-  /** Copies of the Secrets that declare its users and roles. The data refers to them by name. */
-  Map<Principal.Kind, List<ObjectNode>> declarations(String namespace) {
+  /**
+   * Copies of the Secrets that declare its users and roles. In its own namespace, they are named
+   * after the new set, so that they outlive the source's manifests.
+   */
+  Map<Principal.Kind, List<ObjectNode>> declarations(NewSet set, boolean sharesNamespace) {
     Map<Principal.Kind, List<ObjectNode>> copies = new EnumMap<>(Principal.Kind.class);
     for (Principal.Kind kind : Principal.Kind.values()) {
       for (String name : declared().secrets(kind)) {
@@ -89,13 +93,24 @@ record SetkeeperSource(SourceWorkload workload) {
             .find(Kind.SECRET, name)
             .ifPresent(
                 secret -> {
-                  ObjectNode copy = Meta.create("v1", "Secret", namespace, name);
+                  ObjectNode copy =
+                      Meta.create(
+                          "v1",
+                          "Secret",
+                          set.namespace(),
+                          sharesNamespace ? renamed(name, set) : name);
                   copy.setAll(secret.deepCopy().asObject().retain("data", "stringData"));
                   copies.computeIfAbsent(kind, _ -> new ArrayList<>()).add(copy);
                 });
       }
     }
     return copies;
+  }
+
+  private String renamed(String secret, NewSet set) {
+    return set.name()
+        + "-"
+        + secret.replaceFirst("^" + Pattern.quote(workload.address().name() + "-"), "");
   }
 
   /** What does not move with the data. */

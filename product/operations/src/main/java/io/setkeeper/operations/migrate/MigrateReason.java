@@ -52,6 +52,7 @@ public enum MigrateReason implements StepReason.Code {
   DELETE_OWNER("kind name sourceNamespace"),
   DELETE_WORKLOAD("workloads sourceNamespace"),
   DELETE_POLICIES("policies sourceNamespace"),
+  DELETE_STATE("configMap sourceNamespace"),
   DELETE_CLAIMS("claims sourceNamespace");
 
   private final String facts;

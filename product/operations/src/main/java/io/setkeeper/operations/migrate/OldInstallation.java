@@ -7,6 +7,7 @@ import io.setkeeper.manifests.drift.JoinObjects;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -145,6 +146,9 @@ record OldInstallation(
     }
     if (!claims.isEmpty()) {
       steps.add(MigrateReason.DELETE_CLAIMS.with(refs("pvc", claims), namespace));
+    }
+    if (isSetkeeper(workload)) {
+      steps.add(MigrateReason.DELETE_STATE.with(DeclaredSet.recordName(address.name()), namespace));
     }
     return steps;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.modernize.Source;
@@ -70,5 +71,15 @@ class SetkeeperSourceTest {
 
     assertThat(join.annotations()).doesNotContainKey(Joining.SOURCE);
     assertThat(join.peers()).isEmpty();
+  }
+
+  @Test
+  void inItsOwnNamespaceTheCopiedSecretsGetOtherNames() {
+    annotations.put(UserAnnotations.USERS, "old");
+    source.namespace = "legacy";
+
+    assertThat(source.join().join().orElseThrow().declarations().get(Principal.Kind.USER))
+        .extracting(Json::name)
+        .containsExactly("shop-old");
   }
 }
