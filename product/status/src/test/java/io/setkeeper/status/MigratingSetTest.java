@@ -2,6 +2,9 @@ package io.setkeeper.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.reconcile.Reconciler;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
@@ -86,10 +89,9 @@ class MigratingSetTest {
 
   @Test
   void theSidecarSaysWhyItCannotJoin() {
-    published =
-        Optional.of(
-            new PodInfo.PublishedDecision(
-                "Waiting for the source's primary", "the key is rejected"));
+    publishAfter(
+        new Mongod.Uninitiated(true, Optional.of("rs0")),
+        new Mongod.Unknown("the key is rejected", false));
 
     assertThat(text(status(new Mongod.Uninitiated(true, Optional.of("rs0")))))
         .contains("the key is rejected");
@@ -97,9 +99,9 @@ class MigratingSetTest {
 
   @Test
   void aPodThatTheSourceCannotReachIsNotHealthy() {
-    published =
-        Optional.of(
-            new PodInfo.PublishedDecision("Waiting for db-0", "the primary sees it as DOWN"));
+    publishAfter(
+        mongod(FOLLOWING, MemberState.PRIMARY, MemberState.SECONDARY),
+        sourceThatSees(MemberState.DOWN));
 
     assertThat(status(mongod(FOLLOWING, MemberState.PRIMARY, MemberState.SECONDARY)).healthy())
         .isFalse();
@@ -107,7 +109,9 @@ class MigratingSetTest {
 
   @Test
   void anOutdatedDecisionDoesNotHideThatTheSourceIsDown() {
-    published = Optional.of(new PodInfo.PublishedDecision("Nothing to do", "the pods replicate"));
+    publishAfter(
+        mongod(FOLLOWING, MemberState.PRIMARY, MemberState.SECONDARY),
+        sourceThatSees(MemberState.SECONDARY));
 
     assertThat(text(status(mongod(FOLLOWING, MemberState.DOWN, MemberState.SECONDARY))))
         .contains("Waiting for the source's primary")
@@ -133,7 +137,29 @@ class MigratingSetTest {
     assertThat(text(status(alone))).doesNotContain("Migration");
   }
 
-  private static Mongod mongod(List<Member> members, MemberState source, MemberState own) {
+  /** Takes the sidecar's real decision, because the status depends on its wording. */
+  private void publishAfter(Mongod own, Mongod source) {
+    Reason reason =
+        Reconciler.decide(snapshot(own).withSources(Map.of(SOURCE, source)), Policy.of("rs0"), NOW)
+            .reason();
+    published = Optional.of(new PodInfo.PublishedDecision(reason.what(), reason.why()));
+  }
+
+  private static Mongod sourceThatSees(MemberState pod) {
+    Mongod.InSet view = mongod(FOLLOWING, MemberState.PRIMARY, pod);
+    return new Mongod.InSet(
+        0,
+        MemberState.PRIMARY,
+        true,
+        2,
+        view.config(),
+        true,
+        view.peers(),
+        view.heartbeatInterval(),
+        true);
+  }
+
+  private static Mongod.InSet mongod(List<Member> members, MemberState source, MemberState own) {
     OpTime applied = new OpTime(2, 1000, 1);
     boolean isPrimary = own == MemberState.PRIMARY;
     return new Mongod.InSet(
@@ -144,7 +170,8 @@ class MigratingSetTest {
         new ReplicaSetConfig("rs0", new ConfigVersion(2, 7), members, Optional.of("65aa")),
         isPrimary,
         List.of(
-            PeerView.of(0, source, source.readable(), applied), PeerView.of(1, own, true, applied)),
+            PeerView.of(0, source, source.readable(), applied),
+            PeerView.of(1, own, own != MemberState.DOWN, applied)),
         Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
         true);
   }
@@ -159,26 +186,29 @@ class MigratingSetTest {
             published));
   }
 
+  private Snapshot snapshot(Mongod own) {
+    return new Snapshot(
+        "db-0",
+        new StatefulSetView.Known("shop", "db", 1, 0, false, true, AnnotationSpec.NONE),
+        List.of(
+            new Pod(
+                "db-0",
+                0,
+                "uid",
+                POD,
+                Optional.of("10.0.0.1"),
+                true,
+                Optional.empty(),
+                Optional.empty())),
+        List.of(),
+        new SetRecord.Initiated("1", "65aa", 1, Optional.empty(), List.of(), 7, Set.of())
+            .with(join),
+        new LeaseView.Free(),
+        Map.of("db-0", own));
+  }
+
   private SetStatus status(Mongod own) {
-    Snapshot snapshot =
-        new Snapshot(
-            "db-0",
-            new StatefulSetView.Known("shop", "db", 1, 0, false, true, AnnotationSpec.NONE),
-            List.of(
-                new Pod(
-                    "db-0",
-                    0,
-                    "uid",
-                    POD,
-                    Optional.of("10.0.0.1"),
-                    true,
-                    Optional.empty(),
-                    Optional.empty())),
-            List.of(),
-            new SetRecord.Initiated("1", "65aa", 1, Optional.empty(), List.of(), 7, Set.of())
-                .with(join),
-            new LeaseView.Free(),
-            Map.of("db-0", own));
+    Snapshot snapshot = snapshot(own);
     return Assessment.of(SET, snapshot, pods(), NOW, _ -> -1)
         .withMigration(
             MigrationStatus.of(

@@ -119,6 +119,31 @@ class MigrationRehearsalIT {
     assertThat(command(setkeeper.ok("uri"), "{count: 'early'}")).containsEntry("n", 1);
   }
 
+  @Test
+  @Tag("long")
+  @Needs({Need.MONGOD, Need.RESTIC})
+  void aHiddenMemberPassesARestoreTestAndStopsWithoutTheSource() throws IOException {
+    String direct = "mongodb://" + source + "/?directConnection=true";
+    try (Background mongod = start("--replSet=legacy")) {
+      command(
+          direct,
+          "{replSetInitiate: {_id: 'legacy', members: [{_id: 0, host: '%s'}]}}".formatted(source));
+      awaitLog(mongod, "Transition to primary complete");
+      setkeeper.up(
+          "--join=mongodb://" + source, "--replicas=1", "--backup=" + folder.resolve("backups"));
+      await()
+          .atMost(Run.SHORT)
+          .until(() -> setkeeper.run("status").out().contains("can be restored"));
+
+      assertThat(setkeeper.ok("backup", "now")).contains("found identical data");
+      assertThat(
+              setkeeper.run("connect", "--kubeconfig=" + folder.resolve("state/kubeconfig")).all())
+          .contains("Connect to " + source);
+      assertThat(setkeeper.ok("down")).contains("keeps running on its members outside");
+      assertThat(command(direct, "{insert: 'late', documents: [{_id: 1}]}")).containsEntry("n", 1);
+    }
+  }
+
   private void migrate(Writer writer, String... options) {
     setkeeper
         .run(Stream.concat(Stream.of("migrate", "--timeout=3m"), Stream.of(options)).toList())

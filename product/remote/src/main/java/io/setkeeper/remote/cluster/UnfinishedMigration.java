@@ -12,24 +12,32 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The reader of a set's migration, for commands that query no mongod. */
 public final class UnfinishedMigration {
   private UnfinishedMigration() {}
 
-  /** Reads the state ConfigMap. If there is none, or it may not be read, the annotations decide. */
+  /**
+   * Reads the state ConfigMap, or the annotations before there is one. Without the permission for
+   * it, only a requested phase counts, because the seeds may stay in the manifests after a
+   * migration.
+   */
   public static Optional<Join> read(Kube kube, Ref statefulSet) {
-    return findIfAllowed(
-            kube,
-            Ref.to(
-                Kind.CONFIG_MAP,
-                statefulSet.namespace(),
-                DeclaredSet.recordName(statefulSet.name())))
-        .map(UnfinishedMigration::recordedIn)
-        .orElseGet(
-            () -> findIfAllowed(kube, statefulSet).flatMap(UnfinishedMigration::requestedBy));
+    Ref state =
+        Ref.to(
+            Kind.CONFIG_MAP, statefulSet.namespace(), DeclaredSet.recordName(statefulSet.name()));
+    return unlessForbidden(
+        () ->
+            kube.find(state)
+                .map(UnfinishedMigration::recordedIn)
+                .orElseGet(() -> requested(kube, statefulSet, AnnotationSpec::joins)),
+        () ->
+            unlessForbidden(
+                () -> requested(kube, statefulSet, it -> it.join().phase().isPresent()),
+                Optional::empty));
   }
 
   /** The migration in a state ConfigMap; empty for any other ConfigMap. */
@@ -39,20 +47,22 @@ public final class UnfinishedMigration {
         : Optional.empty();
   }
 
-  private static Optional<Join> requestedBy(JsonNode statefulSet) {
-    return Optional.of(
-            AnnotationReader.read(Fields.strings(statefulSet, "metadata", "annotations")))
-        .filter(AnnotationSpec::joins)
+  private static Optional<Join> requested(
+      Kube kube, Ref statefulSet, Predicate<AnnotationSpec> counts) {
+    return kube.find(statefulSet)
+        .map(it -> AnnotationReader.read(Fields.strings(it, "metadata", "annotations")))
+        .filter(counts)
         .map(AnnotationSpec::join)
         .map(it -> new Join(it.phase().orElse(Join.Phase.FOLLOW), it.seeds(), List.of(), Set.of()));
   }
 
-  private static Optional<ObjectNode> findIfAllowed(Kube kube, Ref ref) {
+  private static Optional<Join> unlessForbidden(
+      Supplier<Optional<Join>> read, Supplier<Optional<Join>> otherwise) {
     try {
-      return kube.find(ref);
+      return read.get();
     } catch (ApiRefusal e) {
       if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
-        return Optional.empty();
+        return otherwise.get();
       }
       throw e;
     }

@@ -73,7 +73,7 @@ public final class ClientUri {
   }
 
   /** The seeds of a migration's source, until the pods take over. */
-  static Optional<String> sourceOf(MongoDeployment deployment) {
+  private static Optional<String> sourceOf(MongoDeployment deployment) {
     return UnfinishedMigration.read(deployment.kube(), deployment.servers().ref())
         .filter(it -> !it.phase().takesOver())
         .map(it -> it.seeds().stream().map(HostPort::toString).collect(Collectors.joining(", ")));

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * The open proxies of one replica set, or of the routers of a sharded cluster. They follow its
@@ -78,17 +79,6 @@ public final class Connect implements AutoCloseable {
 
   /** Does the same for the members of a replica set, or the routers of a sharded cluster. */
   public static Connect open(MongoDeployment deployment, MongodAccess access, Ports ports) {
-    Optional<String> source = ClientUri.sourceOf(deployment);
-    if (source.isPresent()) {
-      throw new Refusal(
-          "%s is being migrated, and its primary is still in the source, which gets no proxy"
-              .formatted(deployment.ref()),
-          "Connect to %s, or move the primary first: setkeeper migrate %s%s"
-              .formatted(
-                  source.get(),
-                  deployment.ref(),
-                  deployment.place().options(deployment.namespace())));
-    }
     return new Connect(
         deployment.kube(), deployment.clusterName(), deployment.servers(), access, ports);
   }
@@ -194,6 +184,16 @@ public final class Connect implements AutoCloseable {
   }
 
   private void checkFatalErrors() {
+    if (cluster.isEmpty() && view.uri().isEmpty() && haveAllAnswered()) {
+      throw new Refusal(
+          "All pods of statefulset/%s are hidden members, and the other members get no proxy"
+              .formatted(set.name()),
+          "Connect to %s. During a migration, you can also move the primary first, with setkeeper migrate"
+              .formatted(
+                  view.membership().orElseThrow().strangers().stream()
+                      .map(MemberAddress::toString)
+                      .collect(Collectors.joining(", "))));
+    }
     if (view.membership().isEmpty()) {
       forwards.denial().ifPresent(Connect::denied);
     }

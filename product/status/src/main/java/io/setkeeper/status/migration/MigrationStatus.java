@@ -31,7 +31,7 @@ public record MigrationStatus(
     Stage stage, List<String> sourceMembers, Optional<String> sourcePrimary, List<String> next) {
   /** How far a migration has come. */
   public enum Stage {
-    SYNCING("the new members are joining and syncing; the source does not depend on them"),
+    SYNCING("the new members are not in sync yet; the source does not depend on them"),
     READY("the new members are in sync, hidden and without votes"),
     ANNOUNCED("the new members are open to clients, but have no votes"),
     TAKING_OVER("the votes and the primary are moving to the new members"),
