@@ -190,7 +190,10 @@ final class MigrationSteps implements AutoCloseable {
     story.play();
     Duration time = Duration.between(begun, Instant.now());
     installation.applyAgain();
-    terminal.type("setkeeper status -n shop --wait --timeout 5m");
+    terminal.type(
+        new Page("docs/deploy/migrate.md")
+            .command("setkeeper status .*--wait")
+            .replaceFirst("--timeout \\S+", "--timeout 5m"));
     oldClient.awaitProgress();
     System.out.printf(
         "Figures: %s, %s%s: %d s, longest stalls: %s%n",
