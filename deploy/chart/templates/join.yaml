@@ -5,6 +5,10 @@
 {{- range $key, $value := dict "seeds" (join "," $join.seeds) "replica-set-id" $join.replicaSetId "source" $join.source -}}
 {{- if $value }}{{ $_ := set $annotations (print "join.setkeeper.io/" $key) $value }}{{ end -}}
 {{- end -}}
+{{- /* Sidecars that can't join don't understand this value, and therefore initiate no set. */ -}}
+{{- if and $join.seeds (not (hasKey ((.Values.statefulSet).annotations | default dict) "setkeeper.io/size")) -}}
+{{- $_ := set $annotations "setkeeper.io/size" "replicas" -}}
+{{- end -}}
 {{- toJson $annotations -}}
 {{- end }}
 

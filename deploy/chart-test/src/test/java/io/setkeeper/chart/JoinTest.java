@@ -34,7 +34,7 @@ class JoinTest {
         .contains(
             "join.setkeeper.io/seeds\":\"old-0.",
             "replica-set-id\":\"123456789012345678901234\"",
-            "legacy/statefulset/old",
+            "legacy/statefulset/old", "setkeeper.io/size\":\"replicas",
             "requireTLS");
   }
 

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.drift;
 
+import io.setkeeper.core.state.Annotations;
+import java.util.Map;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.PodSelector;
@@ -16,14 +18,15 @@ import tools.jackson.databind.JsonNode;
 public final class JoinObjects {
   private JoinObjects() {}
 
-  public static boolean isAnnotation(String key) {
-    return key.startsWith("join.setkeeper.io/");
+  /** The keys of those annotations that a StatefulSet has. */
+ public static List<String> annotationsOf(JsonNode statefulSet) {
+ return Fields.strings(statefulSet, "metadata", "annotations").entrySet().stream()
+ .filter(it -> it.getKey().startsWith("join.setkeeper.io/") || it.equals(Map.entry(Annotations.SIZE, Annotations.SIZE_OF_REPLICAS))).map(Map.Entry::getKey).toList();
   }
 
   /** Whether a live StatefulSet has none of these annotations. */
   static boolean areGoneFrom(JsonNode statefulSet) {
-    return Fields.strings(statefulSet, "metadata", "annotations").keySet().stream()
-        .noneMatch(JoinObjects::isAnnotation);
+    return annotationsOf(statefulSet).isEmpty();
   }
 
   /** The name of the policy that admits the source members. */

@@ -54,7 +54,7 @@ public final class StatefulSetPatch {
       case JOIN ->
           patch.refresh(
               ANNOTATIONS,
-              key -> JoinObjects.isAnnotation(key) && JoinObjects.areGoneFrom(live),
+              key -> JoinObjects.annotationsOf(patch.original()).contains(key) && JoinObjects.areGoneFrom(live),
               live);
       case KEY_FILE -> rotation("key-file");
       case PASSWORD -> rotation("password");

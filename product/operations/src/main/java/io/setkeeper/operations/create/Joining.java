@@ -80,6 +80,7 @@ public record Joining(
   /** The annotations that name these Secrets, and all others. */
   Map<String, String> allAnnotations() {
     Map<String, String> all = new TreeMap<>(annotations);
+all.put(Annotations.SIZE, Annotations.SIZE_OF_REPLICAS);
     declarations.forEach(
         (kind, secrets) ->
             all.put(

@@ -311,8 +311,7 @@ public final class MigrateProcedure implements SetProcedure {
         .ifPresent(it -> patches.kube().deleteIfSame(policyRef(set).path(), it));
     patches.annotate(
         set,
-        Fields.strings(set.statefulSet(), "metadata", "annotations").keySet().stream()
-            .filter(JoinObjects::isAnnotation)
+        JoinObjects.annotationsOf(set.statefulSet()).stream()
             .collect(Collectors.toMap(it -> it, _ -> Optional.empty())));
     return new StepResult.Done(summary);
   }
