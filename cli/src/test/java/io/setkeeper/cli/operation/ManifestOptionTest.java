@@ -370,7 +370,11 @@ class ManifestOptionTest {
     String before = shop.text(FILE);
     String seeds = "join.setkeeper.io/seeds";
     shop.edit(
-        FILE, it -> it.replaceFirst("(?m)^  annotations:\n", "$0    " + seeds + ": old:27017\n    setkeeper.io/size: replicas\n"));
+        FILE,
+        it ->
+            it.replaceFirst(
+                "(?m)^  annotations:\n",
+                "$0    " + seeds + ": old:27017\n    setkeeper.io/size: replicas\n"));
     Path policies =
         Files.writeString(
             shop.directory.resolve("join.yaml"),

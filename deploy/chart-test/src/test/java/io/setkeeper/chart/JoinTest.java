@@ -34,7 +34,8 @@ class JoinTest {
         .contains(
             "join.setkeeper.io/seeds\":\"old-0.",
             "replica-set-id\":\"123456789012345678901234\"",
-            "legacy/statefulset/old", "setkeeper.io/size\":\"replicas",
+            "legacy/statefulset/old",
+            "setkeeper.io/size\":\"replicas",
             "requireTLS");
   }
 

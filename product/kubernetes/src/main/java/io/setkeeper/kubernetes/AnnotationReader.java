@@ -120,7 +120,8 @@ public final class AnnotationReader {
   }
 
   private OptionalInt size() {
-    Optional<String> text = text(Annotations.SIZE).filter(it -> !it.equals(Annotations.SIZE_OF_REPLICAS));
+    Optional<String> text =
+        text(Annotations.SIZE).filter(it -> !it.equals(Annotations.SIZE_OF_REPLICAS));
     if (text.isEmpty()) {
       return OptionalInt.empty();
     }

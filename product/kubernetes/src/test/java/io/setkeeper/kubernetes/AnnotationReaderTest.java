@@ -324,7 +324,8 @@ class AnnotationReaderTest {
 
   @Test
   void aRequestToJoinIsRead() {
-assertThat(AnnotationReader.read(Map.of("setkeeper.io/size", "replicas"))).isEqualTo(AnnotationSpec.NONE);
+    assertThat(AnnotationReader.read(Map.of("setkeeper.io/size", "replicas")))
+        .isEqualTo(AnnotationSpec.NONE);
     assertThat(
             AnnotationReader.read(
                     Map.of(

@@ -15,8 +15,8 @@ public final class Annotations {
   public static final String SIZE = "setkeeper.io/size";
 
   /**
-   * The value of {@link #SIZE} that means its default. A joining StatefulSet has it, because sidecars
-   * that can't join don't understand it either, and therefore don't initiate a second set.
+   * The value of {@link #SIZE} that means its default. A joining StatefulSet has it, because
+   * sidecars that can't join don't understand it either, and therefore don't initiate a second set.
    */
   public static final String SIZE_OF_REPLICAS = "replicas";
 

@@ -129,6 +129,10 @@ final class JoinWorld {
         elect();
         assertThat(config.member(primary).orElseThrow().priority()).isGreaterThanOrEqualTo(before);
       }
+      case Action.ForceReconfig force -> {
+        config = force.to();
+        elect();
+      }
       default -> throw new AssertionError(action);
     }
   }

@@ -220,6 +220,18 @@ class JoiningTest {
   }
 
   @Test
+  void aRecoveryAfterTheLossOfTheSourceFinishesTheMigration() {
+    world.settle();
+    world.source().forEach(it -> world.down.add(it.host()));
+    world.annotations =
+        Asked.recoverFrom(
+            "mongo-0@1/2 without mongo-0.old:27017,mongo-1.old:27017,mongo-2.old:27017");
+    assertThat(world.settle()).isInstanceOf(Decision.Converged.class);
+    assertThat(world.snapshot(0).join()).isEmpty();
+    assertThat(world.config.voters()).hasSize(3).noneMatch(Member::hidden);
+  }
+
+  @Test
   void theNextPodActsWhileTheFirstIsDown() {
     world.settle();
     world.down.add(Scene.host(0));

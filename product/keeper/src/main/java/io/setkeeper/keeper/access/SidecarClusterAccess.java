@@ -11,6 +11,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Protection;
+import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.users.UserWorker;
@@ -133,7 +134,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
               record,
               () -> initiated.apply(mongods.initiate(self.mongod(), config, self.configServer())));
       case Action.Reconfig(var from, var to) ->
-          unlessOutdated(() -> mongods.reconfig(self.mongod(), from, to));
+          unlessOutdated(() -> reconfig(self.mongod(), from, to));
       case Action.OnSource(var primary, var sent) -> unlessOutdated(() -> performOn(primary, sent));
       case Action.ForceReconfig(var from, var to) -> mongods.forceReconfig(self.mongod(), from, to);
       case Action.ChangeUser(var change) -> unlessOutdated(() -> users.perform(change));
@@ -146,11 +147,22 @@ public final class SidecarClusterAccess implements ClusterAccess {
 
   private Outcome performOn(HostPort source, Action action) {
     return switch (action) {
-      case Action.Reconfig(var from, var to) -> mongods.reconfig(source, from, to);
+      case Action.Reconfig(var from, var to) -> reconfig(source, from, to);
       case Action.StepDown _ -> handOver.stepDownReversibly(source);
       case Action.ChangeUser(var change) -> users.perform(change);
       default -> throw new IllegalArgumentException("not an action for the source: " + action);
     };
+  }
+
+  private Outcome reconfig(HostPort primary, ReplicaSetConfig from, ReplicaSetConfig to) {
+    Outcome outcome = mongods.reconfig(primary, from, to);
+    if (outcome instanceof Outcome.Done
+        && last.flatMap(Snapshot::join).isPresent()
+        && to.voters().size() < from.voters().size()) {
+      new ReplicationChains(to, mongods.syncSources(primary).orElse(Map.of()))
+          .shorten(last.orElseThrow(), mongods);
+    }
+    return outcome;
   }
 
   private Outcome unlessOutdated(Supplier<Outcome> action) {

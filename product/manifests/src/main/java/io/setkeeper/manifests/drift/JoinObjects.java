@@ -1,7 +1,6 @@
 package io.setkeeper.manifests.drift;
 
 import io.setkeeper.core.state.Annotations;
-import java.util.Map;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.PodSelector;
@@ -9,6 +8,7 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -19,9 +19,14 @@ public final class JoinObjects {
   private JoinObjects() {}
 
   /** The keys of those annotations that a StatefulSet has. */
- public static List<String> annotationsOf(JsonNode statefulSet) {
- return Fields.strings(statefulSet, "metadata", "annotations").entrySet().stream()
- .filter(it -> it.getKey().startsWith("join.setkeeper.io/") || it.equals(Map.entry(Annotations.SIZE, Annotations.SIZE_OF_REPLICAS))).map(Map.Entry::getKey).toList();
+  public static List<String> annotationsOf(JsonNode statefulSet) {
+    return Fields.strings(statefulSet, "metadata", "annotations").entrySet().stream()
+        .filter(
+            it ->
+                it.getKey().startsWith("join.setkeeper.io/")
+                    || it.equals(Map.entry(Annotations.SIZE, Annotations.SIZE_OF_REPLICAS)))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Whether a live StatefulSet has none of these annotations. */

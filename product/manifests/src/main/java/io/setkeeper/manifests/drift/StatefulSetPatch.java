@@ -54,7 +54,9 @@ public final class StatefulSetPatch {
       case JOIN ->
           patch.refresh(
               ANNOTATIONS,
-              key -> JoinObjects.annotationsOf(patch.original()).contains(key) && JoinObjects.areGoneFrom(live),
+              key ->
+                  JoinObjects.annotationsOf(patch.original()).contains(key)
+                      && JoinObjects.areGoneFrom(live),
               live);
       case KEY_FILE -> rotation("key-file");
       case PASSWORD -> rotation("password");

@@ -2,6 +2,7 @@ package io.setkeeper.operations.create;
 
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MemberKeys;
 import io.setkeeper.core.users.Principal;
@@ -80,7 +81,7 @@ public record Joining(
   /** The annotations that name these Secrets, and all others. */
   Map<String, String> allAnnotations() {
     Map<String, String> all = new TreeMap<>(annotations);
-all.put(Annotations.SIZE, Annotations.SIZE_OF_REPLICAS);
+    all.put(Annotations.SIZE, Annotations.SIZE_OF_REPLICAS);
     declarations.forEach(
         (kind, secrets) ->
             all.put(

@@ -12,7 +12,6 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.drift.JoinObjects;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;

@@ -74,7 +74,7 @@ class JoiningSetTest {
     assertThat(mongod.tlsMode()).isEqualTo(TlsMode.DISABLED);
     assertThat(set.findValuesAsString("storage")).containsExactly("8Gi");
     assertThat(Meta.annotation(set, Annotations.SIZE)).contains("replicas");
-assertThat(Meta.annotation(set, Annotations.JOIN_SEEDS))
+    assertThat(Meta.annotation(set, Annotations.JOIN_SEEDS))
         .isEqualTo(ExampleSource.HOST + ":27017");
     assertThat(Json.at(set, "metadata", "annotations", Annotations.JOIN_ID).isString()).isTrue();
     assertThat(KeyText.in(object("Secret shop-auth"), "key")).contains("oldkey123");
