@@ -136,8 +136,7 @@ class MigrationRehearsalIT {
           .until(() -> setkeeper.run("status").out().contains("can be restored"));
 
       assertThat(setkeeper.ok("backup", "now")).contains("found identical data");
-      assertThat(
-              setkeeper.run("connect", "--kubeconfig=" + folder.resolve("state/kubeconfig")).all())
+      assertThat(setkeeper.bare().run("connect", "--kubeconfig=" + setkeeper.kubeconfig()).all())
           .contains("Connect to " + source);
       assertThat(setkeeper.ok("down")).contains("keeps running on its members outside");
       assertThat(command(direct, "{insert: 'late', documents: [{_id: 1}]}")).containsEntry("n", 1);
