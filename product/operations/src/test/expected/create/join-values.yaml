@@ -1,4 +1,4 @@
-# Values for Setkeeper's chart. Remove join after setkeeper migrate --finish.
+# Values for Setkeeper's chart.
 fullnameOverride: shop
 replicaSet: rs0
 replicas: 3
@@ -53,3 +53,7 @@ users:
     database: shop
     roles:
     - readWrite
+backup:
+  secret: shop-backup
+  keep: "7d"
+  caSecret: storage-ca

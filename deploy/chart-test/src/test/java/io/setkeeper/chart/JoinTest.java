@@ -36,6 +36,7 @@ class JoinTest {
             "replica-set-id\":\"123456789012345678901234\"",
             "legacy/statefulset/old",
             "setkeeper.io/size\":\"replicas",
+            "shop-backup",
             "requireTLS");
   }
 

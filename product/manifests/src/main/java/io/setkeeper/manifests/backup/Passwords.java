@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * The finder of passwords in command lines, scripts and URLs. It knows them by what stands before
  * them. A reference to a variable is no password. Pure.
  */
-final class Passwords {
+public final class Passwords {
   private static final String NAME =
       "(?:password|passwd|passphrase|pwd|[._-]pass|secret|token|(?:access|account|api)[._-]?key)";
 
@@ -49,7 +49,7 @@ final class Passwords {
   private Passwords() {}
 
   /** Whether one of the words of a command has a password. */
-  static boolean areIn(List<String> words) {
+  public static boolean areIn(List<String> words) {
     return !replaced(words, _ -> "").equals(words);
   }
 

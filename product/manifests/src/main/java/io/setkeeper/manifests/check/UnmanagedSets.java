@@ -59,7 +59,10 @@ public final class UnmanagedSets {
     }
   }
 
-  /** The command that migrates a workload which can't be adopted. */
+  /**
+   * The command that migrates a workload which can't be adopted. It omits a name that a shell would
+   * interpret.
+   */
   public static String joinCommand(Item workload) {
     String namespace = Json.namespace(workload.tree());
     String source =
@@ -69,7 +72,8 @@ public final class UnmanagedSets {
                 + "/"
                 + workload.name()
             : "mongodb://HOST:PORT";
-    return "setkeeper create NAME --join %s --context CONTEXT".formatted(source);
+    return "setkeeper create NAME --join %s --context CONTEXT"
+        .formatted(source.matches("[-\\w./:]+") ? source : "SOURCE");
   }
 
   /** A sentence with that command, to append to another remedy. */

@@ -2,6 +2,9 @@ package io.setkeeper.operations.create;
 
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.BackupOptions;
+import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.operations.certificate.CertificateSource;
@@ -22,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * they name.
  */
 public record JoinValues(NewSet set, Joining join) {
-  private static final String FILE = "values.yaml";
+  static final String FILE = "values.yaml";
 
   /** The options of {@code create} that reach the values, besides those for the source. */
   private static final Set<String> OPTIONS =
@@ -44,6 +47,12 @@ public record JoinValues(NewSet set, Joining join) {
           "--database",
           "--user",
           "--roles",
+          "--backup",
+          "--backup-ca",
+          "--backup-image",
+          "--backup-keep",
+          "--backup-snapshots",
+          "--backup-work-volume",
           "--member-names",
           "--external-service",
           "--issuer",
@@ -66,12 +75,9 @@ public record JoinValues(NewSet set, Joining join) {
     if (set.hasTls() && !(set.certificates() instanceof CertificateSource.Issuer)) {
       secrets.addAll(set.certificates().objects(set.names(), now));
     }
+    set.options().backup().map(this::backupSecret).ifPresent(secrets::add);
     Source values =
-        new Source(
-            FILE,
-            "# Values for Setkeeper's chart. Remove join after setkeeper migrate --finish.\n"
-                + Yaml.block(values())
-                + "\n");
+        new Source(FILE, "# Values for Setkeeper's chart.\n" + Yaml.block(values()) + "\n");
     return new SetFiles(
         Stream.concat(Joining.file(join.sourcePolicies()).stream(), Stream.of(values)).toList(),
         SetFiles.ofObjects(Map.of(set.name(), secrets)).secrets(),
@@ -106,6 +112,7 @@ public record JoinValues(NewSet set, Joining join) {
         .externalType()
         .ifPresent(it -> values.putObject("external").put("serviceType", it.name()));
     security(values);
+    set.options().backup().ifPresent(it -> backup(values.putObject("backup"), it));
     join.declarations()
         .forEach(
             (kind, secrets) ->
@@ -117,6 +124,32 @@ public record JoinValues(NewSet set, Joining join) {
                                 .putObject(it.replace('.', '-'))
                                 .put("secret", it)));
     return values;
+  }
+
+  /** The chart reads the repository and its password from one Secret. */
+  private ObjectNode backupSecret(BackupOptions backup) {
+    ObjectNode secret = Meta.create("v1", "Secret", set.namespace(), set.name() + "-backup");
+    secret
+        .putObject("stringData")
+        .put("RESTIC_REPOSITORY", backup.repository())
+        .put("RESTIC_PASSWORD", backup.password());
+    return secret;
+  }
+
+  private void backup(ObjectNode values, BackupOptions backup) {
+    ModernizeOptions options = set.options();
+    values.put("secret", Json.name(backupSecret(backup)));
+    backup.keep().ifPresent(it -> values.put("keep", it));
+    backup.ca().ifPresent(it -> values.put("caSecret", it));
+    options.backupImage().ifPresent(it -> values.put("image", it));
+    options.snapshotClass().ifPresent(it -> values.put("snapshotClass", it));
+    options
+        .backupWorkVolume()
+        .ifPresent(
+            size -> {
+              ObjectNode volume = values.putObject("workVolume").put("size", size.text());
+              options.storageClass().ifPresent(it -> volume.put("className", it));
+            });
   }
 
   private void source(ObjectNode values) {

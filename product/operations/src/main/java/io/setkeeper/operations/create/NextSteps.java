@@ -33,8 +33,11 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
     return joining(
         files,
         values.commands(folder.path(), cluster),
-        "",
-        List.of("Add your other values, such as backup.secret: docs/deploy/helm.md"));
+        " -f " + ShellWord.of(folder.path().resolve(JoinValues.FILE).toString()),
+        set.options().backup().isPresent()
+            ? backupNotes()
+            : List.of(
+                "The set has no backups. To add them, set backup.secret: docs/deploy/helm.md"));
   }
 
   private String joining(
@@ -68,7 +71,7 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
                 set.members().image(),
                 set.members().storage(),
                 join.setName(),
-                paths(files),
+                paths(files) + (cluster.isEmpty() ? "\n" + takenNames() : ""),
                 String.join("\n", commands).indent(2),
                 onCluster("migrate") + manifests)
         + listed(Stream.concat(join.notes().stream(), notes.stream()));
@@ -136,7 +139,10 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
   private String takenNames() {
     String tls = set.names().secret();
     String certificate =
-        set.certificates() instanceof CertificateSource.OwnCa ? "" : " certificate/" + tls;
+        set.certificates() instanceof CertificateSource.ManagedCa
+                || set.certificates() instanceof CertificateSource.Issuer
+            ? " certificate/" + tls
+            : "";
     return """
     Check that the names are free. If this lists anything, create the set with another name:
       kubectl get %1$s secret/%2$s%3$s --ignore-not-found -n %4$s%5$s
@@ -173,6 +179,13 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
         secret: {secretName: %3$s}
     """
         .formatted(set.user().name(), set.user().database(), set.connectionSecret());
+  }
+
+  private List<String> backupNotes() {
+    return List.of(
+        "Add the credentials of the storage to the Secret %s-backup in %s."
+            .formatted(set.name(), folder.secrets()),
+        "Keep a copy of that file outside the cluster. Nobody can read the backups without it.");
   }
 
   private List<String> notes() {
@@ -251,11 +264,7 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
                     "%s must lead to the pods' Services, for all members and clients. To test that from here:\n  %s"
                         .formatted(it, onCluster("uri --external"))));
     if (options.backup().isPresent()) {
-      notes.add(
-          "Add the credentials of the storage to the Secret %s-backup in %s."
-              .formatted(set.name(), folder.secrets()));
-      notes.add(
-          "Keep a copy of that file outside the cluster. Nobody can read the backups without it.");
+      notes.addAll(backupNotes());
     } else {
       notes.add(
           "The %s has no backups. To add them: %s --backup REPOSITORY"

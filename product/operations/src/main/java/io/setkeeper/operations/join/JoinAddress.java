@@ -98,6 +98,10 @@ public sealed interface JoinAddress {
         part(parts, 5).ifPresent(database -> options.put("authsource", decode(database)));
         for (String option : part(parts, 6).orElse("").split("[&;]", -1)) {
           String[] pair = option.split("=", 2);
+          if (pair[0].contains("@")) {
+            // A password has a question mark, and its beginning would be printed as the port.
+            return Optional.empty();
+          }
           if (pair.length == 2 && !pair[1].isEmpty()) {
             options.put(pair[0].toLowerCase(Locale.ROOT), decode(pair[1]));
           }

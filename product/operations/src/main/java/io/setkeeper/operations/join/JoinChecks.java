@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.StringNode;
 
 /** Finds everything that keeps a new StatefulSet from joining a source. Pure. */
 final class JoinChecks {
@@ -278,7 +279,8 @@ final class JoinChecks {
             it ->
                 risk(
                     "Its member %s is unreachable".formatted(it.host()),
-                    "Start it, or run on the primary: rs.remove(\"%s\")".formatted(it.host())));
+                    "Start it, or run on the primary: rs.remove(%s)"
+                        .formatted(StringNode.valueOf(it.host().toString()))));
     replication
         .targetFeatures()
         .ifPresent(

@@ -3,6 +3,7 @@ package io.setkeeper.operations.join;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.manifests.backup.Passwords;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -95,8 +96,7 @@ record StandaloneRestart(
 
   private String restart(SourceWorkload source) {
     String in = " -n " + source.address().namespace() + cluster;
-    Optional<ObjectNode> patch =
-        conversion(source).patch(source.object(), source.template(), livePod(source));
+    Optional<ObjectNode> patch = patch(source);
     List<String> lines = new ArrayList<>();
     lines.add(
         certifiedService(source)
@@ -122,6 +122,15 @@ record StandaloneRestart(
                   source.address().arguments(), cluster, ShellWord.of(patch.get().toString())));
     }
     return String.join("\n", lines);
+  }
+
+  /** A patch repeats all arguments, so it is not printed if one of them has a password. */
+  private Optional<ObjectNode> patch(SourceWorkload source) {
+    return conversion(source)
+        .patch(source.object(), source.template(), livePod(source))
+        .filter(
+            it ->
+                !Passwords.areIn(Fields.texts(it.at("/spec/template/spec/containers/0"), "args")));
   }
 
   private StandaloneConversion conversion(SourceWorkload source) {
@@ -194,13 +203,7 @@ record StandaloneRestart(
       String file =
           options()
               .keyFile()
-              .or(
-                  () ->
-                      workload.flatMap(
-                          it ->
-                              conversion(it)
-                                  .patch(it.object(), it.template(), livePod(it))
-                                  .map(_ -> conversion(it).keyFile())))
+              .or(() -> workload.flatMap(it -> patch(it).map(_ -> conversion(it).keyFile())))
               .orElse("KEYFILE");
       shell.append(
           " --authenticationDatabase local -u __system -p \"$(tr -d \"[:space:]\" < %s)\""

@@ -12,8 +12,10 @@ import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.survey.ServerSurvey;
 import io.setkeeper.mongodb.survey.StartupOptions;
@@ -83,6 +85,7 @@ final class ExampleSource {
   Optional<CertificateText> served = Optional.empty();
   Optional<CertificateText> given = Optional.empty();
   Optional<String> context = Optional.empty();
+  Optional<BackupOptions> backup = Optional.empty();
   boolean defaultsToOne;
   boolean acceptsRisks;
   boolean hasImageAndStorage;
@@ -192,7 +195,15 @@ final class ExampleSource {
             new CertificateSource.OwnCa(),
             List.of(),
             new ModernizeOptions(
-                "setkeeper/keeper:1", true, Optional.empty(), Optional.empty(), namespace),
+                "setkeeper/keeper:1",
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                namespace,
+                backup,
+                Optional.empty(),
+                Optional.empty(),
+                NetworkSettings.NONE),
             Optional.empty()),
         "",
         NOW);

@@ -40,6 +40,7 @@ class JoinAddressTest {
         "mongodb://",
         "mongodb://a:hunter2",
         "mongodb://root:hunter2%@a",
+        "mongodb://root:1?hunter2@a",
         "mongodb://root:1/hunter2@a"
       })
   void aMalformedAddressIsRefusedWithoutBeingRepeated(String given) {

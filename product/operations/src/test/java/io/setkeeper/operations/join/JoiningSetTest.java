@@ -13,6 +13,7 @@ import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.template.Mongod;
@@ -24,10 +25,13 @@ import io.setkeeper.mongodb.survey.SurveyProbe.Role;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.operations.certificate.CertificateAuthority;
 import io.setkeeper.operations.create.JoinValues;
+import io.setkeeper.operations.create.ManifestDirectory;
 import io.setkeeper.operations.create.NewSet;
+import io.setkeeper.operations.create.NextSteps;
 import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.testkit.ExpectedFile;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -264,6 +268,29 @@ class JoiningSetTest {
   }
 
   @Test
+  void aPasswordInAStandalonesArgumentsIsNotPrinted() {
+    standalone();
+    source
+        .container()
+        .put("image", "mongo:7.0")
+        .putArray("args")
+        .add("--tlsCertificateKeyFilePassword=hunter2");
+
+    assertRefused("Restart mongod with --replSet rs0");
+  }
+
+  @Test
+  void withoutAContextTheUserChecksThatTheNamesAreFree() {
+    source.withTls();
+    NewSet set = source.join();
+
+    assertThat(
+            new NextSteps(set, new ManifestDirectory(Path.of("shop")), "")
+                .text(SetFiles.of(set, NOW)))
+        .contains("kubectl get statefulset/shop service/shop secret/shop-tls --ignore-not-found");
+  }
+
+  @Test
   void aStandaloneWithoutAVolumeMustNotRestart() {
     standalone();
     Json.list(source.pod(), "volumes").set(1, yaml("{name: data, emptyDir: {}}"));
@@ -291,12 +318,21 @@ class JoiningSetTest {
     source.withTls();
     source.options =
         source.options.replace("CAFile", "allowConnectionsWithoutCertificates: true, CAFile");
+    source.backup =
+        Optional.of(
+            new BackupOptions(
+                "s3:https://s3.example.org/shop",
+                "sesame",
+                "1",
+                Optional.of("7d"),
+                Optional.of("storage-ca")));
     NewSet set = source.join();
     SetFiles files = new JoinValues(set, set.join().orElseThrow()).files(NOW);
 
     ExpectedFile.check("create/join-values.yaml", files.manifests().getLast().text());
     assertThat(ParsedFile.of("test", files.secrets()).trees())
         .map(Json::name)
-        .containsExactly("shop-auth", "shop-ca", "shop-tls");
+        .containsExactly("shop-auth", "shop-ca", "shop-tls", "shop-backup");
+    assertThat(files.secrets()).contains("RESTIC_PASSWORD: sesame");
   }
 }

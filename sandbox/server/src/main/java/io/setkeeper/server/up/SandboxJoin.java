@@ -5,6 +5,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Source;
@@ -96,10 +97,20 @@ public final class SandboxJoin {
     return Joining.isLocal(Fields.strings(set.manifest().object(), "metadata", "annotations"));
   }
 
-  /** Gives the members of each new set that joins a source their ports and names. */
+  /**
+   * Gives the members of each new set that joins a source their ports and names.
+   *
+   * @throws Refusal if the sandbox has an ordinary set of that name
+   */
   static void nameMembers(
       List<Manifest> manifests, Kube kube, StateFolder state, PortReservation ports) {
     for (SetManifest set : SetManifest.in(manifests)) {
+      if (joins(set)
+          && set.existing(kube)
+              .filter(it -> Meta.annotation(it, Annotations.MEMBER_NAMES).isEmpty())
+              .isPresent()) {
+        throw set.existsWithout("--join");
+      }
       if (joins(set) && set.existing(kube).isEmpty()) {
         requireSameVersion(set, RecordedMongod.running(state));
         int first = ports.firstOrFree();
