@@ -3,9 +3,11 @@ package io.setkeeper.server;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.SidecarSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,6 +23,10 @@ public record SandboxTls(StateFolder state, String namespace, PodTemplate templa
   /** The settings for all mongods of a set, from the first pod that has the files. */
   public static Optional<TlsSettings> of(StateFolder state, MongoSet set) {
     try (Kube kube = Kube.open(state.kubeconfig())) {
+      if (set.replicas() == 0) {
+        // The files of the remaining pods are about to be deleted.
+        return new SidecarSecrets(kube).complete(set, MongodAccess.OPEN).tls();
+      }
       return kube.find(set.ref())
           .map(found -> new SandboxTls(state, set.namespace(), MongoSet.template(kube, found)))
           .flatMap(

@@ -172,7 +172,7 @@ class MaintenanceTest {
             Optional.empty(),
             List.of(
                 new ReplicaSet(
-                    "db", policy, false, Optional.empty(), 24 * gibibytes * GI, members)),
+                    "db", policy, false, Optional.empty(), 24L * gibibytes * GI, members)),
             true));
   }
 

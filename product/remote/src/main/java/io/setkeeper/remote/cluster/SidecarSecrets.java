@@ -48,7 +48,7 @@ public final class SidecarSecrets {
   }
 
   /** Adds what the mongods require and the user's settings lack. Nothing else is read. */
-  MongodAccess complete(MongoSet set, MongodAccess given) {
+  public MongodAccess complete(MongoSet set, MongodAccess given) {
     boolean lacksLogin =
         set.demandsLogin() && given.credentials().isEmpty() && given.keyFile().isEmpty();
     boolean lacksTls = set.demandsTls() && given.tls().isEmpty();

@@ -31,6 +31,9 @@ final class Servers implements AutoCloseable {
   private Optional<Pod> steppedDown = Optional.empty();
   private Optional<StepReason> warning = Optional.empty();
 
+  /** In a sandbox, the TLS files exist only once a pod has started. */
+  private boolean lacksTls;
+
   private record Primary(Pod pod, Mongod.InSet member) {
     Epoch epoch() {
       return new Epoch(member.term(), member.config().version().version());
@@ -42,9 +45,18 @@ final class Servers implements AutoCloseable {
     this.access = access;
   }
 
+  private MongodAccess accessTo(MongoSet set) {
+    MongodAccess found = access.apply(set);
+    lacksTls |= set.demandsTls() && found.tls().isEmpty();
+    return found;
+  }
+
   DeploymentStatus status() {
+    if (lacksTls) {
+      close();
+    }
     if (health.isEmpty()) {
-      health = Optional.of(DeploymentReader.open(deployment, access));
+      health = Optional.of(DeploymentReader.open(deployment, this::accessTo));
     }
     return health.orElseThrow().read();
   }
@@ -139,7 +151,7 @@ final class Servers implements AutoCloseable {
     return peers.computeIfAbsent(
         set,
         _ -> {
-          MongodAccess given = access.apply(set);
+          MongodAccess given = accessTo(set);
           Optional<Path> key =
               given
                   .keyFile()
@@ -161,5 +173,6 @@ final class Servers implements AutoCloseable {
     health = Optional.empty();
     peers.values().forEach(StatusReader::close);
     peers.clear();
+    lacksTls = false;
   }
 }
