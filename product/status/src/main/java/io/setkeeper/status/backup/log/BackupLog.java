@@ -131,7 +131,7 @@ public final class BackupLog {
               ? "No oplog of %s since %s was found. For an earlier time, use --since."
                   .formatted(each.statefulSet(), text.words(since))
               : "Searched the oplog of %s %s."
-                  .formatted(each.statefulSet(), String.join(", and after a gap ", periods)));
+                  .formatted(each.statefulSet(), String.join(", and ", periods)));
     }
   }
 

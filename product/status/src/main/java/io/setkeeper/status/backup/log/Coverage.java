@@ -5,6 +5,7 @@ import io.setkeeper.repository.log.OplogEvent;
 import io.setkeeper.repository.log.Restorable;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -59,6 +60,7 @@ final class Coverage implements LogReceiver {
     return periods.stream()
         .filter(it -> !it.to().isBefore(since))
         .map(it -> it.from().isBefore(since) ? new Period(statefulSet, since, it.to()) : it)
+        .sorted(Comparator.comparing(Period::from))
         .toList();
   }
 
