@@ -27,8 +27,7 @@ class MoveIT {
   private static final AtomicInteger RUNS = new AtomicInteger();
   private static final Page DOCS = new Page("docs/deploy/member-names.md");
   private static final String SECRETS = "shop/private/secrets.yaml";
-  private static final String APPLY =
-      "kubectl apply -f shop\nsetkeeper status -n shop --wait --timeout 5m";
+  private static final String APPLY = "kubectl apply -f shop\nsetkeeper status -n shop --wait";
   private static final String INSTALL = "kubectl create -f " + SECRETS + "\n" + APPLY;
 
   private final Target target = Target.fromProperties();

@@ -81,9 +81,14 @@ public record StartupOptions(BsonDocument parsed) {
 
   /** The names of the settings that tune it, or that only some editions have. */
   public List<String> tuning() {
+    // New members always get the failover parameters.
+    List<String> usual =
+        List.of(
+            "enableLocalhostAuthBypass",
+            "oplogNetworkTimeoutBufferSeconds",
+            "oplogFetcherSteadyStateMaxFetcherRestarts");
     return Stream.concat(
-            section("setParameter").keySet().stream()
-                .filter(it -> !it.equals("enableLocalhostAuthBypass")),
+            section("setParameter").keySet().stream().filter(it -> !usual.contains(it)),
             Stream.of("auditLog", "operationProfiling", "security.ldap", "storage.wiredTiger")
                 .filter(it -> !section(it.split("\\.", -1)).isEmpty()))
         .toList();
