@@ -91,7 +91,7 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
     Setkeeper.awaitHealthy(Setkeeper.of(set));
     assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(repaired.setId());
     assertThat(set.uids()).isEqualTo(pods);
-    assertThat(setkeeper("history").succeeded().out())
+    assertThat(setkeeper("history").succeeded().out().replaceAll(" {2,}", "  "))
         .contains(
             "No primary for", pod + "  Unavailable for", pod + "  Node failed: its node " + node);
     return set.client().pods().resource(set.pod(pod)).inContainer("mongo").getLog();
