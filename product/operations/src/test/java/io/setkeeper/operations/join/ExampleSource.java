@@ -40,9 +40,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** A source in the shape of Bitnami's replica set, which a test changes before it joins. */
 final class ExampleSource {
   static final String HOST = "old-0.old-headless.legacy.svc.cluster.local";
-  static final Instant NOW = Instant.now();
   static final String TLS = "net: {tls: {mode: 'requireTLS', CAFile: '/certs/ca'}}";
 
+  final Instant now = Instant.now();
   final ObjectNode object =
       yaml(
           """
@@ -105,11 +105,11 @@ final class ExampleSource {
 
   /** Gives it TLS, with the CA's certificate and key in its Secret. */
   CertificateAuthority withTls() {
-    CertificateAuthority ca = CertificateAuthority.create(NOW);
+    CertificateAuthority ca = CertificateAuthority.create(now);
     options += ", " + TLS;
-    served = Optional.of(ca.issue("CN=old", List.of(HOST), NOW).withoutKey());
+    served = Optional.of(ca.issue("CN=old", List.of(HOST), now).withoutKey());
     Json.with(secret, "stringData")
-        .put("unrelated", CertificateAuthority.create(NOW).text().text())
+        .put("unrelated", CertificateAuthority.create(now).text().text())
         .put("ca-cert", ca.certificate().text())
         .put("ca-key", ca.text().keyText());
     return ca;
@@ -206,6 +206,6 @@ final class ExampleSource {
                 NetworkSettings.NONE),
             Optional.empty()),
         "",
-        NOW);
+        now);
   }
 }

@@ -1,6 +1,5 @@
 package io.setkeeper.operations.join;
 
-import static io.setkeeper.operations.join.ExampleSource.NOW;
 import static io.setkeeper.operations.join.ExampleSource.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -50,7 +49,7 @@ class JoiningSetTest {
   private final ExampleSource source = new ExampleSource();
 
   private Map<String, JsonNode> objects() {
-    SetFiles files = SetFiles.of(source.join(), NOW);
+    SetFiles files = SetFiles.of(source.join(), source.now);
     assertThat(files.findings()).isEmpty();
     return Stream.concat(files.manifests().stream().map(Source::text), Stream.of(files.secrets()))
         .flatMap(it -> ParsedFile.of("test", it).trees().stream())
@@ -136,11 +135,12 @@ class JoiningSetTest {
     List<String> names = List.of("*.shop.shop.svc.cluster.local");
 
     assertRefused("whose key was not found", names.getFirst());
-    source.given = Optional.of(CertificateAuthority.create(NOW).issue("CN=a", names, NOW));
+    source.given =
+        Optional.of(CertificateAuthority.create(source.now).issue("CN=a", names, source.now));
     assertRefused("from another CA");
-    source.given = Optional.of(ca.issue("CN=a", List.of("other"), NOW));
+    source.given = Optional.of(ca.issue("CN=a", List.of("other"), source.now));
     assertRefused("lacks the name");
-    source.given = Optional.of(ca.issue("CN=a", names, NOW));
+    source.given = Optional.of(ca.issue("CN=a", names, source.now));
     assertThat(objects()).containsKey("Secret shop-tls").doesNotContainKey("Secret shop-ca");
   }
 
@@ -286,7 +286,7 @@ class JoiningSetTest {
 
     assertThat(
             new NextSteps(set, new ManifestDirectory(Path.of("shop")), "")
-                .text(SetFiles.of(set, NOW)))
+                .text(SetFiles.of(set, source.now)))
         .contains("kubectl get statefulset/shop service/shop secret/shop-tls --ignore-not-found");
   }
 
@@ -327,7 +327,7 @@ class JoiningSetTest {
                 Optional.of("7d"),
                 Optional.of("storage-ca")));
     NewSet set = source.join();
-    SetFiles files = new JoinValues(set, set.join().orElseThrow()).files(NOW);
+    SetFiles files = new JoinValues(set, set.join().orElseThrow()).files(source.now);
 
     ExpectedFile.check("create/join-values.yaml", files.manifests().getLast().text());
     assertThat(ParsedFile.of("test", files.secrets()).trees())

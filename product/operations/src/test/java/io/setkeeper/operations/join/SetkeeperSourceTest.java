@@ -45,7 +45,7 @@ class SetkeeperSourceTest {
         .put("database", "shop")
         .put("roles", "read");
 
-    SetFiles files = SetFiles.of(source.join(), ExampleSource.NOW);
+    SetFiles files = SetFiles.of(source.join(), source.now);
 
     assertThat(files.secrets()).contains("hunter2").doesNotContain("shop-app");
     assertThat(files.manifests().stream().map(Source::text).collect(Collectors.joining()))
