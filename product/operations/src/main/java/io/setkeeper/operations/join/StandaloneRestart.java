@@ -130,7 +130,9 @@ record StandaloneRestart(
         .patch(source.object(), source.template(), livePod(source))
         .filter(
             it ->
-                !Passwords.areIn(Fields.texts(it.at("/spec/template/spec/containers/0"), "args")));
+                PodTemplate.of(it).containers().stream()
+                    .noneMatch(
+                        container -> Passwords.areIn(Fields.texts(container.tree(), "args"))));
   }
 
   private StandaloneConversion conversion(SourceWorkload source) {
