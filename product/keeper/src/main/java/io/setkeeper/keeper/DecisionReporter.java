@@ -9,6 +9,7 @@ import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.keeper.log.LogContext;
 import io.setkeeper.keeper.loop.ControlLoop;
+import io.setkeeper.kubernetes.OwnPod;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,9 +44,7 @@ final class DecisionReporter implements ControlLoop.Listener {
       lastReported = news;
       report(step, text(step));
     }
-    publisher.publish(
-        new PodStatusPublisher.News(
-            role(step.snapshot().ownMongod()), reason.what(), reason.why()));
+    publisher.publish(OwnPod.Status.of(role(step.snapshot().ownMongod()), step.decision()));
   }
 
   private void report(Reconciliation step, String text) {

@@ -2,6 +2,7 @@ package io.setkeeper.keeper;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.kubernetes.OwnPod.Status;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -22,15 +23,12 @@ final class PodStatusPublisher {
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
-  /** The status that is written on the pod. */
-  record News(String role, String decision, String reason) {}
-
   private final OwnPod pod;
   private final Runnable onRefusal;
   private final Set<String> loggedFailures = new HashSet<>();
   private final Semaphore changes = new Semaphore(0);
-  private volatile @Nullable News wanted;
-  private @Nullable News written;
+  private volatile @Nullable Status wanted;
+  private @Nullable Status written;
 
   /**
    * @param onRefusal called each time a write fails
@@ -40,9 +38,9 @@ final class PodStatusPublisher {
     this.onRefusal = onRefusal;
   }
 
-  synchronized void publish(News news) {
-    if (!news.equals(wanted)) {
-      wanted = news;
+  synchronized void publish(Status status) {
+    if (!status.equals(wanted)) {
+      wanted = status;
       changes.release();
     }
   }
@@ -55,10 +53,10 @@ final class PodStatusPublisher {
   private void run() {
     try {
       while (true) {
-        News news = next();
-        Outcome outcome = write(news);
+        Status status = next();
+        Outcome outcome = write(status);
         if (outcome instanceof Outcome.Done) {
-          written = news;
+          written = status;
           Thread.sleep(MIN_INTERVAL);
         } else {
           onRefusal.run();
@@ -71,21 +69,21 @@ final class PodStatusPublisher {
     }
   }
 
-  private Outcome write(News news) {
+  private Outcome write(Status status) {
     try {
-      return pod.publish(news.role(), news.decision(), news.reason());
+      return pod.publish(status);
     } catch (RuntimeException e) {
       return new Outcome.Unknown(e.toString());
     }
   }
 
-  private News next() throws InterruptedException {
-    News news = wanted;
-    while (news == null || news.equals(written)) {
+  private Status next() throws InterruptedException {
+    Status status = wanted;
+    while (status == null || status.equals(written)) {
       changes.acquire();
-      news = wanted;
+      status = wanted;
     }
-    return news;
+    return status;
   }
 
   private void logFailure(Outcome outcome) {

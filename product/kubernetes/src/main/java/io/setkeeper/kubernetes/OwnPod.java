@@ -1,7 +1,9 @@
 package io.setkeeper.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.decision.Reason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
@@ -22,6 +24,12 @@ public final class OwnPod {
 
   /** The annotation for the reason. */
   public static final String REASON = "setkeeper.io/reason";
+
+  /** The annotation for the {@link Decision#kind}. */
+  public static final String DECISION_KIND = "setkeeper.io/decision-kind";
+
+  /** The annotation for the rule that made the decision. */
+  public static final String RULE = "setkeeper.io/rule";
 
   /** The annotation for the state of the backups, beside the process that makes them. */
   public static final String BACKUP = "setkeeper.io/backup";
@@ -62,18 +70,30 @@ public final class OwnPod {
     }
   }
 
-  /** Writes role, decision, reason and capabilities on the pod. */
-  public Outcome publish(String role, String decision, String reason) {
+  /** The member's role and the sidecar's latest decision, as they are written on the pod. */
+  public record Status(String role, String kind, String rule, String what, String why) {
+    public static Status of(String role, Decision decision) {
+      Reason reason = decision.reason();
+      return new Status(role, decision.kind(), reason.rule(), reason.what(), reason.why());
+    }
+  }
+
+  /** Writes the status and the sidecar's capabilities on the pod. */
+  public Outcome publish(Status status) {
     return merge(
         Map.of(
             "labels",
-            Map.of(ROLE, role),
+            Map.of(ROLE, status.role()),
             "annotations",
             Map.of(
                 DECISION,
-                decision,
+                status.what(),
                 REASON,
-                reason,
+                status.why(),
+                DECISION_KIND,
+                status.kind(),
+                RULE,
+                status.rule(),
                 SidecarContract.CAPABILITIES,
                 SidecarContract.DRAINS_WRITES
                     + ","

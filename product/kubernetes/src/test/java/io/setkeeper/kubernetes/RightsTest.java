@@ -276,7 +276,9 @@ class RightsTest {
   @Test
   void withoutTheRightToPatchThePodTheRefusalNamesIt() {
     api.forbids("patch pods");
-    assertThat(new OwnPod(client, "default", "mongo-0").publish("primary", "Nothing to do", ""))
+    assertThat(
+            new OwnPod(client, "default", "mongo-0")
+                .publish(new OwnPod.Status("primary", "rest", "whole", "Nothing to do", "")))
         .isInstanceOfSatisfying(
             Outcome.Refused.class,
             refused -> assertThat(refused.why()).contains("may not patch pods mongo-0"));

@@ -2,8 +2,8 @@ package io.setkeeper.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
-import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.reconcile.Reconciler;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
@@ -20,6 +20,7 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.migration.MigrationStatus;
@@ -64,7 +65,7 @@ class MigratingSetTest {
       List.of(Member.newcomer(0, SOURCE), Member.voter(1, POD));
 
   private Join join = new Join(Join.Phase.FOLLOW, List.of(SOURCE), List.of(), Set.of(0));
-  private Optional<PodInfo.PublishedDecision> published = Optional.empty();
+  private Optional<Decision> published = Optional.empty();
   private String version = "7.0.34";
 
   @Test
@@ -95,6 +96,21 @@ class MigratingSetTest {
 
     assertThat(text(status(new Mongod.Uninitiated(true, Optional.of("rs0")))))
         .contains("the key is rejected");
+  }
+
+  @Test
+  void aRefusalOfTheSidecarIsShownWhateverItsWording() {
+    published =
+        PodInfo.of(
+                Json.parse(
+                    """
+        {"metadata": {"annotations": {"setkeeper.io/decision-kind": "refuse", "setkeeper.io/rule": "lasting-names",
+          "setkeeper.io/decision": "Changing nothing", "setkeeper.io/reason": "the names are unknown"}}}
+        """))
+            .decision();
+
+    assertThat(text(status(mongod(FOLLOWING, MemberState.PRIMARY, MemberState.SECONDARY))))
+        .contains("rs0: Changing nothing (the names are unknown)");
   }
 
   @Test
@@ -137,12 +153,11 @@ class MigratingSetTest {
     assertThat(text(status(alone))).doesNotContain("Migration");
   }
 
-  /** Takes the sidecar's real decision, because the status depends on its wording. */
+  /** Takes the sidecar's real decision, because the status depends on its kind and rule. */
   private void publishAfter(Mongod own, Mongod source) {
-    Reason reason =
-        Reconciler.decide(snapshot(own).withSources(Map.of(SOURCE, source)), Policy.of("rs0"), NOW)
-            .reason();
-    published = Optional.of(new PodInfo.PublishedDecision(reason.what(), reason.why()));
+    Decision decision =
+        Reconciler.decide(snapshot(own).withSources(Map.of(SOURCE, source)), Policy.of("rs0"), NOW);
+    published = Decision.lasting(decision.kind(), decision.reason());
   }
 
   private static Mongod sourceThatSees(MemberState pod) {

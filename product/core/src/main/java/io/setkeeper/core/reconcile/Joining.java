@@ -126,9 +126,11 @@ final class Joining {
             ? SourceMembers.primarySeenBy(snapshot, snapshot.ownMongod()).map(Member::host)
             : SourcePrimary.of(snapshot).map(SourcePrimary::address);
     if (primary.isPresent()) {
-      return waits(
-          primary.get() + " is primary",
-          "it belongs to the source, so the sidecar of the first available pod changes the set");
+      return new Decision.Wait(
+          Reason.of(
+              SecondaryReconciler.RULE,
+              primary.get() + " is primary",
+              "it belongs to the source, so the sidecar of the first available pod changes the set"));
     }
     if (snapshot.ownMongod() instanceof Mongod.InSet own) {
       // A member that is cut off from the source's voters must not suggest a forced recovery.

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * or what the set waits for. If there can be no primary, it prints what a person can order.
  */
 final class SecondaryReconciler {
-  private static final String RULE = "primary-acts";
+  static final String RULE = "primary-acts";
 
   private SecondaryReconciler() {}
 

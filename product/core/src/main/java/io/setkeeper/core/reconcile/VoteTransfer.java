@@ -119,7 +119,7 @@ record VoteTransfer(
         .or(
             () ->
                 donors.stream().anyMatch(view::isSelf)
-                    ? Optional.of(handOver())
+                    ? Optional.of(stepDown())
                     : setPriorities()
                         .or(this::addArbiter)
                         .or(() -> takeVote("the primary has moved")));
@@ -195,7 +195,7 @@ record VoteTransfer(
     return view.isCaughtUp(member) ? Optional.empty() : Optional.of(name + " has not caught up");
   }
 
-  private Decision handOver() {
+  private Decision stepDown() {
     List<Member> fit =
         receivers.stream()
             .map(this::current)

@@ -153,7 +153,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
             "rule",
             step.decision().reason().rule(),
             "kind",
-            MetricLabels.of(step.decision()))
+            step.decision().kind())
         .increment();
     if (step.decision() instanceof Decision.Act act) {
       String action = MetricLabels.of(act.action());
@@ -232,19 +232,9 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     }
   }
 
-  /** The label values of decisions, actions and outcomes. */
+  /** The label values of actions and outcomes. */
   public static final class MetricLabels {
     private MetricLabels() {}
-
-    static String of(Decision decision) {
-      return switch (decision) {
-        case Decision.Act act -> "act";
-        case Decision.ReadAgain again -> "look-again";
-        case Decision.Wait wait -> "wait";
-        case Decision.Refuse refuse -> "refuse";
-        case Decision.Converged rest -> "rest";
-      };
-    }
 
     /** The name of an action in the metrics. */
     public static String of(Action action) {

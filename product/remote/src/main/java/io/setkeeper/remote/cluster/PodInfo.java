@@ -1,5 +1,7 @@
 package io.setkeeper.remote.cluster;
 
+import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.Reason;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -18,21 +20,19 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param ready the number of its ready containers
  * @param status as in kubectl's column STATUS
- * @param decision empty if no sidecar has written one on the pod
+ * @param decision its sidecar's latest; empty if that is an action, or if the sidecar does not
+ *     write its kind
  */
 public record PodInfo(
     String name,
     int ready,
     String status,
     List<Container> containers,
-    Optional<PublishedDecision> decision) {
+    Optional<Decision> decision) {
   /** A pod without a decision. */
   public PodInfo(String name, int ready, String status, List<Container> containers) {
     this(name, ready, status, containers, Optional.empty());
   }
-
-  /** What the pod's sidecar does or waits for, and why. */
-  public record PublishedDecision(String what, String why) {}
 
   /**
    * A container and its process.
@@ -62,8 +62,12 @@ public record PodInfo(
                 .count(),
         status(pod, containers),
         containers,
-        Fields.optional(tree, "metadata", "annotations", OwnPod.DECISION)
-            .map(it -> new PublishedDecision(it, Meta.annotation(tree, OwnPod.REASON))));
+        Decision.lasting(
+            Meta.annotation(tree, OwnPod.DECISION_KIND),
+            Reason.of(
+                Meta.annotation(tree, OwnPod.RULE),
+                Meta.annotation(tree, OwnPod.DECISION),
+                Meta.annotation(tree, OwnPod.REASON))));
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.setkeeper.status.explain;
 
-import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.PeerView;
@@ -97,23 +96,13 @@ public final class ExplainJson {
 
   private static void next(ObjectNode json, SetExplanation explained) {
     put(json, "keeper", explained.sidecar());
-    json.put("kind", kind(explained.explanation().decision()));
+    json.put("kind", explained.explanation().decision().kind());
     json.put("what", explained.reason().what());
     json.put("why", explained.reason().why());
     json.put("rule", explained.reason().rule());
     put(json.putArray("diff"), explained.explanation().diff());
     put(json, "quorumBefore", explained.before());
     put(json, "quorumAfter", explained.after().or(explained::before));
-  }
-
-  private static String kind(Decision decision) {
-    return switch (decision) {
-      case Decision.Act _ -> "act";
-      case Decision.ReadAgain _ -> "look-again";
-      case Decision.Wait _ -> "wait";
-      case Decision.Refuse _ -> "refuse";
-      case Decision.Converged _ -> "rest";
-    };
   }
 
   private static void put(ArrayNode array, List<String> lines) {

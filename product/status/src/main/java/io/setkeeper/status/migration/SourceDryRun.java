@@ -2,7 +2,6 @@ package io.setkeeper.status.migration;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
-import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.loop.DryRun;
@@ -27,6 +26,9 @@ import java.util.Optional;
  */
 public final class SourceDryRun {
   private static final String RULE = "join-source";
+
+  /** The rule of a sidecar that leaves the changes to another one. */
+  private static final String FOLLOWS = "primary-acts";
 
   private SourceDryRun() {}
 
@@ -84,10 +86,10 @@ public final class SourceDryRun {
     return pods.stream()
         .filter(it -> it.name().equals(sidecar))
         .flatMap(it -> it.decision().stream())
-        .filter(it -> isRefusal(it) || it.what().startsWith("Waiting "))
-        .filter(it -> !it.what().equals(computed.decision().reason().what()))
+        .filter(it -> !(it instanceof Decision.Converged) && !follows(it))
+        .filter(it -> !it.reason().what().equals(computed.decision().reason().what()))
         .findFirst()
-        .map(it -> with(members, decision(it), List.of()))
+        .map(it -> with(members, it, List.of()))
         .orElseGet(() -> with(members, computed.decision(), computed.diff()));
   }
 
@@ -102,22 +104,16 @@ public final class SourceDryRun {
             _ ->
                 plain.decision() instanceof Decision.Wait wait && wait.reason().rule().equals(RULE))
         .flatMap(it -> it.decision().stream())
-        .filter(
-            it ->
-                !it.what().endsWith(" is primary")
-                    && (isLeaving || !it.what().equals("Nothing to do")))
+        .filter(it -> !follows(it) && (isLeaving || !(it instanceof Decision.Converged)))
         .findFirst()
-        .map(it -> with(plain, decision(it), List.of()))
+        // Without a primary in sight, the set is never shown as converged.
+        .map(it -> it instanceof Decision.Converged ? new Decision.Wait(it.reason()) : it)
+        .map(it -> with(plain, it, List.of()))
         .orElse(plain);
   }
 
-  private static boolean isRefusal(PodInfo.PublishedDecision published) {
-    return published.what().startsWith("Not ");
-  }
-
-  private static Decision decision(PodInfo.PublishedDecision published) {
-    Reason reason = Reason.of(RULE, published.what(), published.why());
-    return isRefusal(published) ? new Decision.Refuse(reason) : new Decision.Wait(reason);
+  private static boolean follows(Decision decision) {
+    return decision instanceof Decision.Wait && decision.reason().rule().equals(FOLLOWS);
   }
 
   private static DryRun with(DryRun run, Decision decision, List<String> diff) {
