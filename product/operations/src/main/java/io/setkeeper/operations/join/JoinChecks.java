@@ -1,5 +1,6 @@
 package io.setkeeper.operations.join;
 
+import io.setkeeper.mongodb.tls.MemberCertificate;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.ExternalAccess;
@@ -224,11 +225,7 @@ final class JoinChecks {
           "It would not trust the new CA of --cert-manager",
           "Omit that option, or name the issuer of its own CA with --issuer or --cluster-issuer.");
     } else if (source.certificate().isPresent()) {
-      certificateFault(source.certificate().get(), tls, now)
-          .ifPresent(
-              it ->
-                  add(
-                      it,
+      certificateFaults(source.certificate().get(), tls, now).ifPresent(it -> add("The new members can't use --join-certificate-from: " + it,
                       "Use a certificate from its CA, with an unencrypted key, for server and client authentication, and for: "
                           + String.join(", ", certificateNames())));
     } else if (!usesCertManager && tls.authority().isEmpty()) {
@@ -247,23 +244,19 @@ final class JoinChecks {
         .toList();
   }
 
-  private Optional<String> certificateFault(
+  private Optional<String> certificateFaults(
       CertificateText certificate, SourceTls tls, Instant now) {
     try {
       certificate.checkKey();
     } catch (IllegalArgumentException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
-    if (!tls.trusted().trusts(certificate)) {
-      return Optional.of("The certificate of --join-certificate-from is from another CA");
-    }
-    if (certificate.view(tls.trusted()).until().isBefore(now)) {
-      return Optional.of("The certificate of --join-certificate-from has expired");
-    }
-    return certificateNames().stream()
-        .filter(it -> !SourceTls.covers(certificate, it))
-        .findFirst()
-        .map(it -> "The certificate of --join-certificate-from lacks the name " + it);
+    return Stream.concat(
+            MemberCertificate.faults(certificate, tls.trusted(), List.of(), now).stream(),
+            certificateNames().stream()
+                .filter(it -> !SourceTls.covers(certificate, it))
+                .map("the certificate lacks the name "::concat))
+        .reduce((first, second) -> first + "; " + second);
   }
 
   private void health(Replication replication) {

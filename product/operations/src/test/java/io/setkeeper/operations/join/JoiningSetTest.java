@@ -1,5 +1,7 @@
 package io.setkeeper.operations.join;
 
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import io.setkeeper.testkit.Authority;
 import static io.setkeeper.operations.join.ExampleSource.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -137,11 +139,20 @@ class JoiningSetTest {
     assertRefused("whose key was not found", names.getFirst());
     source.given =
         Optional.of(CertificateAuthority.create(source.now).issue("CN=a", names, source.now));
-    assertRefused("from another CA");
+    assertRefused("no root CA in the CA's file has signed");
     source.given = Optional.of(ca.issue("CN=a", List.of("other"), source.now));
     assertRefused("lacks the name");
     source.given = Optional.of(ca.issue("CN=a", names, source.now));
     assertThat(objects()).containsKey("Secret shop-tls").doesNotContainKey("Secret shop-ca");
+  }
+
+  @Test
+  void aCertificateOnlyForServersIsRefusedWithAllItsFaults() {
+    source.withTls();
+    String pem = Authority.named("web").issue("a", "other", KeyPurposeId.id_kp_serverAuth).combinedPem();
+    source.given = Optional.of(new CertificateText("given", pem));
+
+    assertRefused("no root CA", "serverAuth, clientAuth", "lacks the name *.shop");
   }
 
   @Test
