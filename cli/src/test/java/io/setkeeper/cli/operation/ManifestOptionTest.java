@@ -417,6 +417,24 @@ class ManifestOptionTest {
   }
 
   @Test
+  void aFinishedMigrationDeletesTheSourcesPolicyBesideTheValues() throws IOException {
+    Path values = shop.asRelease("replicas: 3\njoin:\n  seeds: [old]\n");
+    Path policy =
+        Files.writeString(
+            values.resolveSibling("join.yaml"),
+            """
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: {name: shop-join-old, namespace: legacy}
+            spec:
+              ingress: [{from: [{podSelector: {matchLabels: {app.kubernetes.io/instance: shop}}}]}]
+            """);
+
+    assertThat(new EditedFiles(List.of(values.getParent().toString()), shop.live("shop", Aspect.JOIN)).finish())
+        .containsExactlyInAnyOrder("Updated " + values, "Deleted " + policy);
+  }
+
+  @Test
   void theValuesOfAReleaseAreEdited() throws IOException {
     Path values =
         shop.asRelease("# Ours\nreplicas:\nstorage:\nmongod:\n  args:\n  - --transitionToAuth\n");

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * they name.
  */
 public record JoinValues(NewSet set, Joining join) {
-  static final String FILE = "values.yaml";
+  private static final String FILE = "values.yaml";
 
   /** The options of {@code create} that reach the values, besides those for the source. */
   private static final Set<String> OPTIONS =

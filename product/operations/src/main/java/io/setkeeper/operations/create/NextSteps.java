@@ -23,7 +23,7 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
   public String text(SetFiles files) {
     if (set.join().isPresent()) {
       String path = ShellWord.of(folder.path().toString());
-      return joining(files, List.of("kubectl apply -f " + path + cluster), " -f " + path, notes());
+      return joining(files, List.of("kubectl apply -f " + path + cluster), notes());
     }
     return String.join("\n", written(files), commands(), application()) + listed(notes().stream());
   }
@@ -33,7 +33,6 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
     return joining(
         files,
         values.commands(folder.path(), cluster),
-        " -f " + ShellWord.of(folder.path().resolve(JoinValues.FILE).toString()),
         set.options().backup().isPresent()
             ? backupNotes()
             : List.of(
@@ -41,7 +40,7 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
   }
 
   private String joining(
-      SetFiles files, List<String> install, String manifests, List<String> notes) {
+      SetFiles files, List<String> install, List<String> notes) {
     Joining join = set.join().orElseThrow();
     List<String> commands = new ArrayList<>();
     if (!set.namespace().equals("default")
@@ -73,7 +72,7 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
                 join.setName(),
                 paths(files) + (cluster.isEmpty() ? "\n" + takenNames() : ""),
                 String.join("\n", commands).indent(2),
-                onCluster("migrate") + manifests)
+                onCluster("migrate") + " -f " + ShellWord.of(folder.path().toString()))
         + listed(Stream.concat(join.notes().stream(), notes.stream()));
   }
 

@@ -1,5 +1,7 @@
 package io.setkeeper.status.risk;
 
+import io.setkeeper.manifests.drift.ChartValues;
+import tools.jackson.databind.JsonNode;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.manifests.template.Container;
@@ -19,9 +21,28 @@ import java.util.stream.Stream;
  *
  * @param templates the StatefulSet's template, and then its pods
  * @param arguments the words that name the set in a command
- * @param isLocal whether it runs in a sandbox
  */
-public record Exposures(List<PodTemplate> templates, String arguments, boolean isLocal) {
+public record Exposures(List<PodTemplate> templates, String arguments, Installation installation) {
+  /** How a set was installed, which decides how it gets backups. */
+  public enum Installation {
+    SANDBOX("setkeeper up --backup DIR"),
+    MANIFESTS("setkeeper modernize --backup REPOSITORY"),
+    CHART("helm upgrade with the value backup.secret");
+
+    private final String backupRemedy;
+
+    Installation(String backupRemedy) {
+      this.backupRemedy = backupRemedy;
+    }
+
+    public static Installation of(JsonNode statefulSet, boolean isLocal) {
+      if (isLocal) {
+        return SANDBOX;
+      }
+      return ChartValues.isOfChart(statefulSet) ? CHART : MANIFESTS;
+    }
+  }
+
   /**
    * Finds them.
    *
@@ -81,11 +102,10 @@ public record Exposures(List<PodTemplate> templates, String arguments, boolean i
   private Optional<Exposure> backup() {
     return templates.getFirst().containers().stream().anyMatch(Container::isBackup)
         ? Optional.empty()
-        : open(
-            Protection.BACKUP,
+        : Optional.of(new Exposure(Protection.BACKUP,
             State.OFF,
             "backups are disabled",
-            isLocal ? "up --backup DIR" : "modernize --backup REPOSITORY");
+            Optional.of(installation.backupRemedy)));
   }
 
   private static Optional<Exposure> open(Protection what, State state, String text, String verb) {

@@ -1,5 +1,6 @@
 package io.setkeeper.status.risk;
 
+import io.setkeeper.manifests.drift.ChartValues;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.LoginMode;
@@ -28,7 +29,7 @@ class ExposuresTest {
   }
 
   private static List<Exposure> of(PodTemplate... pods) {
-    return new Exposures(List.of(pods), "db -n shop", false).find(Optional::empty);
+    return new Exposures(List.of(pods), "db -n shop", Exposures.Installation.MANIFESTS).find(Optional::empty);
   }
 
   @Test
@@ -40,6 +41,17 @@ class ExposuresTest {
         .contains(
             "Warning: authentication is disabled (setkeeper auth on db -n shop), TLS is disabled (setkeeper tls on db -n shop),"
                 + " backups are disabled (setkeeper modernize --backup REPOSITORY)");
+  }
+
+  @Test
+  void aHelmReleaseGetsItsBackupsFromAValue() {
+    PodTemplate bare = pod(SECURE);
+    bare.spec().withArray("/containers").remove(1);
+    ObjectNode release = Json.object();
+    Json.with(release, "metadata", "annotations").put(ChartValues.APPLIED, "{}");
+
+    assertThat(Exposure.line(new Exposures(List.of(bare), "db", Exposures.Installation.of(release, false)).find(Optional::empty)))
+        .contains("Warning: backups are disabled (helm upgrade with the value backup.secret)");
   }
 
   @Test
@@ -72,7 +84,7 @@ class ExposuresTest {
 
   @Test
   void aMongodReportsTheLoginThatItsManifestDoesNotShow() {
-    Exposures hidden = new Exposures(List.of(pod("--config /etc/mongod.conf")), "db", false);
+    Exposures hidden = new Exposures(List.of(pod("--config /etc/mongod.conf")), "db", Exposures.Installation.MANIFESTS);
 
     assertThat(hidden.find(() -> Optional.of(LoginMode.REQUIRED)))
         .extracting(Exposure::what)
