@@ -1,5 +1,7 @@
 package io.setkeeper.server;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,17 +18,18 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 class SandboxTlsTest {
-  @Test
-  void aSetThatIsScaledToZeroIsReachedWithTheCaInItsSecret(@TempDir Path directory)
+  @ParameterizedTest
+@ValueSource(ints = {0, 3})
+  void aSetWithoutPodsIsReachedWithTheCaInItsSecret(int replicas, @TempDir Path directory)
       throws IOException {
     String statefulSet =
         """
-        {"metadata": {"name": "db", "namespace": "shop"}, "spec": {"replicas": 0, "template": {"spec": {
+        {"metadata": {"name": "db", "namespace": "shop"}, "spec": {"replicas": %d, "template": {"spec": {
           "volumes": [{"name": "tls", "secret": {"secretName": "db-tls"}}],
           "containers": [{"name": "mongo", "image": "mongo", "volumeMounts": [{"name": "tls", "mountPath": "/tls"}],
             "command": ["mongod", "--replSet=rs0", "--tlsMode=requireTLS", "--tlsCAFile=/tls/ca.crt",
                         "--tlsAllowConnectionsWithoutCertificates"]}]}}}}
-        """;
+        """.formatted(replicas);
     MongoSet set = MongoSet.of(Json.parse(statefulSet)).orElseThrow();
     String ca = "-----BEGIN CERTIFICATE-----";
     ObjectNode secret = Meta.create("v1", "Secret", "shop", "db-tls");
@@ -35,7 +38,7 @@ class SandboxTlsTest {
       var _ =
           api.with("GET " + set.ref().path(), statefulSet)
               .with("GET /api/v1/namespaces/shop/secrets/db-tls", secret.toString())
-              .kubeconfig(directory);
+              .with("GET /api/v1/namespaces/shop/pods", "{\"items\": []}").kubeconfig(directory);
 
       assertThat(
               SandboxTls.of(new StateFolder(directory), set).flatMap(TlsSettings::ca).orElseThrow())

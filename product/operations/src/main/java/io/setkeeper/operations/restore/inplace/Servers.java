@@ -31,8 +31,7 @@ final class Servers implements AutoCloseable {
   private Optional<Pod> steppedDown = Optional.empty();
   private Optional<StepReason> warning = Optional.empty();
 
-  /** In a sandbox, the TLS files exist only once a pod has started. */
-  private boolean lacksTls;
+  
 
   private record Primary(Pod pod, Mongod.InSet member) {
     Epoch epoch() {
@@ -45,18 +44,10 @@ final class Servers implements AutoCloseable {
     this.access = access;
   }
 
-  private MongodAccess accessTo(MongoSet set) {
-    MongodAccess found = access.apply(set);
-    lacksTls |= set.demandsTls() && found.tls().isEmpty();
-    return found;
-  }
-
   DeploymentStatus status() {
-    if (lacksTls) {
-      close();
-    }
+    
     if (health.isEmpty()) {
-      health = Optional.of(DeploymentReader.open(deployment, this::accessTo));
+      health = Optional.of(DeploymentReader.open(deployment, access));
     }
     return health.orElseThrow().read();
   }
@@ -151,7 +142,7 @@ final class Servers implements AutoCloseable {
     return peers.computeIfAbsent(
         set,
         _ -> {
-          MongodAccess given = accessTo(set);
+          MongodAccess given = access.apply(set);
           Optional<Path> key =
               given
                   .keyFile()
@@ -173,6 +164,5 @@ final class Servers implements AutoCloseable {
     health = Optional.empty();
     peers.values().forEach(StatusReader::close);
     peers.clear();
-    lacksTls = false;
   }
 }
