@@ -66,6 +66,9 @@ public final class Annotations {
   /** The {@code replicaSetId} of the set to join. Without it, the seeds are asked. */
   public static final String JOIN_ID = "join.setkeeper.io/replica-set-id";
 
+  /** The workload of the set to join, as {@code NAMESPACE/KIND/NAME}. Only commands read it. */
+  public static final String JOIN_SOURCE = "join.setkeeper.io/source";
+
   /** The requested {@link Join.Phase}. Without it, the recorded phase stays. */
   public static final String JOIN_PHASE = "join.setkeeper.io/phase";
 

@@ -160,7 +160,7 @@ public record JoinValues(NewSet set, Joining join) {
                 case Annotations.JOIN_SEEDS ->
                     Stream.of(value.split(",", -1)).forEach(values.putArray("seeds")::add);
                 case Annotations.JOIN_ID -> values.put("replicaSetId", value);
-                case Joining.SOURCE -> values.put("source", value);
+                case Annotations.JOIN_SOURCE -> values.put("source", value);
                 default -> throw new IllegalArgumentException("the chart has no value for " + key);
               }
             });

@@ -44,9 +44,6 @@ public record Joining(
     List<ObjectNode> sourcePolicies,
     Map<Principal.Kind, List<ObjectNode>> declarations,
     List<String> notes) {
-  /** The annotation with the source's workload, as {@code NAMESPACE/KIND/NAME}. */
-  public static final String SOURCE = "join.setkeeper.io/source";
-
   /** The file with the objects that are needed only during the migration. */
   public static final String FILE = "join.yaml";
 

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.create;
 
+import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ModernizeOptions;
@@ -44,7 +45,7 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
     Joining join = set.join().orElseThrow();
     List<String> commands = new ArrayList<>();
     if (!set.namespace().equals("default")
-        && !join.annotations().getOrDefault(Joining.SOURCE, "").startsWith(set.namespace() + "/")) {
+        && !join.annotations().getOrDefault(Annotations.JOIN_SOURCE, "").startsWith(set.namespace() + "/")) {
       commands.add("kubectl create namespace " + set.namespace() + cluster);
     }
     if (files.hasSecrets()) {

@@ -140,7 +140,7 @@ public final class JoiningSet {
     config.replicaSetId().ifPresent(it -> annotations.put(Annotations.JOIN_ID, it));
     source
         .inSameCluster(request)
-        .ifPresent(it -> annotations.put(Joining.SOURCE, it.address().toString()));
+        .ifPresent(it -> annotations.put(Annotations.JOIN_SOURCE, it.address().toString()));
     return annotations;
   }
 

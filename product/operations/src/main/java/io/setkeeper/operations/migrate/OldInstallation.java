@@ -1,5 +1,6 @@
 package io.setkeeper.operations.migrate;
 
+import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.manifests.drift.ChartValues;
@@ -47,7 +48,7 @@ record OldInstallation(
 
   /** Empty unless the StatefulSet names a workload as its source. */
   static Optional<JoinAddress.Workload> address(ObservedSet set) {
-    return set.annotation(Joining.SOURCE)
+    return set.annotation(Annotations.JOIN_SOURCE)
         .flatMap(it -> JoinAddress.Workload.parse(it, Json.namespace(set.statefulSet())));
   }
 

@@ -69,7 +69,7 @@ class SetkeeperSourceTest {
 
     Joining join = source.join().join().orElseThrow();
 
-    assertThat(join.annotations()).doesNotContainKey(Joining.SOURCE);
+    assertThat(join.annotations()).doesNotContainKey(Annotations.JOIN_SOURCE);
     assertThat(join.peers()).isEmpty();
   }
 
