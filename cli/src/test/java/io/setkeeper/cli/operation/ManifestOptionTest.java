@@ -430,7 +430,9 @@ class ManifestOptionTest {
               ingress: [{from: [{podSelector: {matchLabels: {app.kubernetes.io/instance: shop}}}]}]
             """);
 
-    assertThat(new EditedFiles(List.of(values.getParent().toString()), shop.live("shop", Aspect.JOIN)).finish())
+    assertThat(
+            new EditedFiles(List.of(values.getParent().toString()), shop.live("shop", Aspect.JOIN))
+                .finish())
         .containsExactlyInAnyOrder("Updated " + values, "Deleted " + policy);
   }
 

@@ -31,7 +31,10 @@ public record ClusterWarnings(ClusterStatus status) {
 
   private Stream<Exposure> ofRouters(ShardedCluster.Part routers) {
     PodTemplate template = PodTemplate.of(routers.statefulSet());
-    return new Exposures(List.of(template), status.cluster() + status.routing().options(), Exposures.Installation.MANIFESTS)
+    return new Exposures(
+            List.of(template),
+            status.cluster() + status.routing().options(),
+            Exposures.Installation.MANIFESTS)
         .find(Optional::empty).stream()
             .filter(
                 it ->

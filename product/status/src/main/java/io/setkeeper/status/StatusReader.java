@@ -205,7 +205,9 @@ public final class StatusReader implements DeploymentReader {
             .map(spec -> new PodTemplate(spec, once))
             .toList();
     return new Exposures(
-            templates, target(statefulSet) + place.options(set.namespace()), Exposures.Installation.of(statefulSet, place.isLocal()))
+            templates,
+            target(statefulSet) + place.options(set.namespace()),
+            Exposures.Installation.of(statefulSet, place.isLocal()))
         .find(() -> reportedLogin(snapshot)).stream()
             .map(it -> snapshot.join().isPresent() ? it.duringMigration() : it)
             .toList();

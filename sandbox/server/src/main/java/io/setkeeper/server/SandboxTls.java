@@ -20,11 +20,15 @@ import java.util.stream.Stream;
  * @param template what the pods run
  */
 public record SandboxTls(StateFolder state, String namespace, PodTemplate template) {
-  /** The settings for all mongods of a set, from the first pod that has the files, or else from its Secret. */
+  /**
+   * The settings for all mongods of a set, from the first pod that has the files, or else from its
+   * Secret.
+   */
   public static Optional<TlsSettings> of(StateFolder state, MongoSet set) {
     try (Kube kube = Kube.open(state.kubeconfig())) {
       // After a scale-down to 0, the files of the remaining pods are about to be deleted.
-      return kube.find(set.ref()).filter(_ -> set.replicas() > 0)
+      return kube.find(set.ref())
+          .filter(_ -> set.replicas() > 0)
           .map(found -> new SandboxTls(state, set.namespace(), MongoSet.template(kube, found)))
           .flatMap(
               tls ->
@@ -32,7 +36,8 @@ public record SandboxTls(StateFolder state, String namespace, PodTemplate templa
                       .map(Json::name)
                       .flatMap(pod -> tls.settings(pod).stream())
                       .filter(files -> files.ca().filter(Files::exists).isPresent())
-                      .findFirst()).or(() -> new SidecarSecrets(kube).complete(set, MongodAccess.OPEN).tls());
+                      .findFirst())
+          .or(() -> new SidecarSecrets(kube).complete(set, MongodAccess.OPEN).tls());
     }
   }
 

@@ -1,7 +1,5 @@
 package io.setkeeper.server;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,13 +11,14 @@ import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class SandboxTlsTest {
   @ParameterizedTest
-@ValueSource(ints = {0, 3})
+  @ValueSource(ints = {0, 3})
   void aSetWithoutPodsIsReachedWithTheCaInItsSecret(int replicas, @TempDir Path directory)
       throws IOException {
     String statefulSet =
@@ -29,7 +28,8 @@ class SandboxTlsTest {
           "containers": [{"name": "mongo", "image": "mongo", "volumeMounts": [{"name": "tls", "mountPath": "/tls"}],
             "command": ["mongod", "--replSet=rs0", "--tlsMode=requireTLS", "--tlsCAFile=/tls/ca.crt",
                         "--tlsAllowConnectionsWithoutCertificates"]}]}}}}
-        """.formatted(replicas);
+        """
+            .formatted(replicas);
     MongoSet set = MongoSet.of(Json.parse(statefulSet)).orElseThrow();
     String ca = "-----BEGIN CERTIFICATE-----";
     ObjectNode secret = Meta.create("v1", "Secret", "shop", "db-tls");
@@ -38,7 +38,8 @@ class SandboxTlsTest {
       var _ =
           api.with("GET " + set.ref().path(), statefulSet)
               .with("GET /api/v1/namespaces/shop/secrets/db-tls", secret.toString())
-              .with("GET /api/v1/namespaces/shop/pods", "{\"items\": []}").kubeconfig(directory);
+              .with("GET /api/v1/namespaces/shop/pods", "{\"items\": []}")
+              .kubeconfig(directory);
 
       assertThat(
               SandboxTls.of(new StateFolder(directory), set).flatMap(TlsSettings::ca).orElseThrow())

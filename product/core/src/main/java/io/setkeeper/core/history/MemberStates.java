@@ -63,7 +63,12 @@ record MemberStates(
     Optional<Pod> pod =
         snapshot
             .pod(member.host())
-            .or(() -> snapshot.pods().stream().filter(it -> it.isAt(member.host())).findFirst());
+            .or(
+                () ->
+                    snapshot.pods().stream()
+                        .filter(
+                            it -> it.isAt(member.host()) || reportsAs(snapshot, own, it, member))
+                        .findFirst());
     // A member in another namespace may have the name of one of these pods.
     boolean isSibling =
         first.startsWith(prefix)
@@ -72,6 +77,11 @@ record MemberStates(
                     it -> it.host().host().equals(snapshot.self() + host.substring(first.length())))
                 .isPresent();
     return pod.map(Pod::name).orElseGet(() -> isSibling ? first : member.host().toString());
+  }
+
+  /** Until a member is renamed, only its mongod knows that it is this pod. */
+  private static boolean reportsAs(Snapshot snapshot, Mongod.InSet own, Pod pod, Member member) {
+    return snapshot.inSet(own.config(), pod).filter(it -> it.selfId() == member.id()).isPresent();
   }
 
   private Map<String, LaneState> byMongod(Mongod.InSet own) {
@@ -141,6 +151,10 @@ record MemberStates(
     for (String name : before.keySet()) {
       states.put(name, name.equals(snapshot.self()) ? ownWithoutConfig() : labelled(name));
     }
+    // A lane that is named by its host has no pod whose label could show its state.
+    states.replaceAll(
+        (name, state) ->
+            name.contains(":") && state != before.get(name) ? LaneState.UNKNOWN : state);
     states.remove(History.SET);
     return states;
   }

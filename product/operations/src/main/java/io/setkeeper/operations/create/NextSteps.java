@@ -40,12 +40,13 @@ public record NextSteps(NewSet set, ManifestDirectory folder, String cluster) {
                 "The set has no backups. To add them, set backup.secret: docs/deploy/helm.md"));
   }
 
-  private String joining(
-      SetFiles files, List<String> install, List<String> notes) {
+  private String joining(SetFiles files, List<String> install, List<String> notes) {
     Joining join = set.join().orElseThrow();
     List<String> commands = new ArrayList<>();
     if (!set.namespace().equals("default")
-        && !join.annotations().getOrDefault(Annotations.JOIN_SOURCE, "").startsWith(set.namespace() + "/")) {
+        && !join.annotations()
+            .getOrDefault(Annotations.JOIN_SOURCE, "")
+            .startsWith(set.namespace() + "/")) {
       commands.add("kubectl create namespace " + set.namespace() + cluster);
     }
     if (files.hasSecrets()) {

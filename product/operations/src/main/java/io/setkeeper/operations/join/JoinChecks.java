@@ -1,6 +1,5 @@
 package io.setkeeper.operations.join;
 
-import io.setkeeper.mongodb.tls.MemberCertificate;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.ExternalAccess;
@@ -22,6 +21,7 @@ import io.setkeeper.mongodb.survey.ServerSurvey.Replication;
 import io.setkeeper.mongodb.survey.StartupOptions;
 import io.setkeeper.mongodb.survey.SurveyProbe.Role;
 import io.setkeeper.mongodb.tls.CertificateText;
+import io.setkeeper.mongodb.tls.MemberCertificate;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.certificate.SetNames;
 import io.setkeeper.operations.create.NewSet;
@@ -225,7 +225,11 @@ final class JoinChecks {
           "It would not trust the new CA of --cert-manager",
           "Omit that option, or name the issuer of its own CA with --issuer or --cluster-issuer.");
     } else if (source.certificate().isPresent()) {
-      certificateFaults(source.certificate().get(), tls, now).ifPresent(it -> add("The new members can't use --join-certificate-from: " + it,
+      certificateFaults(source.certificate().get(), tls, now)
+          .ifPresent(
+              it ->
+                  add(
+                      "The new members can't use --join-certificate-from: " + it,
                       "Use a certificate from its CA, with an unencrypted key, for server and client authentication, and for: "
                           + String.join(", ", certificateNames())));
     } else if (!usesCertManager && tls.authority().isEmpty()) {

@@ -1,7 +1,7 @@
 package io.setkeeper.operations.migrate;
 
-import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.Annotations;
 import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.drift.JoinObjects;
@@ -15,7 +15,6 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.create.Joining;
 import io.setkeeper.operations.join.JoinAddress;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;

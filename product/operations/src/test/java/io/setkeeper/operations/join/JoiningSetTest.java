@@ -1,7 +1,5 @@
 package io.setkeeper.operations.join;
 
-import org.bouncycastle.asn1.x509.KeyPurposeId;
-import io.setkeeper.testkit.Authority;
 import static io.setkeeper.operations.join.ExampleSource.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,6 +29,7 @@ import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.NextSteps;
 import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.ExpectedFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -149,7 +149,8 @@ class JoiningSetTest {
   @Test
   void aCertificateOnlyForServersIsRefusedWithAllItsFaults() {
     source.withTls();
-    String pem = Authority.named("web").issue("a", "other", KeyPurposeId.id_kp_serverAuth).combinedPem();
+    String pem =
+        Authority.named("web").issue("a", "other", KeyPurposeId.id_kp_serverAuth).combinedPem();
     source.given = Optional.of(new CertificateText("given", pem));
 
     assertRefused("no root CA", "serverAuth, clientAuth", "lacks the name *.shop");

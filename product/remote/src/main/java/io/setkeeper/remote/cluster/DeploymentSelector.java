@@ -1,12 +1,12 @@
 package io.setkeeper.remote.cluster;
 
-import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.core.state.Annotations;
-import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.Refusal;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * The replica sets and sharded clusters of a namespace, of which a command works on one.
  *
- * @param sources the StatefulSets that another one is migrated from. A command means them only by name
+ * @param sources the StatefulSets that another one is migrated from. A command means them only by
+ *     name
  */
 public record DeploymentSelector(
     KubeSession at, List<MongoSet> sets, List<ShardedCluster> clusters, List<String> sources) {
@@ -64,9 +65,12 @@ public record DeploymentSelector(
         objects.stream().filter(it -> isSource(it, objects)).map(Json::name).toList());
   }
 
-  /** The source's arbiter counts too. A source with a sidecar does not, because commands work on it. */
+  /**
+   * The source's arbiter counts too. A source with a sidecar does not, because commands work on it.
+   */
   private static boolean isSource(JsonNode statefulSet, List<JsonNode> all) {
-    String address = "%s/statefulset/%s".formatted(Json.namespace(statefulSet), Json.name(statefulSet));
+    String address =
+        "%s/statefulset/%s".formatted(Json.namespace(statefulSet), Json.name(statefulSet));
     return PodTemplate.of(statefulSet).sidecars().stream().noneMatch(Container::isSetkeeper)
         && all.stream()
             .map(it -> Meta.annotation(it, Annotations.JOIN_SOURCE))
@@ -126,8 +130,9 @@ public record DeploymentSelector(
    */
   private MongoSet set(Optional<String> named) {
     if (clusters.isEmpty() || sets.stream().anyMatch(it -> named.equals(Optional.of(it.name())))) {
-      List<MongoSet> offered = sets.stream().filter(it -> named.isPresent() || !sources.contains(it.name())).toList();
-return MongoSet.choose(at.kube(), at.namespace(), offered, named, remedy());
+      List<MongoSet> offered =
+          sets.stream().filter(it -> named.isPresent() || !sources.contains(it.name())).toList();
+      return MongoSet.choose(at.kube(), at.namespace(), offered, named, remedy());
     }
     Optional<ShardedCluster> whole = cluster(named);
     if (whole.isPresent()) {

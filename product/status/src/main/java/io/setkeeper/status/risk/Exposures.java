@@ -1,9 +1,8 @@
 package io.setkeeper.status.risk;
 
-import io.setkeeper.manifests.drift.ChartValues;
-import tools.jackson.databind.JsonNode;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
+import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.MongodOption;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The search for the protections that a set lacks. The weakest pod counts. Pure.
@@ -102,10 +102,12 @@ public record Exposures(List<PodTemplate> templates, String arguments, Installat
   private Optional<Exposure> backup() {
     return templates.getFirst().containers().stream().anyMatch(Container::isBackup)
         ? Optional.empty()
-        : Optional.of(new Exposure(Protection.BACKUP,
-            State.OFF,
-            "backups are disabled",
-            Optional.of(installation.backupRemedy)));
+        : Optional.of(
+            new Exposure(
+                Protection.BACKUP,
+                State.OFF,
+                "backups are disabled",
+                Optional.of(installation.backupRemedy)));
   }
 
   private static Optional<Exposure> open(Protection what, State state, String text, String verb) {

@@ -1,9 +1,9 @@
 package io.setkeeper.status.risk;
 
-import io.setkeeper.manifests.drift.ChartValues;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.LoginMode;
+import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -29,7 +29,8 @@ class ExposuresTest {
   }
 
   private static List<Exposure> of(PodTemplate... pods) {
-    return new Exposures(List.of(pods), "db -n shop", Exposures.Installation.MANIFESTS).find(Optional::empty);
+    return new Exposures(List.of(pods), "db -n shop", Exposures.Installation.MANIFESTS)
+        .find(Optional::empty);
   }
 
   @Test
@@ -50,7 +51,10 @@ class ExposuresTest {
     ObjectNode release = Json.object();
     Json.with(release, "metadata", "annotations").put(ChartValues.APPLIED, "{}");
 
-    assertThat(Exposure.line(new Exposures(List.of(bare), "db", Exposures.Installation.of(release, false)).find(Optional::empty)))
+    assertThat(
+            Exposure.line(
+                new Exposures(List.of(bare), "db", Exposures.Installation.of(release, false))
+                    .find(Optional::empty)))
         .contains("Warning: backups are disabled (helm upgrade with the value backup.secret)");
   }
 
@@ -84,7 +88,9 @@ class ExposuresTest {
 
   @Test
   void aMongodReportsTheLoginThatItsManifestDoesNotShow() {
-    Exposures hidden = new Exposures(List.of(pod("--config /etc/mongod.conf")), "db", Exposures.Installation.MANIFESTS);
+    Exposures hidden =
+        new Exposures(
+            List.of(pod("--config /etc/mongod.conf")), "db", Exposures.Installation.MANIFESTS);
 
     assertThat(hidden.find(() -> Optional.of(LoginMode.REQUIRED)))
         .extracting(Exposure::what)

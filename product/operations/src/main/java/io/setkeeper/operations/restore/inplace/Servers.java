@@ -31,8 +31,6 @@ final class Servers implements AutoCloseable {
   private Optional<Pod> steppedDown = Optional.empty();
   private Optional<StepReason> warning = Optional.empty();
 
-  
-
   private record Primary(Pod pod, Mongod.InSet member) {
     Epoch epoch() {
       return new Epoch(member.term(), member.config().version().version());
@@ -45,7 +43,7 @@ final class Servers implements AutoCloseable {
   }
 
   DeploymentStatus status() {
-    
+
     if (health.isEmpty()) {
       health = Optional.of(DeploymentReader.open(deployment, access));
     }
