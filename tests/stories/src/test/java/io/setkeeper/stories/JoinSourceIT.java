@@ -59,6 +59,8 @@ class JoinSourceIT {
       assertThat(refusal(tls + " --join-key-from=KEYFILE")).contains("is in no replica set");
       follow(steps, "rs.initiate");
       await().atMost(Run.LONG).until(() -> mongod.out().contains("Transition to primary complete"));
+      follow(steps, "rs.initiate");
+      assertThat(refusal(tls + " --join-key-from=ca.pem")).contains("not valid in base64");
       assertThat(refusal(tls + " --join-key-from=password")).contains("rejects the key");
 
       assertThat(create(tls + " --join-key-from=KEYFILE").succeeded().out())

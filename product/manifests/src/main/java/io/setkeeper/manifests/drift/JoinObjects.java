@@ -34,6 +34,11 @@ public final class JoinObjects {
     return annotationsOf(statefulSet).isEmpty();
   }
 
+  /** The StatefulSets in which Bitnami's chart runs the arbiter and the hidden members of a source. */
+  public static List<String> companionsOf(String source) {
+    return List.of(source + "-arbiter", source + "-hidden");
+  }
+
   /** The name of the policy that admits the source members. */
   public static String policyName(String statefulSet) {
     return statefulSet + "-join";

@@ -28,6 +28,8 @@ public record ServerSurvey(
    *
    * @param self this member's name in the config
    * @param defaultsToOne whether arbiters have lowered the implicit default write concern to 1
+   * @param defaultAcknowledgments the default write concern's {@code w}; 0 unless it is a number
+   * @param writeModes the names of the config's custom write concerns
    * @param targetFeatures the target of an unfinished change of the featureCompatibilityVersion
    */
   public record Replication(
@@ -35,7 +37,7 @@ public record ServerSurvey(
       HostPort self,
       List<PeerView> peers,
       Optional<OplogWindow> oplog,
-      boolean defaultsToOne,
+      boolean defaultsToOne, long defaultAcknowledgments, List<String> writeModes,
       Optional<String> targetFeatures) {}
 
   public ServerSurvey {

@@ -69,6 +69,9 @@ public record JoinValues(NewSet set, Joining join) {
   }
 
   public SetFiles files(Instant now) {
+    if (!join.setName().matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
+      throw new Refusal("The chart does not accept the source's replica set name '%s'".formatted(join.setName()), "Omit --chart-values, to get manifests");
+    }
     List<ObjectNode> secrets = new ArrayList<>();
     join.authentication().ifPresent(_ -> secrets.add(SetFiles.authSecret(set)));
     secrets.addAll(join.declaredSecrets());
@@ -97,6 +100,10 @@ public record JoinValues(NewSet set, Joining join) {
         .put("memory", members.memory().text());
     Json.with(mongod, "resources", "limits").put("memory", members.memory().text());
     members.platform().env().forEach((name, value) -> Json.with(mongod, "env").put(name, value));
+    if (members.platform().isOpenShift()) {
+      mongod.putObject("securityContext").put("runAsUser", "");
+      values.putObject("podSecurityContext").put("fsGroup", "");
+    }
     if (set.options().network().ipv6Cluster()) {
       mongod.put("ipv6", true);
     }

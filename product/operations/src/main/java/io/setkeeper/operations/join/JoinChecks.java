@@ -144,9 +144,10 @@ final class JoinChecks {
         Replication replication = survey.replication().orElseThrow();
         authentication(server);
         health(replication);
-        config(replication);
-        names(replication.config());
-        routes(replication.config());
+        writeConcerns(replication);
+config(replication.config());
+        found.addAll(NameChecks.obstacles(request, source, set, replication.config()));
+
         capacity(survey, replication);
         if (source.workload().isEmpty()) {
           SourceKinds.automation(survey.users()).ifPresent(found::add);
@@ -287,13 +288,25 @@ final class JoinChecks {
                     "Run setFeatureCompatibilityVersion again on the primary."));
   }
 
-  private void config(Replication replication) {
-    ReplicaSetConfig config = replication.config();
+  private void writeConcerns(Replication replication) {
     if (replication.defaultsToOne()) {
       add(
           "Because of its arbiter, its implicit default write concern is 1, and mongod refuses votes that would change it",
           "Set the default explicitly on the primary. After the migration, raise it to \"majority\":\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: 1}})");
     }
+    if (replication.defaultAcknowledgments() > set.members().replicas()) {
+      add(
+          "Its default write concern needs %d members, so writes would fail once only the new ones remain".formatted(replication.defaultAcknowledgments()),
+          "Use --replicas %d, or run on the primary:\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}})".formatted(replication.defaultAcknowledgments()));
+    }
+    if (!replication.writeModes().isEmpty()) {
+      risk(
+          "Its custom write concerns (%s) need member tags, so mongod refuses to remove the old members until the new ones have them".formatted(String.join(", ", replication.writeModes())),
+          "Remove settings.getLastErrorModes, or add the tags with setkeeper.io/member-N before migrate --finish: docs/reference/sidecar.md#annotations");
+    }
+  }
+
+  private void config(ReplicaSetConfig config) {
     if (config.members().size() + set.members().replicas() > MOST_MEMBERS) {
       add(
           "With the new members, it would have more than %d".formatted(MOST_MEMBERS),
@@ -311,60 +324,6 @@ final class JoinChecks {
       add(
           "--external needs horizons on all members, including the old ones",
           "Omit it, and run setkeeper modernize --external after the migration.");
-    }
-  }
-
-  private void names(ReplicaSetConfig config) {
-    for (Member member : config.members()) {
-      String host = member.host().host();
-      if (set.options()
-          .network()
-          .memberNames()
-          .flatMap(RoutableNames::inUse)
-          .filter(it -> it.ordinalOf(member.host(), 0).isPresent())
-          .isPresent()) {
-        add(
-            "Its member %s matches --member-names, so it would count as a pod"
-                .formatted(member.host()),
-            "Choose another pattern, or list the new members' addresses, with commas.");
-      }
-      if (source
-          .workload()
-          .filter(it -> !JoinNetwork.resolves(host, it, set.namespace()))
-          .isPresent()) {
-        add(
-            "The new pods can't reach its member by the name " + member.host(),
-            "Use its full DNS name, on the primary: cfg = rs.conf(); cfg.members.find(m => m._id == %d).host = \"FULL-NAME:%d\"; rs.reconfig(cfg)"
-                .formatted(member.id(), member.host().port()));
-      }
-    }
-  }
-
-  /** Across the border of a Kubernetes cluster, both sides need routable names. */
-  private void routes(ReplicaSetConfig config) {
-    if (source.inSameCluster(request).isPresent()) {
-      return;
-    }
-    List<String> hosts =
-        config.members().stream()
-            .map(Member::host)
-            .filter(it -> !it.isLoopback())
-            .map(HostPort::host)
-            .toList();
-    boolean isRemote = request.context().isPresent();
-    if (isRemote
-        && hosts.stream()
-            .anyMatch(it -> it.endsWith(".svc") || it.endsWith(".svc." + set.domain()))) {
-      add(
-          "Its members have names that resolve only in its own Kubernetes cluster",
-          "Give them routable names first. For a Setkeeper set, see " + RoutableNames.DOCS);
-    }
-    if (set.options().network().memberNames().flatMap(RoutableNames::inUse).isEmpty()
-        && (isRemote || hosts.stream().anyMatch(it -> JoinNetwork.namespaceOf(it).isEmpty()))) {
-      risk(
-          "It runs outside the Kubernetes cluster, where the new pods' DNS names usually don't resolve",
-          "Give the new members routable names, as in --member-names '%s-{ordinal}.db.example.org:27017' (%s)."
-              .formatted(set.name(), RoutableNames.DOCS));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.setkeeper.operations.join;
 
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.drift.JoinObjects;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.manifests.json.Fields;
@@ -26,11 +28,27 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConfig config) {
   private static final String NAMESPACE_LABEL = "kubernetes.io/metadata.name";
-  private static final Pattern SERVICE_NAME = Pattern.compile(".+\\.([-a-z0-9]+)\\.svc(\\..*)?");
+  private static final Pattern SERVICE_NAME = Pattern.compile(".+\\.([-a-z0-9]+)\\.svc(?:\\.(.+?))?\\.?");
 
   /** The namespace in a name of the Kubernetes cluster's DNS. */
   static Optional<String> namespaceOf(String host) {
     return Optional.of(SERVICE_NAME.matcher(host)).filter(Matcher::matches).map(it -> it.group(1));
+  }
+
+  /** The cluster domain in such a name, if it is complete. */
+  static Optional<String> domainOf(String host) {
+    return Optional.of(SERVICE_NAME.matcher(host)).filter(Matcher::matches).map(it -> it.group(2));
+  }
+
+  /** Whether a member of a workload is named by a load balancer, a node or a public DNS record. */
+  static boolean isExternal(String host, SourceWorkload workload) {
+    String last = host.substring(host.lastIndexOf('.') + 1);
+    return !isLoopback(host)
+        && !last.equals(host)
+        && namespaceOf(host).isEmpty()
+        && !last.equals(workload.address().namespace())
+        && workload.all(Kind.SERVICE).stream().noneMatch(it -> Json.name(it).equals(last) || Json.text(it, "spec", "clusterIP").equals(host))
+        && workload.all(Kind.POD).stream().noneMatch(it -> Json.text(it, "status", "podIP").equals(host));
   }
 
   static boolean isLoopback(String host) {
@@ -100,7 +118,7 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
     return Stream.concat(
         Stream.of(source.podLabels()),
         source.all(Kind.POD).stream()
-            .filter(pod -> hosts().anyMatch(it -> it.startsWith(Json.name(pod) + ".")))
+            .filter(pod -> hosts().anyMatch(it -> it.startsWith(Json.name(pod) + ".")) || JoinObjects.companionsOf(source.address().name()).stream().anyMatch(it -> StatefulSetObject.ordinal(Json.name(pod), it).isPresent()))
             .map(Meta::labels));
   }
 

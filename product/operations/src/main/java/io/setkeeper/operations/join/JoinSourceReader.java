@@ -71,7 +71,7 @@ final class JoinSourceReader {
     key =
         request
             .key()
-            .map(it -> references.read("--join-key-from", it))
+            .map(it -> requireKey(references.read("--join-key-from", it)))
             .or(() -> workload.flatMap(SourceWorkload::key));
     certificate =
         request.certificate().stream()
@@ -87,6 +87,14 @@ final class JoinSourceReader {
     certificate.ifPresent(it -> pemTexts.add(it.text()));
     request.authorities().forEach(it -> pemTexts.add(references.read("--join-ca-from", it)));
     workload.ifPresent(it -> pemTexts.addAll(it.pemTexts()));
+  }
+
+  private static String requireKey(String text) {
+    Optional<String> fault = KeyText.fault(text);
+    if (fault.isPresent()) {
+      throw new Refusal("The key of --join-key-from " + fault.get(), "Name the file that the source's mongod reads with --keyFile or security.keyFile");
+    }
+    return text;
   }
 
   /**

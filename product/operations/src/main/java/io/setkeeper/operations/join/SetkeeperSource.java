@@ -113,9 +113,12 @@ record SetkeeperSource(SourceWorkload workload) {
         + secret.replaceFirst("^" + Pattern.quote(workload.address().name() + "-"), "");
   }
 
-  /** What does not move with the data. */
-  List<String> notes() {
+  /** What does not move with the data, and what {@code migrate} can't check. */
+  List<String> notes(boolean isInOtherCluster) {
     List<String> notes = new ArrayList<>();
+    if (isInOtherCluster) {
+      notes.add("The source must stay paused until you delete it, and migrate can't check that in another Kubernetes cluster. Add %s to its manifests.".formatted(Annotations.PAUSED));
+    }
     if (workload.template().backup().isPresent()) {
       notes.add(
           "The source's backups stay in its repository. Keep that password, to restore earlier times with setkeeper restore --from.");

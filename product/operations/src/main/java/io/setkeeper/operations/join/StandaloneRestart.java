@@ -184,7 +184,7 @@ record StandaloneRestart(
     return "%s.%s.svc.%s".formatted(service, source.address().namespace(), domain);
   }
 
-  /** The command that initiates the set. It authenticates with the key, so it needs no password. */
+  /** The command that initiates the set, unless that is done. It authenticates with the key, so it needs no password. */
   String initiation() {
     HostPort member =
         workload
@@ -212,7 +212,7 @@ record StandaloneRestart(
               .formatted(ShellWord.of(file)));
     }
     shell.append(
-        " --eval \"rs.initiate({_id: \\\"%s\\\", members: [{_id: 0, host: \\\"%s\\\"}]})\""
+        " --eval \"db.hello().setName || rs.initiate({_id: \\\"%s\\\", members: [{_id: 0, host: \\\"%s\\\"}]})\""
             .formatted(
                 options().setName().filter(it -> it.matches("[-\\w.]+")).orElse(SET_NAME), member));
     return workload

@@ -31,14 +31,14 @@ import tools.jackson.databind.node.ObjectNode;
  * The workload of a migration's source, and the safe way to remove it. Setkeeper changes nothing
  * there.
  *
- * @param arbiter the StatefulSet in which Bitnami's chart runs the arbiter
- * @param claims the names of the workload's PVCs
+ * @param companions the StatefulSets of its arbiter and its hidden members
+ * @param claims the names of their PVCs and the workload's
  * @param policies the names of the NetworkPolicies that admit the new members
  */
 record OldInstallation(
     JoinAddress.Workload address,
     JsonNode workload,
-    Optional<String> arbiter,
+    List<String> companions,
     List<String> claims,
     List<String> policies) {
   /** The steps for a source outside Kubernetes, or for one that can't be read. */
@@ -67,16 +67,14 @@ record OldInstallation(
       Kube kube, ObservedSet set, JoinAddress.Workload address, JsonNode workload) {
     Function<Kind, Stream<JsonNode>> all =
         kind -> kube.listIfAllowed(kind, address.namespace()).orElse(List.of()).stream();
+List<JsonNode> companions = all.apply(Kind.STATEFUL_SET).filter(it -> JoinObjects.companionsOf(address.name()).contains(Json.name(it)) && !isSetkeeper(it)).toList();
     return new OldInstallation(
         address,
         workload,
-        all.apply(Kind.STATEFUL_SET)
-            .map(Json::name)
-            .filter((address.name() + "-arbiter")::equals)
-            .findFirst(),
+        companions.stream().map(Json::name).toList(),
         all.apply(Kind.PERSISTENT_VOLUME_CLAIM)
             .map(Json::name)
-            .filter(it -> owns(workload, it))
+            .filter(it -> owns(workload, it) || companions.stream().anyMatch(other -> owns(other, it)))
             .toList(),
         all.apply(Kind.NETWORK_POLICY)
             .filter(it -> JoinObjects.isPolicyOfSource(it, set.statefulSet()))
@@ -114,7 +112,7 @@ record OldInstallation(
   List<StepReason> removal(String kubectlOptions) {
     String namespace = address.namespace();
     String workloads =
-        address.kind() + "/" + address.name() + arbiter.map(" statefulset/"::concat).orElse("");
+        address.kind() + "/" + address.name() + companions.stream().map(" statefulset/"::concat).collect(Collectors.joining());
     Optional<String> release = ChartValues.release(workload);
     Optional<ObjectNode> owner = Meta.controller(workload);
     List<StepReason> steps = new ArrayList<>();

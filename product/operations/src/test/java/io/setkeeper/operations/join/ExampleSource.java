@@ -86,6 +86,10 @@ final class ExampleSource {
   Optional<CertificateText> given = Optional.empty();
   Optional<String> context = Optional.empty();
   Optional<BackupOptions> backup = Optional.empty();
+  Platform platform = Platform.DEFAULT;
+String setName = "rs0";
+List<String> writeModes = List.of();
+long defaultAcknowledgments;
   boolean defaultsToOne;
   boolean acceptsRisks;
   boolean hasImageAndStorage;
@@ -147,11 +151,11 @@ final class ExampleSource {
     ServerSurvey.Replication replication =
         new ServerSurvey.Replication(
             new ReplicaSetConfig(
-                "rs0", new ConfigVersion(1, 1), members, Optional.of("123456789012345678901234")),
+                setName, new ConfigVersion(1, 1), members, Optional.of("123456789012345678901234")),
             members.getFirst().host(),
             List.of(PeerView.of(0, MemberState.PRIMARY, true, OpTime.NONE)),
             oplog,
-            defaultsToOne,
+defaultsToOne, defaultAcknowledgments, writeModes,
             Optional.empty());
     JoinSource.Server server =
         new JoinSource.Server(
@@ -190,7 +194,7 @@ final class ExampleSource {
         new NewSet(
             "shop",
             NewSet.DEFAULT_DOMAIN,
-            new NewSet.Members(3, "mongo:8.0", size, "1", size, Platform.DEFAULT),
+            new NewSet.Members(3, "mongo:8.0", size, "1", size, platform),
             new NewSet.User("shop-app", "shop", "readWrite"),
             new CertificateSource.OwnCa(),
             List.of(),

@@ -1,5 +1,6 @@
 package io.setkeeper.operations.join;
 
+import io.setkeeper.operations.create.Platform;
 import static io.setkeeper.operations.join.ExampleSource.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -60,6 +61,11 @@ class JoiningSetTest {
 
   private JsonNode object(String name) {
     return Objects.requireNonNull(objects().get(name), name);
+  }
+
+  private SetFiles chartFiles() {
+    NewSet set = source.join();
+    return new JoinValues(set, set.join().orElseThrow()).files(source.now);
   }
 
   private void assertRefused(String... parts) {
@@ -176,6 +182,51 @@ class JoiningSetTest {
         "m._id == 2",
         "--join-key-from",
         "replicaSetConfigurationSettings.enabled=false");
+  }
+
+  @Test
+  void theNewMembersMustSatisfyTheWriteConcernsAlone() {
+    source.defaultAcknowledgments = 3;
+    assertThat(source.join().join()).isPresent();
+
+    source.defaultAcknowledgments = 4;
+    source.writeModes = List.of("bothSites");
+    assertRefused("--replicas 4", "(bothSites) need member tags");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"old-0.old-headless.legacy.svc.corp.local, --cluster-domain corp.local", "db.example.org, --member-names", "192.0.2.1, --member-names"})
+  void theNamesOfTheSourcesMembersShowAMissingOption(String host, String option) {
+    source.members.replaceAll(it -> it.at(new HostPort(host, 27017 + it.id())));
+    assertRefused(option);
+
+    source.acceptsRisks = true;
+    assertThat(object("NetworkPolicy shop-join").findValuesAsString("component")).contains("arbiter");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ".legacy", ".legacy.svc", ".legacy.svc.cluster.local."})
+  void everyFormOfAPodsNameIsAccepted(String suffix) {
+    source.namespace = "legacy";
+    source.members.replaceAll(it -> it.at(HostPort.parse("old-%d.old-headless%s".formatted(it.id(), suffix))));
+
+    assertThat(source.join().join()).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"_rs", "rs+1.a"})
+  void anUnusualSetNameGetsManifestsButNoValues(String name) {
+    source.setName = name;
+
+    assertThat(PodTemplate.of(object("StatefulSet shop")).member().flatMap(Mongod::setName)).contains(name);
+    assertThatThrownBy(this::chartFiles).isInstanceOf(Refusal.class).hasMessageContaining("Omit --chart-values");
+  }
+
+  @Test
+  void onOpenShiftTheValuesLeaveUserAndGroupToAdmission() {
+    source.platform = new Platform(Map.of(), true);
+
+    assertThat(chartFiles().manifests().getLast().text()).containsPattern("runAsUser: [\"']{2}").containsPattern("fsGroup: [\"']{2}");
   }
 
   @Test
@@ -338,8 +389,7 @@ class JoiningSetTest {
                 "1",
                 Optional.of("7d"),
                 Optional.of("storage-ca")));
-    NewSet set = source.join();
-    SetFiles files = new JoinValues(set, set.join().orElseThrow()).files(source.now);
+    SetFiles files = chartFiles();
 
     ExpectedFile.check("create/join-values.yaml", files.manifests().getLast().text());
     assertThat(ParsedFile.of("test", files.secrets()).trees())

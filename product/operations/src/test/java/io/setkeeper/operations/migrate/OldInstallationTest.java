@@ -144,6 +144,19 @@ class OldInstallationTest {
   }
 
   @Test
+  void theArbiterAndTheHiddenMembersAreRemovedToo() {
+    create(Kind.STATEFUL_SET, "old", "{'spec': {%s}}".formatted(TEMPLATES));
+    create(Kind.STATEFUL_SET, "old-arbiter", "{}");
+    create(Kind.STATEFUL_SET, "old-hidden", "{'spec': {%s}}".formatted(TEMPLATES));
+    create(Kind.PERSISTENT_VOLUME_CLAIM, "data-old-hidden-0", "{}");
+
+    assertThat(finish())
+        .containsSubsequence(
+            "kubectl scale statefulset/old statefulset/old-arbiter statefulset/old-hidden --replicas 0",
+            "kubectl delete pvc/data-old-0 pvc/data-old-hidden-0 -n");
+  }
+
+  @Test
   void aRetentionPolicyThatDeletesClaimsGetsAWarningFirst() {
     create(
         Kind.STATEFUL_SET,

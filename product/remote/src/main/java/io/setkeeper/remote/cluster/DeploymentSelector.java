@@ -1,5 +1,6 @@
 package io.setkeeper.remote.cluster;
 
+import io.setkeeper.manifests.drift.JoinObjects;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.manifests.json.Json;
@@ -74,7 +75,7 @@ public record DeploymentSelector(
     return PodTemplate.of(statefulSet).sidecars().stream().noneMatch(Container::isSetkeeper)
         && all.stream()
             .map(it -> Meta.annotation(it, Annotations.JOIN_SOURCE))
-            .anyMatch(it -> address.equals(it) || address.equals(it + "-arbiter"));
+            .anyMatch(it -> address.equals(it) || JoinObjects.companionsOf(it).contains(address));
   }
 
   /**
