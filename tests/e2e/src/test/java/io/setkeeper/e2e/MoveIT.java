@@ -99,6 +99,8 @@ class MoveIT {
     to.type(INSTALL);
     said = to.type(Printed.command(said, "setkeeper migrate"));
     assertThat(said).contains("10.244.0.1:30200", "10.244.0.1:30302");
+    String uri = Printed.command(to.type("setkeeper status -n shop"), "setkeeper uri");
+    assertThat(to.inside(target.node().orElseThrow()).type(uri)).contains("10.244.0.1:30300");
     to.type(Printed.command(said, "setkeeper migrate", "--finish"));
     from.type(
         "kubectl delete statefulset shop -n shop\nkubectl label namespace shop setkeeper.io/client=true");

@@ -69,9 +69,7 @@ public record MigrationStatus(
                   source.stream().map(it -> it.host().toString()).toList(),
                   progress.primary().filter(source::contains).map(it -> it.host().toString()),
                   next(
-                      stage,
-                      versions,
-                      command -> commands.setkeeper(command, "statefulset/" + set.name())));
+                      stage, versions, uriCommand(snapshot), command -> commands.setkeeper(command, "statefulset/" + set.name())));
             });
   }
 
@@ -113,7 +111,7 @@ public record MigrationStatus(
   }
 
   private static List<String> next(
-      Stage stage, List<String> versions, UnaryOperator<String> command) {
+      Stage stage, List<String> versions, String uri, UnaryOperator<String> command) {
     String back = "Or return to the source: " + command.apply("migrate --back");
     return switch (stage) {
       case SYNCING -> List.of("Wait for them: " + command.apply("status --wait"));
@@ -121,7 +119,7 @@ public record MigrationStatus(
       case ANNOUNCED, TAKING_OVER -> List.of(resume(command.apply("migrate")), back);
       case TAKEN_OVER ->
           List.of(
-              "Give the clients the new connection string: " + command.apply("uri"),
+              "Give the clients the new connection string: " + command.apply(uri),
               "Then remove the source's members: " + command.apply("migrate --finish"),
               back);
       case RETURNING -> List.of(resume(command.apply("migrate --back")));
@@ -136,6 +134,11 @@ public record MigrationStatus(
                           + command.apply("upgrade --to " + it + " --dry-run"))
               .toList();
     };
+  }
+
+  /** A sandbox prints its loopback names without the option. */
+  private static String uriCommand(Snapshot snapshot) {
+    return snapshot.pods().stream().allMatch(it -> it.host().equals(it.clusterHost()) || it.host().isLoopback()) ? "uri" : "uri --external";
   }
 
   private static String resume(String command) {
