@@ -43,6 +43,7 @@ public record JoinValues(NewSet set, Joining join) {
           "--cpu",
           "--memory",
           "--mongod-env",
+          "--openshift",
           "--cluster-domain",
           "--database",
           "--user",
