@@ -34,7 +34,9 @@ public final class JoinObjects {
     return annotationsOf(statefulSet).isEmpty();
   }
 
-  /** The StatefulSets in which Bitnami's chart runs the arbiter and the hidden members of a source. */
+  /**
+   * The StatefulSets in which Bitnami's chart runs the arbiter and the hidden members of a source.
+   */
   public static List<String> companionsOf(String source) {
     return List.of(source + "-arbiter", source + "-hidden");
   }

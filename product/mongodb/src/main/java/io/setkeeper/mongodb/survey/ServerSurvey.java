@@ -37,7 +37,9 @@ public record ServerSurvey(
       HostPort self,
       List<PeerView> peers,
       Optional<OplogWindow> oplog,
-      boolean defaultsToOne, long defaultAcknowledgments, List<String> writeModes,
+      boolean defaultsToOne,
+      long defaultAcknowledgments,
+      List<String> writeModes,
       Optional<String> targetFeatures) {}
 
   public ServerSurvey {

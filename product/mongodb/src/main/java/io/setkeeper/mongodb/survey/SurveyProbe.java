@@ -111,7 +111,11 @@ public record SurveyProbe(Commands mongod) {
     BsonDocument features =
         ask("{find: 'system.version', filter: {_id: 'featureCompatibilityVersion'}}");
     BsonDocument config = mongod.ask("replSetGetConfig").getDocument("config");
-    BsonDocument concerns = MongoVersion.parse(version).filter(it -> it.isSince(5, 0)).map(_ -> mongod.ask("getDefaultRWConcern")).orElseGet(BsonDocument::new);
+    BsonDocument concerns =
+        MongoVersion.parse(version)
+            .filter(it -> it.isSince(5, 0))
+            .map(_ -> mongod.ask("getDefaultRWConcern"))
+            .orElseGet(BsonDocument::new);
     // The reply names an implicit default only if it is the majority.
     Optional<BsonDocument> concern = Replies.document(concerns, "defaultWriteConcern");
     return new ServerSurvey.Replication(
@@ -120,8 +124,11 @@ public record SurveyProbe(Commands mongod) {
         Replies.peers(mongod.ask("replSetGetStatus")),
         new VitalsProbe(mongod).oplog(),
         text(concerns, "defaultWriteConcernSource").equals("implicit") && concern.isEmpty(),
-concern.filter(it -> it.isNumber("w")).map(it -> Replies.integer(it, "w", 0)).orElse(0L),
-Replies.document(config, "settings").flatMap(it -> Replies.document(it, "getLastErrorModes")).map(it -> List.copyOf(it.keySet())).orElse(List.of()),
+        concern.filter(it -> it.isNumber("w")).map(it -> Replies.integer(it, "w", 0)).orElse(0L),
+        Replies.document(config, "settings")
+            .flatMap(it -> Replies.document(it, "getLastErrorModes"))
+            .map(it -> List.copyOf(it.keySet()))
+            .orElse(List.of()),
         Replies.documents(features.getDocument("cursor"), "firstBatch")
             .findFirst()
             .flatMap(it -> Replies.text(it, "targetVersion")));

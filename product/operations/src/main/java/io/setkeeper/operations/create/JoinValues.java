@@ -71,7 +71,9 @@ public record JoinValues(NewSet set, Joining join) {
 
   public SetFiles files(Instant now) {
     if (!join.setName().matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
-      throw new Refusal("The chart does not accept the source's replica set name '%s'".formatted(join.setName()), "Omit --chart-values, to get manifests");
+      throw new Refusal(
+          "The chart does not accept the source's replica set name '%s'".formatted(join.setName()),
+          "Omit --chart-values, to get manifests");
     }
     List<ObjectNode> secrets = new ArrayList<>();
     join.authentication().ifPresent(_ -> secrets.add(SetFiles.authSecret(set)));

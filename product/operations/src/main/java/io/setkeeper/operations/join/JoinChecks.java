@@ -3,8 +3,6 @@ package io.setkeeper.operations.join;
 import io.setkeeper.core.plan.LoginMode;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.ExternalAccess;
-import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Plural;
@@ -145,7 +143,7 @@ final class JoinChecks {
         authentication(server);
         health(replication);
         writeConcerns(replication);
-config(replication.config());
+        config(replication.config());
         found.addAll(NameChecks.obstacles(request, source, set, replication.config()));
 
         capacity(survey, replication);
@@ -296,12 +294,15 @@ config(replication.config());
     }
     if (replication.defaultAcknowledgments() > set.members().replicas()) {
       add(
-          "Its default write concern needs %d members, so writes would fail once only the new ones remain".formatted(replication.defaultAcknowledgments()),
-          "Use --replicas %d, or run on the primary:\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}})".formatted(replication.defaultAcknowledgments()));
+          "Its default write concern needs %d members, so writes would fail once only the new ones remain"
+              .formatted(replication.defaultAcknowledgments()),
+          "Use --replicas %d, or run on the primary:\n  db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}})"
+              .formatted(replication.defaultAcknowledgments()));
     }
     if (!replication.writeModes().isEmpty()) {
       risk(
-          "Its custom write concerns (%s) need member tags, so mongod refuses to remove the old members until the new ones have them".formatted(String.join(", ", replication.writeModes())),
+          "Its custom write concerns (%s) need member tags, so mongod refuses to remove the old members until the new ones have them"
+              .formatted(String.join(", ", replication.writeModes())),
           "Remove settings.getLastErrorModes, or add the tags with setkeeper.io/member-N before migrate --finish: docs/reference/sidecar.md#annotations");
     }
   }

@@ -1,14 +1,14 @@
 package io.setkeeper.operations.join;
 
-import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.drift.JoinObjects;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.manifests.drift.JoinObjects;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.create.NewSet;
 import java.net.InetAddress;
 import java.util.List;
@@ -28,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConfig config) {
   private static final String NAMESPACE_LABEL = "kubernetes.io/metadata.name";
-  private static final Pattern SERVICE_NAME = Pattern.compile(".+\\.([-a-z0-9]+)\\.svc(?:\\.(.+?))?\\.?");
+  private static final Pattern SERVICE_NAME =
+      Pattern.compile(".+\\.([-a-z0-9]+)\\.svc(?:\\.(.+?))?\\.?");
 
   /** The namespace in a name of the Kubernetes cluster's DNS. */
   static Optional<String> namespaceOf(String host) {
@@ -47,8 +48,11 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
         && !last.equals(host)
         && namespaceOf(host).isEmpty()
         && !last.equals(workload.address().namespace())
-        && workload.all(Kind.SERVICE).stream().noneMatch(it -> Json.name(it).equals(last) || Json.text(it, "spec", "clusterIP").equals(host))
-        && workload.all(Kind.POD).stream().noneMatch(it -> Json.text(it, "status", "podIP").equals(host));
+        && workload.all(Kind.SERVICE).stream()
+            .noneMatch(
+                it -> Json.name(it).equals(last) || Json.text(it, "spec", "clusterIP").equals(host))
+        && workload.all(Kind.POD).stream()
+            .noneMatch(it -> Json.text(it, "status", "podIP").equals(host));
   }
 
   static boolean isLoopback(String host) {
@@ -118,7 +122,12 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
     return Stream.concat(
         Stream.of(source.podLabels()),
         source.all(Kind.POD).stream()
-            .filter(pod -> hosts().anyMatch(it -> it.startsWith(Json.name(pod) + ".")) || JoinObjects.companionsOf(source.address().name()).stream().anyMatch(it -> StatefulSetObject.ordinal(Json.name(pod), it).isPresent()))
+            .filter(
+                pod ->
+                    hosts().anyMatch(it -> it.startsWith(Json.name(pod) + "."))
+                        || JoinObjects.companionsOf(source.address().name()).stream()
+                            .anyMatch(
+                                it -> StatefulSetObject.ordinal(Json.name(pod), it).isPresent()))
             .map(Meta::labels));
   }
 

@@ -92,7 +92,9 @@ final class JoinSourceReader {
   private static String requireKey(String text) {
     Optional<String> fault = KeyText.fault(text);
     if (fault.isPresent()) {
-      throw new Refusal("The key of --join-key-from " + fault.get(), "Name the file that the source's mongod reads with --keyFile or security.keyFile");
+      throw new Refusal(
+          "The key of --join-key-from " + fault.get(),
+          "Name the file that the source's mongod reads with --keyFile or security.keyFile");
     }
     return text;
   }

@@ -100,7 +100,10 @@ public final class JoiningSet {
     notes.addAll(networkNotes(network, cluster));
     notes.addAll(securityNotes());
     notes.addAll(differences());
-    source.workload().flatMap(SetkeeperSource::of).ifPresent(it -> notes.addAll(it.notes(request.context().isPresent())));
+    source
+        .workload()
+        .flatMap(SetkeeperSource::of)
+        .ifPresent(it -> notes.addAll(it.notes(request.context().isPresent())));
     Joining join =
         new Joining(
             config.setName(),

@@ -1,39 +1,13 @@
 package io.setkeeper.operations.join;
 
-import io.setkeeper.core.plan.LoginMode;
-import io.setkeeper.core.plan.TlsMode;
-import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
-import io.setkeeper.core.state.MemberState;
-import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.manifests.json.Fields;
-import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.RoutableNames;
-import io.setkeeper.manifests.template.ImageVersion;
-import io.setkeeper.mongodb.StoredData;
-import io.setkeeper.mongodb.connection.Credentials;
-import io.setkeeper.mongodb.survey.ServerSurvey;
-import io.setkeeper.mongodb.survey.ServerSurvey.Replication;
-import io.setkeeper.mongodb.survey.StartupOptions;
-import io.setkeeper.mongodb.survey.SurveyProbe.Role;
-import io.setkeeper.mongodb.tls.CertificateText;
-import io.setkeeper.mongodb.tls.MemberCertificate;
-import io.setkeeper.operations.certificate.CertificateSource;
-import io.setkeeper.operations.certificate.SetNames;
 import io.setkeeper.operations.create.NewSet;
-import io.setkeeper.operations.resize.InitialSync;
 import io.setkeeper.remote.ShellWord;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import tools.jackson.databind.node.StringNode;
 
 /** Finds the host names that old members, new members or clients could not use. Pure. */
 final class NameChecks {
@@ -48,10 +22,13 @@ final class NameChecks {
     this.set = set;
   }
 
-  static List<Obstacle> obstacles(JoinRequest request, JoinSource source, NewSet set, ReplicaSetConfig config) {
+  static List<Obstacle> obstacles(
+      JoinRequest request, JoinSource source, NewSet set, ReplicaSetConfig config) {
     NameChecks checks = new NameChecks(request, source, set);
     checks.names(config);
-    source.inSameCluster(request).ifPresentOrElse(it -> checks.routesInCluster(config, it), () -> checks.routes(config));
+    source
+        .inSameCluster(request)
+        .ifPresentOrElse(it -> checks.routesInCluster(config, it), () -> checks.routes(config));
     return checks.found;
   }
 
@@ -86,14 +63,19 @@ final class NameChecks {
     List<String> domains = hosts.stream().flatMap(it -> JoinNetwork.domainOf(it).stream()).toList();
     if (!domains.isEmpty() && !domains.contains(set.domain())) {
       risk(
-          "Its members are in the cluster domain %s, but the new ones would be in %s".formatted(domains.getFirst(), set.domain()),
+          "Its members are in the cluster domain %s, but the new ones would be in %s"
+              .formatted(domains.getFirst(), set.domain()),
           "Add --cluster-domain " + ShellWord.of(domains.getFirst()));
     }
     hosts.stream()
         .filter(it -> !hasRoutableNames() && JoinNetwork.isExternal(it, workload))
         .findFirst()
-        .ifPresent(it -> risk(
-            "Its member %s has an external name, but clients outside the Kubernetes cluster can't resolve the new pods' names".formatted(it), routableNamesRemedy()));
+        .ifPresent(
+            it ->
+                risk(
+                    "Its member %s has an external name, but clients outside the Kubernetes cluster can't resolve the new pods' names"
+                        .formatted(it),
+                    routableNamesRemedy()));
   }
 
   private boolean hasRoutableNames() {
@@ -101,12 +83,13 @@ final class NameChecks {
   }
 
   private String routableNamesRemedy() {
-    return "Give the new members routable names, as in --member-names '%s-{ordinal}.db.example.org:27017' (%s).".formatted(set.name(), RoutableNames.DOCS);
+    return "Give the new members routable names, as in --member-names '%s-{ordinal}.db.example.org:27017' (%s)."
+        .formatted(set.name(), RoutableNames.DOCS);
   }
 
   /** Across the border of a Kubernetes cluster, both sides need routable names. */
   private void routes(ReplicaSetConfig config) {
-    
+
     List<String> hosts =
         config.members().stream()
             .map(Member::host)
@@ -124,7 +107,8 @@ final class NameChecks {
     if (!hasRoutableNames()
         && (isRemote || hosts.stream().anyMatch(it -> JoinNetwork.namespaceOf(it).isEmpty()))) {
       risk(
-          "It runs outside the Kubernetes cluster, where the new pods' DNS names usually don't resolve", routableNamesRemedy());
+          "It runs outside the Kubernetes cluster, where the new pods' DNS names usually don't resolve",
+          routableNamesRemedy());
     }
   }
 

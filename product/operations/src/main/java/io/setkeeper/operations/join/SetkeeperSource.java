@@ -117,7 +117,9 @@ record SetkeeperSource(SourceWorkload workload) {
   List<String> notes(boolean isInOtherCluster) {
     List<String> notes = new ArrayList<>();
     if (isInOtherCluster) {
-      notes.add("The source must stay paused until you delete it, and migrate can't check that in another Kubernetes cluster. Add %s to its manifests.".formatted(Annotations.PAUSED));
+      notes.add(
+          "The source must stay paused until you delete it, and migrate can't check that in another Kubernetes cluster. Add %s to its manifests."
+              .formatted(Annotations.PAUSED));
     }
     if (workload.template().backup().isPresent()) {
       notes.add(

@@ -184,7 +184,10 @@ record StandaloneRestart(
     return "%s.%s.svc.%s".formatted(service, source.address().namespace(), domain);
   }
 
-  /** The command that initiates the set, unless that is done. It authenticates with the key, so it needs no password. */
+  /**
+   * The command that initiates the set, unless that is done. It authenticates with the key, so it
+   * needs no password.
+   */
   String initiation() {
     HostPort member =
         workload

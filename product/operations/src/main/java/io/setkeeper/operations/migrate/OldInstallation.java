@@ -67,14 +67,21 @@ record OldInstallation(
       Kube kube, ObservedSet set, JoinAddress.Workload address, JsonNode workload) {
     Function<Kind, Stream<JsonNode>> all =
         kind -> kube.listIfAllowed(kind, address.namespace()).orElse(List.of()).stream();
-List<JsonNode> companions = all.apply(Kind.STATEFUL_SET).filter(it -> JoinObjects.companionsOf(address.name()).contains(Json.name(it)) && !isSetkeeper(it)).toList();
+    List<JsonNode> companions =
+        all.apply(Kind.STATEFUL_SET)
+            .filter(
+                it ->
+                    JoinObjects.companionsOf(address.name()).contains(Json.name(it))
+                        && !isSetkeeper(it))
+            .toList();
     return new OldInstallation(
         address,
         workload,
         companions.stream().map(Json::name).toList(),
         all.apply(Kind.PERSISTENT_VOLUME_CLAIM)
             .map(Json::name)
-            .filter(it -> owns(workload, it) || companions.stream().anyMatch(other -> owns(other, it)))
+            .filter(
+                it -> owns(workload, it) || companions.stream().anyMatch(other -> owns(other, it)))
             .toList(),
         all.apply(Kind.NETWORK_POLICY)
             .filter(it -> JoinObjects.isPolicyOfSource(it, set.statefulSet()))
@@ -112,7 +119,10 @@ List<JsonNode> companions = all.apply(Kind.STATEFUL_SET).filter(it -> JoinObject
   List<StepReason> removal(String kubectlOptions) {
     String namespace = address.namespace();
     String workloads =
-        address.kind() + "/" + address.name() + companions.stream().map(" statefulset/"::concat).collect(Collectors.joining());
+        address.kind()
+            + "/"
+            + address.name()
+            + companions.stream().map(" statefulset/"::concat).collect(Collectors.joining());
     Optional<String> release = ChartValues.release(workload);
     Optional<ObjectNode> owner = Meta.controller(workload);
     List<StepReason> steps = new ArrayList<>();

@@ -87,9 +87,9 @@ final class ExampleSource {
   Optional<String> context = Optional.empty();
   Optional<BackupOptions> backup = Optional.empty();
   Platform platform = Platform.DEFAULT;
-String setName = "rs0";
-List<String> writeModes = List.of();
-long defaultAcknowledgments;
+  String setName = "rs0";
+  List<String> writeModes = List.of();
+  long defaultAcknowledgments;
   boolean defaultsToOne;
   boolean acceptsRisks;
   boolean hasImageAndStorage;
@@ -155,7 +155,9 @@ long defaultAcknowledgments;
             members.getFirst().host(),
             List.of(PeerView.of(0, MemberState.PRIMARY, true, OpTime.NONE)),
             oplog,
-defaultsToOne, defaultAcknowledgments, writeModes,
+            defaultsToOne,
+            defaultAcknowledgments,
+            writeModes,
             Optional.empty());
     JoinSource.Server server =
         new JoinSource.Server(

@@ -1,6 +1,5 @@
 package io.setkeeper.operations.join;
 
-import io.setkeeper.operations.create.Platform;
 import static io.setkeeper.operations.join.ExampleSource.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,6 +27,7 @@ import io.setkeeper.operations.create.JoinValues;
 import io.setkeeper.operations.create.ManifestDirectory;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.NextSteps;
+import io.setkeeper.operations.create.Platform;
 import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.testkit.Authority;
@@ -195,20 +195,26 @@ class JoiningSetTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"old-0.old-headless.legacy.svc.corp.local, --cluster-domain corp.local", "db.example.org, --member-names", "192.0.2.1, --member-names"})
+  @CsvSource({
+    "old-0.old-headless.legacy.svc.corp.local, --cluster-domain corp.local",
+    "db.example.org, --member-names",
+    "192.0.2.1, --member-names"
+  })
   void theNamesOfTheSourcesMembersShowAMissingOption(String host, String option) {
     source.members.replaceAll(it -> it.at(new HostPort(host, 27017 + it.id())));
     assertRefused(option);
 
     source.acceptsRisks = true;
-    assertThat(object("NetworkPolicy shop-join").findValuesAsString("component")).contains("arbiter");
+    assertThat(object("NetworkPolicy shop-join").findValuesAsString("component"))
+        .contains("arbiter");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", ".legacy", ".legacy.svc", ".legacy.svc.cluster.local."})
   void everyFormOfAPodsNameIsAccepted(String suffix) {
     source.namespace = "legacy";
-    source.members.replaceAll(it -> it.at(HostPort.parse("old-%d.old-headless%s".formatted(it.id(), suffix))));
+    source.members.replaceAll(
+        it -> it.at(HostPort.parse("old-%d.old-headless%s".formatted(it.id(), suffix))));
 
     assertThat(source.join().join()).isPresent();
   }
@@ -218,15 +224,20 @@ class JoiningSetTest {
   void anUnusualSetNameGetsManifestsButNoValues(String name) {
     source.setName = name;
 
-    assertThat(PodTemplate.of(object("StatefulSet shop")).member().flatMap(Mongod::setName)).contains(name);
-    assertThatThrownBy(this::chartFiles).isInstanceOf(Refusal.class).hasMessageContaining("Omit --chart-values");
+    assertThat(PodTemplate.of(object("StatefulSet shop")).member().flatMap(Mongod::setName))
+        .contains(name);
+    assertThatThrownBy(this::chartFiles)
+        .isInstanceOf(Refusal.class)
+        .hasMessageContaining("Omit --chart-values");
   }
 
   @Test
   void onOpenShiftTheValuesLeaveUserAndGroupToAdmission() {
     source.platform = new Platform(Map.of(), true);
 
-    assertThat(chartFiles().manifests().getLast().text()).containsPattern("runAsUser: [\"']{2}").containsPattern("fsGroup: [\"']{2}");
+    assertThat(chartFiles().manifests().getLast().text())
+        .containsPattern("runAsUser: [\"']{2}")
+        .containsPattern("fsGroup: [\"']{2}");
   }
 
   @Test

@@ -71,7 +71,7 @@ class SetkeeperSourceTest {
 
     assertThat(join.annotations()).doesNotContainKey(Annotations.JOIN_SOURCE);
     assertThat(join.peers()).isEmpty();
-assertThat(join.notes()).anyMatch(it -> it.contains("must stay paused"));
+    assertThat(join.notes()).anyMatch(it -> it.contains("must stay paused"));
   }
 
   @Test

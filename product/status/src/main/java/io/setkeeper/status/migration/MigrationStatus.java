@@ -69,7 +69,10 @@ public record MigrationStatus(
                   source.stream().map(it -> it.host().toString()).toList(),
                   progress.primary().filter(source::contains).map(it -> it.host().toString()),
                   next(
-                      stage, versions, uriCommand(snapshot), command -> commands.setkeeper(command, "statefulset/" + set.name())));
+                      stage,
+                      versions,
+                      uriCommand(snapshot),
+                      command -> commands.setkeeper(command, "statefulset/" + set.name())));
             });
   }
 
@@ -138,7 +141,10 @@ public record MigrationStatus(
 
   /** A sandbox prints its loopback names without the option. */
   private static String uriCommand(Snapshot snapshot) {
-    return snapshot.pods().stream().allMatch(it -> it.host().equals(it.clusterHost()) || it.host().isLoopback()) ? "uri" : "uri --external";
+    return snapshot.pods().stream()
+            .allMatch(it -> it.host().equals(it.clusterHost()) || it.host().isLoopback())
+        ? "uri"
+        : "uri --external";
   }
 
   private static String resume(String command) {

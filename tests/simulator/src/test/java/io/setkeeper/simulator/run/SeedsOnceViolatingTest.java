@@ -57,4 +57,13 @@ class SeedsOnceViolatingTest {
     Result result = Simulation.runOwnSet(seed, KeeperMutation.NONE, Trace.silent());
     assertThat(result.violation()).as("seed %d, which violated %s", seed, violated).isEmpty();
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "70000000032438, whole-in-the-end",
+  })
+  void holdNowDuringAMigration(long seed, String violated) {
+    Result result = Simulation.runMigration(seed, KeeperMutation.NONE, Trace.silent());
+    assertThat(result.violation()).as("seed %d, which violated %s", seed, violated).isEmpty();
+  }
 }

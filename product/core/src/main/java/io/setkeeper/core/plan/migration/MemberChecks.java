@@ -86,6 +86,10 @@ record MemberChecks(Snapshot snapshot, StatefulSetView.Known set) {
 
   private static Optional<StepReason> replication(String pod, Mongod.InSet own) {
     MemberState state = own.state();
+    if (state == MemberState.ARBITER) {
+      // It stays one when its annotation is removed, and never syncs.
+      return Optional.empty();
+    }
     if (!state.readable()) {
       return Optional.of(MigrationPlanReason.NOT_SYNCED.with(pod, state));
     }

@@ -148,6 +148,12 @@ class MigrationTest {
   }
 
   @Test
+  void theFinishDoesNotWaitForAnArbiterThatHasLostItsAnnotation() {
+    assertThat(next(complete(Phase.TAKE_OVER).replicas(4).arbiter(3), Goal.FINISH))
+        .isEqualTo("REMOVE_SOURCE");
+  }
+
+  @Test
   void theWayBackNeedsNoHealthyPods() {
     assertThat(next(complete(Phase.TAKE_OVER).silent(2), Goal.BACK)).isEqualTo("HAND_BACK");
   }
