@@ -44,6 +44,7 @@ public final class Migrating implements Task<MigrationStep> {
   private boolean hasBegun;
   private boolean hasJustBegun;
   private boolean hasEnded;
+  private boolean hasFinished;
   private String status = "it was not called";
 
   /**
@@ -115,13 +116,14 @@ public final class Migrating implements Task<MigrationStep> {
     } else if (next instanceof Next.Refuse<MigrationStep>(var why)) {
       hasEnded =
           why.code() == MigrationPlanReason.IRREVERSIBLE
-              || why.code() == MigrationPlanReason.NOT_TAKEN_OVER;
+              || why.code() == MigrationPlanReason.NOT_TAKEN_OVER
+// After the finish, a set that starts afresh has no record of the migration.
+|| (why.code() == MigrationPlanReason.NOT_JOINING && hasFinished);
     }
     return next;
   }
 
-  private boolean hasFinishBegun() {
-    return cluster
+  private boolean hasFinishBegun() { return hasFinished || cluster
         .phase()
         .filter(it -> it == Join.Phase.FINISH || it == Join.Phase.FINISHED)
         .isPresent();
@@ -135,6 +137,7 @@ public final class Migrating implements Task<MigrationStep> {
       cluster.marks().reached(MigrationMarks.reached(goal));
     }
     if (goal == Goal.FINISH) {
+hasFinished = true;
       cluster.source().places().forEach(cluster::deletesVolumeOf);
       cluster.source().uninstall();
       cluster.source().places().forEach(cluster::emptied);

@@ -61,6 +61,7 @@ class SeedsOnceViolatingTest {
   @ParameterizedTest
   @CsvSource({
     "70000000032438, whole-in-the-end",
+    "70000000045059, whole-in-the-end",
   })
   void holdNowDuringAMigration(long seed, String violated) {
     Result result = Simulation.runMigration(seed, KeeperMutation.NONE, Trace.silent());
