@@ -20,6 +20,9 @@ import java.util.stream.Collectors;
  * it was elected. No other primary has that term. The primary that comes second finds that its
  * write is refused, or that the {@code _id}s of the other one are taken, whether they were used or
  * not.
+ *
+ * <p>Two sidecars that act for the same primary of a source share one reservation. Their reconfigs
+ * have the same version, so mongod accepts only one of them.
  */
 public final class MemberIdReservation {
   private static final String RULE = "record-first";

@@ -396,7 +396,9 @@ public final class InvariantChecker implements Observer, SidecarObserver {
         StatefulSetKnown.asked(
             snapshot.self(), snapshot.statefulSet(), Duration.ofMillis(api.awayFor(readStart))));
     found(OneVotingChange.asked(from, to, committed.contains(Config.of(from))));
-    found(ids.asked(from, to));
+    if (!isOvertakenOnSource(primary, from)) {
+      found(ids.asked(from, to));
+    }
     List<StatefulSetView.Known> wanted = api.wantedSince(readStart);
     found(
         RemovedOnRequest.asked(
@@ -408,6 +410,21 @@ public final class InvariantChecker implements Observer, SidecarObserver {
       found(HealthyMajority.asked(to, own));
       found(NoVoteWithoutData.asked(to, own));
     }
+  }
+
+  /**
+   * Whether a source's primary already has a later config, and so refuses a change of this one. Two
+   * sidecars may ask it for the same reserved {@code _id}s.
+   */
+  private boolean isOvertakenOnSource(Mongod primary, ReplicaSetConfig from) {
+    return primary instanceof Mongod.InSet answer
+        && answer
+            .self()
+            .filter(source::includes)
+            .flatMap(it -> mongods.at(pod(it.host())))
+            .flatMap(SimulatedMongod::config)
+            .filter(it -> it.version().version() > from.version().version())
+            .isPresent();
   }
 
   /** An arbiter can't stay without a vote, so it leaves whenever its side gives up the votes. */

@@ -117,16 +117,18 @@ public final class Migrating implements Task<MigrationStep> {
       hasEnded =
           why.code() == MigrationPlanReason.IRREVERSIBLE
               || why.code() == MigrationPlanReason.NOT_TAKEN_OVER
-// After the finish, a set that starts afresh has no record of the migration.
-|| (why.code() == MigrationPlanReason.NOT_JOINING && hasFinished);
+              // After the finish, a set that starts afresh has no record of the migration.
+              || (why.code() == MigrationPlanReason.NOT_JOINING && hasFinished);
     }
     return next;
   }
 
-  private boolean hasFinishBegun() { return hasFinished || cluster
-        .phase()
-        .filter(it -> it == Join.Phase.FINISH || it == Join.Phase.FINISHED)
-        .isPresent();
+  private boolean hasFinishBegun() {
+    return hasFinished
+        || cluster
+            .phase()
+            .filter(it -> it == Join.Phase.FINISH || it == Join.Phase.FINISHED)
+            .isPresent();
   }
 
   /** After the last step, the user deletes the side that the command has declared unused. */
@@ -137,7 +139,7 @@ public final class Migrating implements Task<MigrationStep> {
       cluster.marks().reached(MigrationMarks.reached(goal));
     }
     if (goal == Goal.FINISH) {
-hasFinished = true;
+      hasFinished = true;
       cluster.source().places().forEach(cluster::deletesVolumeOf);
       cluster.source().uninstall();
       cluster.source().places().forEach(cluster::emptied);

@@ -62,6 +62,7 @@ class SeedsOnceViolatingTest {
   @CsvSource({
     "70000000032438, whole-in-the-end",
     "70000000045059, whole-in-the-end",
+    "70000000119966, ids-used-once",
   })
   void holdNowDuringAMigration(long seed, String violated) {
     Result result = Simulation.runMigration(seed, KeeperMutation.NONE, Trace.silent());
