@@ -84,11 +84,19 @@ def book(uri, name):
                 report("failed", f"{kind}: {error!r}", begun)
             time.sleep(0.2)
 
-    with shop.bookings.watch([{"$match": {"fullDocument.writer": name}}]) as changes:
-        threading.Thread(target=repeat, args=("write", lambda: increment("writes"))).start()
-        threading.Thread(target=repeat, args=("transaction", transaction)).start()
-        for change in changes:
-            report("event", change["fullDocument"]["number"], change["fullDocument"]["time"])
+    pipeline = [{"$match": {"fullDocument.writer": name}}]
+    changes = shop.bookings.watch(pipeline)
+    threading.Thread(target=repeat, args=("write", lambda: increment("writes"))).start()
+    threading.Thread(target=repeat, args=("transaction", transaction)).start()
+    while True:
+        try:
+            booked = changes.next()["fullDocument"]
+            report("event", booked["number"], booked["time"])
+        except OperationFailure as error:
+            # A mongod that has just started answers this until it has loaded its keys. Drivers don't resume after it.
+            if error.details["codeName"] != "KeyNotFound":
+                raise
+            changes = shop.bookings.watch(pipeline, resume_after=changes.resume_token)
 
 
 def explore(uri):
