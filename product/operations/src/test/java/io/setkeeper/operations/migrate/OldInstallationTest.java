@@ -145,15 +145,24 @@ class OldInstallationTest {
 
   @Test
   void theArbiterAndTheHiddenMembersAreRemovedToo() {
-    create(Kind.STATEFUL_SET, "old", "{'spec': {%s}}".formatted(TEMPLATES));
-    create(Kind.STATEFUL_SET, "old-arbiter", "{}");
-    create(Kind.STATEFUL_SET, "old-hidden", "{'spec': {%s}}".formatted(TEMPLATES));
+create(Kind.STATEFUL_SET, "old", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
+    create(Kind.STATEFUL_SET, "old-arbiter", "{'metadata': {'labels': {'app.kubernetes.io/instance': 'mongodb'}}}");
+    create(Kind.STATEFUL_SET, "old-hidden", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
     create(Kind.PERSISTENT_VOLUME_CLAIM, "data-old-hidden-0", "{}");
 
     assertThat(finish())
         .containsSubsequence(
             "kubectl scale statefulset/old statefulset/old-arbiter statefulset/old-hidden --replicas 0",
             "kubectl delete pvc/data-old-0 pvc/data-old-hidden-0 -n");
+  }
+
+  @Test
+  void aStatefulSetThatOnlyHasASimilarNameIsKept() {
+    create(Kind.STATEFUL_SET, "old", "{'spec': {%s}}".formatted(TEMPLATES));
+    create(Kind.STATEFUL_SET, "old-hidden", "{'spec': {%s}}".formatted(TEMPLATES));
+    create(Kind.PERSISTENT_VOLUME_CLAIM, "data-old-hidden-0", "{}");
+
+    assertThat(finish()).contains("pvc/data-old-0").doesNotContain("old-hidden");
   }
 
   @Test
