@@ -23,21 +23,26 @@ public final class Authority {
   private final String name;
   private final TestCertificate own;
 
-  private Authority(String name, String algorithm) {
+  private Authority(String name, String algorithm, Optional<TestCertificate> issuer) {
     this.name = name;
     this.own =
         new CertificateRequest(name, List.of(), usualExpiry(), Optional.empty(), true)
-            .sign(algorithm, Optional.empty());
+            .sign(algorithm, issuer);
   }
 
   /** Creates an authority with an elliptic-curve key. */
   public static Authority named(String name) {
-    return new Authority(name, "EC");
+    return new Authority(name, "EC", Optional.empty());
   }
 
   /** Creates an authority with an RSA key, and with a name that no other has. */
   public static Authority rsa() {
-    return new Authority("authority " + UUID.randomUUID(), "RSA");
+    return new Authority("authority " + UUID.randomUUID(), "RSA", Optional.empty());
+  }
+
+  /** Creates an intermediate authority below this one. */
+  public Authority intermediate(String subject) {
+    return new Authority(subject, own.key().getAlgorithm(), Optional.of(own));
   }
 
   static TestCertificate selfSigned(String subject, String... hosts) {

@@ -27,10 +27,8 @@ record SourceTls(
 
   /** Sorts texts in PEM; empty if none of them verifies the source's certificate. */
   static Optional<SourceTls> of(CertificateText served, List<String> texts) {
-    return texts.stream()
-        .flatMap(it -> authoritiesIn(it).stream())
-        .filter(it -> it.trusts(served))
-        .reduce(CertificateText::with)
+    List<CertificateText> files = texts.stream().flatMap(it -> authoritiesIn(it).stream()).toList();
+    return files.stream().filter(it -> it.trusts(served)).reduce(CertificateText::with).map(it -> withIssuers(it, files))
         .map(
             trusted ->
                 new SourceTls(
@@ -43,6 +41,15 @@ record SourceTls(
                             .map(it -> new CertificateText(NAME, it))
                             .filter(trusted::trusts),
                         texts)));
+  }
+
+  /** Adds the files with the CAs above an intermediate one, because mongod needs the root. */
+  private static CertificateText withIssuers(CertificateText trusted, List<CertificateText> files) {
+    return files.stream()
+        .filter(it -> !trusted.contains(it) && trusted.split().stream().anyMatch(it::trusts))
+        .findFirst()
+        .map(it -> withIssuers(trusted.with(it), files))
+        .orElse(trusted);
   }
 
   private static Optional<CertificateText> authoritiesIn(String text) {

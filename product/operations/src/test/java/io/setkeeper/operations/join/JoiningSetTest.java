@@ -153,6 +153,20 @@ class JoiningSetTest {
   }
 
   @Test
+  void aRootAndAnIntermediateCaMayBeInSeparateFiles() {
+    source.withTls();
+    Authority root = Authority.named("root");
+    Authority team = root.intermediate("team");
+    Json.with(source.secret, "stringData").put("root", root.pem()).put("team", team.pem());
+    source.served = Optional.of(new CertificateText("old", team.memberPem(ExampleSource.HOST)).withoutKey());
+    source.given = Optional.of(new CertificateText("new", team.memberPem("*.shop.shop.svc.cluster.local")));
+
+    assertThat(new CertificateText("ca", KeyText.in(object("Secret shop-tls"), "ca.crt").orElseThrow()).split())
+        .map(CertificateText::subject)
+        .satisfiesExactly(it -> assertThat(it).contains("CN=team"), it -> assertThat(it).contains("CN=root"));
+  }
+
+  @Test
   void aCertificateOnlyForServersIsRefusedWithAllItsFaults() {
     source.withTls();
     String pem =
