@@ -145,7 +145,6 @@ final class JoinChecks {
         writeConcerns(replication);
         config(replication.config());
         found.addAll(NameChecks.obstacles(request, source, set, replication.config()));
-
         capacity(survey, replication);
         if (source.workload().isEmpty()) {
           SourceKinds.automation(survey.users()).ifPresent(found::add);

@@ -43,16 +43,17 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
 
   /** Whether a member of a workload is named by a load balancer, a node or a public DNS record. */
   static boolean isExternal(String host, SourceWorkload workload) {
+    String ip = host.replaceAll("[\\[\\]]", "");
     String last = host.substring(host.lastIndexOf('.') + 1);
     return !isLoopback(host)
-        && !last.equals(host)
+        && (!last.equals(host) || cidr(host).isPresent())
         && namespaceOf(host).isEmpty()
         && !last.equals(workload.address().namespace())
         && workload.all(Kind.SERVICE).stream()
             .noneMatch(
-                it -> Json.name(it).equals(last) || Json.text(it, "spec", "clusterIP").equals(host))
+                it -> Json.name(it).equals(last) || Json.text(it, "spec", "clusterIP").equals(ip))
         && workload.all(Kind.POD).stream()
-            .noneMatch(it -> Json.text(it, "status", "podIP").equals(host));
+            .noneMatch(it -> Json.text(it, "status", "podIP").equals(ip));
   }
 
   static boolean isLoopback(String host) {

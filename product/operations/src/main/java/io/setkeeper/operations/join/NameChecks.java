@@ -89,7 +89,6 @@ final class NameChecks {
 
   /** Across the border of a Kubernetes cluster, both sides need routable names. */
   private void routes(ReplicaSetConfig config) {
-
     List<String> hosts =
         config.members().stream()
             .map(Member::host)

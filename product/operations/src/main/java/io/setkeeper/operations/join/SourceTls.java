@@ -28,7 +28,10 @@ record SourceTls(
   /** Sorts texts in PEM; empty if none of them verifies the source's certificate. */
   static Optional<SourceTls> of(CertificateText served, List<String> texts) {
     List<CertificateText> files = texts.stream().flatMap(it -> authoritiesIn(it).stream()).toList();
-    return files.stream().filter(it -> it.trusts(served)).reduce(CertificateText::with).map(it -> withIssuers(it, files))
+    return files.stream()
+        .filter(it -> it.trusts(served))
+        .reduce(CertificateText::with)
+        .map(it -> withIssuers(it, files))
         .map(
             trusted ->
                 new SourceTls(

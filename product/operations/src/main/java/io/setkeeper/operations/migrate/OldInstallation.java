@@ -91,12 +91,15 @@ record OldInstallation(
 
   /** A similar name is not enough to tell the user to delete a StatefulSet and its PVCs. */
   private static boolean isSameInstallation(JsonNode other, JsonNode workload) {
-    return !isSetkeeper(other) && installation(other).isPresent() && installation(other).equals(installation(workload));
+    return !isSetkeeper(other)
+        && installation(other).isPresent()
+        && installation(other).equals(installation(workload));
   }
 
   /** Argo CD installs a chart without a release, but with its labels. */
   private static Optional<String> installation(JsonNode workload) {
-    return ChartValues.release(workload).or(() -> Fields.optional(workload, "metadata", "labels", "app.kubernetes.io/instance"));
+    return ChartValues.release(workload)
+        .or(() -> Fields.optional(workload, "metadata", "labels", "app.kubernetes.io/instance"));
   }
 
   /** A PVC that all pods of a StatefulSet mount is not a member's data. It may hold the backups. */

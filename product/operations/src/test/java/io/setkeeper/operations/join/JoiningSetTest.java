@@ -158,12 +158,17 @@ class JoiningSetTest {
     Authority root = Authority.named("root");
     Authority team = root.intermediate("team");
     Json.with(source.secret, "stringData").put("root", root.pem()).put("team", team.pem());
-    source.served = Optional.of(new CertificateText("old", team.memberPem(ExampleSource.HOST)).withoutKey());
-    source.given = Optional.of(new CertificateText("new", team.memberPem("*.shop.shop.svc.cluster.local")));
+    source.served =
+        Optional.of(new CertificateText("old", team.memberPem(ExampleSource.HOST)).withoutKey());
+    source.given =
+        Optional.of(new CertificateText("new", team.memberPem("*.shop.shop.svc.cluster.local")));
 
-    assertThat(new CertificateText("ca", KeyText.in(object("Secret shop-tls"), "ca.crt").orElseThrow()).split())
+    assertThat(
+            new CertificateText("ca", KeyText.in(object("Secret shop-tls"), "ca.crt").orElseThrow())
+                .split())
         .map(CertificateText::subject)
-        .satisfiesExactly(it -> assertThat(it).contains("CN=team"), it -> assertThat(it).contains("CN=root"));
+        .satisfiesExactly(
+            it -> assertThat(it).contains("CN=team"), it -> assertThat(it).contains("CN=root"));
   }
 
   @Test
@@ -212,7 +217,8 @@ class JoiningSetTest {
   @CsvSource({
     "old-0.old-headless.legacy.svc.corp.local, --cluster-domain corp.local",
     "db.example.org, --member-names",
-    "192.0.2.1, --member-names"
+    "192.0.2.1, --member-names",
+    "[2001:db8::1], --member-names"
   })
   void theNamesOfTheSourcesMembersShowAMissingOption(String host, String option) {
     source.members.replaceAll(it -> it.at(new HostPort(host, 27017 + it.id())));
@@ -243,6 +249,16 @@ class JoiningSetTest {
     assertThatThrownBy(this::chartFiles)
         .isInstanceOf(Refusal.class)
         .hasMessageContaining("Omit --chart-values");
+  }
+
+  @Test
+  void migrateGetsTheDirectoryOfTheValuesBecauseItAlsoHasThePolicies() {
+    NewSet set = source.join();
+
+    assertThat(
+            new NextSteps(set, new ManifestDirectory(Path.of("shop")), "")
+                .text(chartFiles(), new JoinValues(set, set.join().orElseThrow())))
+        .containsPattern("setkeeper migrate .* -f shop\n");
   }
 
   @Test

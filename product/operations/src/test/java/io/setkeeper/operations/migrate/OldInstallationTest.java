@@ -145,8 +145,11 @@ class OldInstallationTest {
 
   @Test
   void theArbiterAndTheHiddenMembersAreRemovedToo() {
-create(Kind.STATEFUL_SET, "old", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
-    create(Kind.STATEFUL_SET, "old-arbiter", "{'metadata': {'labels': {'app.kubernetes.io/instance': 'mongodb'}}}");
+    create(Kind.STATEFUL_SET, "old", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
+    create(
+        Kind.STATEFUL_SET,
+        "old-arbiter",
+        "{'metadata': {'labels': {'app.kubernetes.io/instance': 'mongodb'}}}");
     create(Kind.STATEFUL_SET, "old-hidden", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
     create(Kind.PERSISTENT_VOLUME_CLAIM, "data-old-hidden-0", "{}");
 

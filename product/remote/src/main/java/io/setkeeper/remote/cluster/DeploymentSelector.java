@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The replica sets and sharded clusters of a namespace, of which a command works on one.
  *
- * @param sources the StatefulSets that another one is migrated from. A command means them only by
+ * @param sources the StatefulSets that another one is migrated from. A command selects them only by
  *     name
  */
 public record DeploymentSelector(

@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
  * A protection that a set lacks, or of which that is not known. It does not count for its health.
  *
  * @param text the lack in a few words
- * @param remedy the command that adds the protection; empty if it is not known to be missing, or if
- *     there is no such command
+ * @param remedy the command or setting that adds the protection; empty if it is not known to be
+ *     missing, or if there is no such command
  */
 public record Exposure(Protection what, State state, String text, Optional<String> remedy) {
   /** What protects a set's data. */

@@ -27,7 +27,7 @@ public record Exposures(List<PodTemplate> templates, String arguments, Installat
   public enum Installation {
     SANDBOX("setkeeper up --backup DIR"),
     MANIFESTS("setkeeper modernize --backup REPOSITORY"),
-    CHART("helm upgrade with the value backup.secret");
+    CHART("set the Helm value backup.secret");
 
     private final String backupRemedy;
 

@@ -55,7 +55,7 @@ class ExposuresTest {
             Exposure.line(
                 new Exposures(List.of(bare), "db", Exposures.Installation.of(release, false))
                     .find(Optional::empty)))
-        .contains("Warning: backups are disabled (helm upgrade with the value backup.secret)");
+        .contains("Warning: backups are disabled (set the Helm value backup.secret)");
   }
 
   @Test

@@ -43,7 +43,6 @@ final class Servers implements AutoCloseable {
   }
 
   DeploymentStatus status() {
-
     if (health.isEmpty()) {
       health = Optional.of(DeploymentReader.open(deployment, access));
     }
