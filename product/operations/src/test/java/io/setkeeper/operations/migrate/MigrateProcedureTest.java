@@ -186,7 +186,11 @@ class MigrateProcedureTest {
         {'metadata': {'annotations': {'meta.helm.sh/release-name': 'mongodb'}},
          'spec': {'volumeClaimTemplates': [{'metadata': {'name': 'datadir'}}]}}
         """);
-    create(Kind.STATEFUL_SET, "legacy", "old-arbiter", "{}");
+    create(
+        Kind.STATEFUL_SET,
+        "legacy",
+        "old-arbiter",
+        "{'metadata': {'annotations': {'meta.helm.sh/release-name': 'mongodb'}}}");
     create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-0", "{}");
     create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-new-0", "{}");
 
