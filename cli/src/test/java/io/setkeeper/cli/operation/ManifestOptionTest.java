@@ -431,7 +431,8 @@ class ManifestOptionTest {
             """);
 
     assertThat(
-            new EditedFiles(List.of(values.getParent().toString()), shop.live("shop", Aspect.JOIN))
+            new EditedFiles(
+                    List.of(String.valueOf(values.getParent())), shop.live("shop", Aspect.JOIN))
                 .finish())
         .containsExactlyInAnyOrder("Updated " + values, "Deleted " + policy);
   }
