@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A listener that unlocks this pod's mongod if a backup has locked it and does not run any more, or
- * if the set has no primary. A locked member can't vote, so there might be no primary until the
- * copy is complete (recorded).
+ * if the set has no primary, or a stalled one. A locked member can't vote, so there might be no
+ * primary until the copy is complete (recorded).
  *
  * @param hasBackup whether a process beside this pod's mongod makes backups; no other locks it
  * @param unlock unlocks this pod's mongod; given whether to do so while the backup still runs.
@@ -29,11 +29,12 @@ record BackupLockRelease(BooleanSupplier hasBackup, Predicate<Boolean> unlock)
         && step.snapshot().ownMongod() instanceof Mongod.InSet own
         && !own.writable()
         && hasBackup.getAsBoolean()) {
-      boolean isVacant = own.primary().isEmpty();
+      boolean isVacant =
+          own.primary().flatMap(it -> own.peer(it.id())).filter(it -> !it.stalled()).isEmpty();
       if (unlock.test(isVacant)) {
         log.warn(
             "Unlocked this pod's mongod, which a backup had locked: {}",
-            isVacant ? "the set has no primary" : "the backup is no longer running");
+            isVacant ? "the set has no working primary" : "the backup is no longer running");
       }
     }
   }

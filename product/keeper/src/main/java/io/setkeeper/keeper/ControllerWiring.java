@@ -23,6 +23,8 @@ import io.setkeeper.keeper.prestop.PodTermination;
 import io.setkeeper.keeper.prestop.PreStopHook;
 import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.keeper.sharding.RouterUsers;
+import io.setkeeper.keeper.stall.RestartRequests;
+import io.setkeeper.keeper.stall.StallMonitor;
 import io.setkeeper.keeper.users.SidecarUserAccess;
 import io.setkeeper.keeper.users.UserReporter;
 import io.setkeeper.keeper.users.UserTask;
@@ -36,7 +38,9 @@ import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.StateWriter;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.backup.CopyOrder;
+import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.mongodb.settings.UnusableSettings;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +54,7 @@ import java.util.Optional;
  * @param backups the reports of this pod's backup process
  * @param finalArchive waits for that process if the set is shutting down
  * @param copyOrder tells that process which copy is ordered
+ * @param restarts has the kubelet restart this pod's mongod
  */
 record ControllerWiring(
     SidecarSettings settings,
@@ -62,7 +67,11 @@ record ControllerWiring(
     MongodExitReporter endReporter,
     BackupReports backups,
     FinalArchiveGate finalArchive,
-    StatefulSetRequests copyOrder) {
+    StatefulSetRequests copyOrder,
+    RestartRequests restarts) {
+  /** The samples themselves show whether mongod answers, so the driver need not ask often. */
+  private static final Timeouts FOR_SAMPLES = Timeouts.NEAR.polledEvery(Duration.ofMinutes(1));
+
   /**
    * Runs the control loop until the sidecar is asked to stop.
    *
@@ -87,10 +96,16 @@ record ControllerWiring(
     HostPort self = scope.host(settings.pod());
     MemberHostnames names = new MemberHostnames(settings.ownMongod(), self.host());
     try (Mongods mongods = mongods(names);
+        // A connection of its own, so that no command of the control loop can delay or close it.
+        Mongods sampled = new Mongods(settings.access(), FOR_SAMPLES, names::of, () -> {});
         HistoryWriter history =
             new HistoryWriter(new HistoryStore(client, scope, clock)::update, steady);
         InformerCache cluster = new InformerCache(client, scope, wakeup::ring)) {
-      hook.beforeItEnds(new ExitPreparation(mongods, settings.ownMongod())::run);
+      ExitPreparation exit = new ExitPreparation(mongods, settings.ownMongod());
+      hook.beforeItEnds(exit::run);
+      StallMonitor stalls = stallMonitor(mongods, sampled);
+      meters.commitAge(stalls::commitAge);
+      shutdown.onHalt(stalls.start(shutdown::checkpoint)::interrupt);
       arbiterRule.learn(() -> mongods.isArbiter(settings.ownMongod()));
       copyOrder.readWith(() -> cluster.annotation(CopyOrder.ANNOTATION));
       Events events = new Events(client, scope.namespace(), settings.pod(), clock);
@@ -108,6 +123,8 @@ record ControllerWiring(
               mongods,
               users,
               names,
+              stalls,
+              restarts,
               hook::in,
               outcome -> set.service().explain(outcome, self, settings),
               text -> setEvents.record(new EventRecorder.Note(true, "writes-not-drained", text)));
@@ -116,6 +133,8 @@ record ControllerWiring(
       List<ControlLoop.Listener> listeners = new ArrayList<>();
       listeners.add((_, _) -> shutdown.checkpoint()); // some listeners send commands
       listeners.add(health);
+      listeners.add(stalls);
+      listeners.add((step, _) -> exit.bypassIfStalled(step.snapshot()));
       listeners.add(readinessReporter(health));
       listeners.add((step, begun) -> reportEnd(step, cluster));
       listeners.add(loginReporter(mongods, meters));
@@ -159,6 +178,7 @@ record ControllerWiring(
       shutdown.onHalt(history.start()::interrupt);
       HistoryObserver observer =
           new HistoryObserver(cluster::objects, backups::latest, history::add, clock, steady);
+      listeners.add(new ConditionReporter(setEvents::record, observer::add, clock));
       listeners.add(observer);
       listeners.add(
           new CoordinatorWiring(settings, client, scope, clock, steady)
@@ -207,6 +227,20 @@ record ControllerWiring(
     } catch (IllegalArgumentException e) {
       throw new UnusableSettings(List.of(String.valueOf(e.getMessage())));
     }
+  }
+
+  private StallMonitor stallMonitor(Mongods mongods, Mongods sampled) {
+    HostPort own = settings.ownMongod();
+    return new StallMonitor(
+        (activity, freeSpace) -> sampled.progress(own).sample(activity, freeSpace),
+        () ->
+            !mongods.isArbiter(own)
+                && !mongods.lacksUser(own)
+                && !mongods.lacksLogin()
+                && mongods.loginRefusal(own).isEmpty(),
+        wakeup::ring,
+        clock,
+        steady);
   }
 
   private Policy policy() {

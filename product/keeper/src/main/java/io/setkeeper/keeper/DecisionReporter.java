@@ -7,6 +7,7 @@ import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.reconcile.Horizons;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.keeper.log.LogContext;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.kubernetes.OwnPod;
@@ -44,7 +45,11 @@ final class DecisionReporter implements ControlLoop.Listener {
       lastReported = news;
       report(step, text(step));
     }
-    publisher.publish(OwnPod.Status.of(role(step.snapshot().ownMongod()), step.decision()));
+    publisher.publish(
+        OwnPod.Status.of(
+            role(step.snapshot().ownMongod()),
+            step.decision(),
+            step.snapshot().selfPod().flatMap(Pod::condition)));
   }
 
   private void report(Reconciliation step, String text) {

@@ -5,6 +5,7 @@ import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.http.EndpointResponse;
@@ -15,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The answer to this pod's backup process at {@link SidecarPaths#FOREIGN_MEMBERS}. */
+/**
+ * The answers to this pod's backup process about the members: {@link SidecarPaths#FOREIGN_MEMBERS}
+ * and {@link SidecarPaths#STALLED_MEMBERS}.
+ */
 final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Listener {
   private volatile Optional<Snapshot> latest = Optional.empty();
 
@@ -35,6 +39,18 @@ final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Lis
         .flatMap(ForeignMemberRequests::hosts)
         .map(EndpointResponse::ok)
         .orElseGet(() -> EndpointResponse.unavailable("the members are not known"));
+  }
+
+  /** The hosts of the stalled members. */
+  EndpointResponse stalled() {
+    return EndpointResponse.ok(
+        latest.map(Snapshot::ownMongod).orElse(null) instanceof Mongod.InSet own
+            ? own.peers().stream()
+                .filter(PeerView::stalled)
+                .flatMap(it -> own.config().member(it.id()).stream())
+                .map(it -> it.host().toString())
+                .collect(Collectors.joining("\n"))
+            : "");
   }
 
   /** Empty while the config names this pod in an unknown way, as it may then name the others. */

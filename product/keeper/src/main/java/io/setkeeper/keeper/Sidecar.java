@@ -1,5 +1,7 @@
 package io.setkeeper.keeper;
 
+import static java.util.Map.entry;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -27,11 +29,13 @@ import io.setkeeper.keeper.prestop.FinalArchiveGate;
 import io.setkeeper.keeper.prestop.PodTermination;
 import io.setkeeper.keeper.prestop.PreStopHook;
 import io.setkeeper.keeper.settings.SidecarSettings;
+import io.setkeeper.keeper.stall.RestartRequests;
 import io.setkeeper.kubernetes.Events;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.kubernetes.OwnerResolver;
 import io.setkeeper.kubernetes.StatefulSetReader;
 import io.setkeeper.kubernetes.snapshot.VolumeSnapshots;
+import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.mongodb.ConnectedClient;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.SidecarPaths;
@@ -77,6 +81,7 @@ final class Sidecar {
   private final StatefulSetRequests related = new StatefulSetRequests();
   private final StatefulSetRequests copyOrder = new StatefulSetRequests();
   private final ForeignMemberRequests foreignMembers = new ForeignMemberRequests();
+  private final RestartRequests restarts = new RestartRequests();
   private String lastProblem = "";
 
   Sidecar(SidecarSettings settings, KubernetesClient client, Shutdown shutdown) {
@@ -148,26 +153,30 @@ final class Sidecar {
             "/metrics",
             unlessPaused(this::scrape),
             "/prestop",
-            unlessPaused(() -> EndpointResponse.ok(preStopHook.await()))),
-        Map.of(
-            SnapshotRequest.PATH,
-            new SnapshotRequests(new VolumeSnapshots(client, settings.namespace(), settings.pod())),
-            SidecarPaths.STATEFUL_SET,
-            statefulSet,
-            SidecarPaths.RELATED,
-            related,
-            SidecarPaths.COPY_ORDER,
-            copyOrder,
-            SidecarPaths.FOREIGN_MEMBERS,
-            foreignMembers,
-            ConnectedClient.PATH,
-            new SourceClientRequests(foreignMembers::latest, settings.access()),
-            SetShutdown.PATH,
-            _ -> EndpointResponse.ok(finalArchive.notice()),
-            FinalArchiveResult.PATH,
-            this::receiveFinalArchive,
-            BackupReport.PATH,
-            backups));
+            unlessPaused(this::preStop)),
+        Map.ofEntries(
+            entry(
+                SnapshotRequest.PATH,
+                new SnapshotRequests(
+                    new VolumeSnapshots(client, settings.namespace(), settings.pod()))),
+            entry(SidecarPaths.STATEFUL_SET, statefulSet),
+            entry(SidecarPaths.RELATED, related),
+            entry(SidecarPaths.COPY_ORDER, copyOrder),
+            entry(SidecarPaths.FOREIGN_MEMBERS, foreignMembers),
+            entry(SidecarPaths.STALLED_MEMBERS, _ -> foreignMembers.stalled()),
+            entry(RestartProbe.PATH, restarts),
+            entry(
+                ConnectedClient.PATH,
+                new SourceClientRequests(foreignMembers::latest, settings.access())),
+            entry(SetShutdown.PATH, _ -> EndpointResponse.ok(finalArchive.notice())),
+            entry(FinalArchiveResult.PATH, this::receiveFinalArchive),
+            entry(BackupReport.PATH, backups)));
+  }
+
+  /** Clients wait for the end of a stalled mongod, so its hook does not ask the API server. */
+  private EndpointResponse preStop() throws InterruptedException {
+    return EndpointResponse.ok(
+        restarts.isRestarting() ? "mongod is being restarted" : preStopHook.await());
   }
 
   private EndpointResponse scrape() throws InterruptedException {
@@ -257,7 +266,8 @@ final class Sidecar {
             endReporter,
             backups,
             finalArchive,
-            copyOrder);
+            copyOrder,
+            restarts);
     try {
       wiring.run(
           memory,

@@ -1,10 +1,12 @@
 package io.setkeeper.kubernetes;
 
 import io.setkeeper.core.sharding.ClusterAnnotations;
+import io.setkeeper.core.stall.StallTimeout;
 import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.CompatibilityOrder;
+import io.setkeeper.core.state.Durations;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Join;
@@ -84,6 +86,7 @@ public final class AnnotationReader {
     Optional<ExternalAccess> external = external();
     Join.Request join = join();
     Optional<AddressPattern> memberNames = memberNames();
+    StallTimeout stallTimeout = stallTimeout();
     clusterOrders();
     unknownNames();
     return new AnnotationSpec(
@@ -98,6 +101,7 @@ public final class AnnotationReader {
         external,
         join,
         memberNames,
+        stallTimeout,
         faults);
   }
 
@@ -287,6 +291,27 @@ public final class AnnotationReader {
               .formatted(text.get()));
     }
     return timeout;
+  }
+
+  /** An invalid value may be a mistyped {@code off}. */
+  private StallTimeout stallTimeout() {
+    Optional<String> text = text(Annotations.STALL_TIMEOUT);
+    Optional<Duration> timeout =
+        text.flatMap(Durations::parse)
+            .filter(
+                it ->
+                    it.compareTo(StallTimeout.SHORTEST) >= 0
+                        && it.compareTo(StallTimeout.LONGEST) <= 0);
+    if (text.isEmpty() || timeout.isPresent()) {
+      return new StallTimeout(timeout, true);
+    }
+    if (!text.get().equals("off")) {
+      fault(
+          Annotations.STALL_TIMEOUT,
+          "'%s' is not a time from 3s to 10m, or off; write a time such as 20s, or \"off\" in quotes"
+              .formatted(text.get()));
+    }
+    return StallTimeout.OFF;
   }
 
   /**

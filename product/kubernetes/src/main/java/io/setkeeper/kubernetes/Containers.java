@@ -9,6 +9,7 @@ import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.Mongod;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.RestartProbe;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -56,16 +57,19 @@ final class Containers {
   static Optional<MongodContainer> mongod(PodObject pod) {
     return pod.template(ConfigMaps.NONE)
         .member()
-        .flatMap(member -> pod.status(member.container().name()))
-        .flatMap(Containers::running);
+        .map(Mongod::container)
+        .flatMap(it -> pod.status(it.name()).flatMap(status -> running(it, status)));
   }
 
-  private static Optional<MongodContainer> running(JsonNode status) {
+  private static Optional<MongodContainer> running(Container container, JsonNode status) {
     return Fields.optional(status, "imageID")
         .flatMap(
             image ->
                 Fields.optional(status, "state", "running", "startedAt")
-                    .map(since -> new MongodContainer(image, Instant.parse(since))));
+                    .map(
+                        since ->
+                            new MongodContainer(
+                                image, Instant.parse(since), RestartProbe.isIn(container))));
   }
 
   /** The last failure of each pod's mongod, by pod name. Most pods have none. */

@@ -4,12 +4,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The sidecar's own pod, the only one that it labels and annotates. */
@@ -70,11 +72,21 @@ public final class OwnPod {
     }
   }
 
-  /** The member's role and the sidecar's latest decision, as they are written on the pod. */
-  public record Status(String role, String kind, String rule, String what, String why) {
-    public static Status of(String role, Decision decision) {
+  /**
+   * The member's role and condition, and the sidecar's latest decision, as they are written on the
+   * pod.
+   */
+  public record Status(
+      String role,
+      String kind,
+      String rule,
+      String what,
+      String why,
+      Optional<MemberCondition> condition) {
+    public static Status of(String role, Decision decision, Optional<MemberCondition> condition) {
       Reason reason = decision.reason();
-      return new Status(role, decision.kind(), reason.rule(), reason.what(), reason.why());
+      return new Status(
+          role, decision.kind(), reason.rule(), reason.what(), reason.why(), condition);
     }
   }
 
@@ -85,21 +97,21 @@ public final class OwnPod {
             "labels",
             Map.of(ROLE, status.role()),
             "annotations",
-            Map.of(
-                DECISION,
-                status.what(),
-                REASON,
-                status.why(),
-                DECISION_KIND,
-                status.kind(),
-                RULE,
-                status.rule(),
-                SidecarContract.CAPABILITIES,
-                SidecarContract.DRAINS_WRITES
-                    + ","
-                    + SidecarContract.COORDINATES_SHARDS
-                    + ","
-                    + SidecarContract.HOLDS_REMOVAL)));
+            Json.object()
+                .put(DECISION, status.what())
+                .put(REASON, status.why())
+                .put(DECISION_KIND, status.kind())
+                .put(RULE, status.rule())
+                .put(
+                    MemberCondition.ANNOTATION,
+                    status.condition().map(MemberCondition::text).orElse(null))
+                .put(
+                    SidecarContract.CAPABILITIES,
+                    SidecarContract.DRAINS_WRITES
+                        + ","
+                        + SidecarContract.COORDINATES_SHARDS
+                        + ","
+                        + SidecarContract.HOLDS_REMOVAL)));
   }
 
   /** Writes the state of the backups on the pod. */

@@ -3,6 +3,7 @@ package io.setkeeper.kubernetes;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
@@ -83,17 +84,20 @@ final class StateMapper {
     }
     return Optional.of(
         new Pod(
-            pod.name(),
-            ordinal.getAsInt(),
-            Json.uid(pod.tree()),
-            scope.host(pod.name()),
-            pod.ip(),
-            Containers.mongodRuns(pod),
-            grace(pod),
-            Zones.of(pod.tree()).or(() -> pod.node().flatMap(zoneOf)),
-            pod.isReady() && pod.label(OwnPod.ROLE).equals(PRIMARY),
-            Containers.mongod(pod),
-            Placements.of(pod)));
+                pod.name(),
+                ordinal.getAsInt(),
+                Json.uid(pod.tree()),
+                scope.host(pod.name()),
+                pod.ip(),
+                Containers.mongodRuns(pod),
+                grace(pod),
+                Zones.of(pod.tree()).or(() -> pod.node().flatMap(zoneOf)),
+                pod.isReady() && pod.label(OwnPod.ROLE).equals(PRIMARY),
+                Containers.mongod(pod),
+                Placements.of(pod))
+            .withCondition(
+                MemberCondition.parse(
+                    Json.text(pod.tree(), "metadata", "annotations", MemberCondition.ANNOTATION))));
   }
 
   /** The pod's grace period; empty while the pod is not terminating. */

@@ -278,7 +278,9 @@ class RightsTest {
     api.forbids("patch pods");
     assertThat(
             new OwnPod(client, "default", "mongo-0")
-                .publish(new OwnPod.Status("primary", "rest", "whole", "Nothing to do", "")))
+                .publish(
+                    new OwnPod.Status(
+                        "primary", "rest", "whole", "Nothing to do", "", Optional.empty())))
         .isInstanceOfSatisfying(
             Outcome.Refused.class,
             refused -> assertThat(refused.why()).contains("may not patch pods mongo-0"));

@@ -21,6 +21,7 @@ import io.setkeeper.mongodb.tls.CertificateView;
 import io.setkeeper.mongodb.tls.Pem;
 import io.setkeeper.mongodb.tls.TlsContext;
 import io.setkeeper.mongodb.tls.TlsSettings;
+import io.setkeeper.mongodb.vitals.ProgressProbe;
 import io.setkeeper.mongodb.vitals.VitalsProbe;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -155,6 +156,13 @@ public final class Mongods implements AutoCloseable {
     return ReplSetCommands.stepUp(connection(address));
   }
 
+  /**
+   * Makes a secondary run for election against a stalled primary, without waiting for its oplog.
+   */
+  public Outcome takeOver(HostPort address) {
+    return ReplSetCommands.takeOver(connection(address));
+  }
+
   /** Tells a primary of a higher term, so that it steps down. It needs the key file's user. */
   public Outcome raiseTerm(HostPort address, long term) {
     return ReplSetCommands.raiseTerm(connection(address), term);
@@ -178,6 +186,13 @@ public final class Mongods implements AutoCloseable {
   /** The probe of a mongod's vital signs. */
   public VitalsProbe vitals(HostPort address) {
     return new VitalsProbe(connection(address));
+  }
+
+  /** The probe of a mongod's progress. */
+  public ProgressProbe progress(HostPort address) {
+    Connection mongod = connection(address);
+    return new ProgressProbe(
+        mongod, () -> new BackupLock(mongod::ask).state() != BackupLock.State.NONE);
   }
 
   /** The commands about collections. */

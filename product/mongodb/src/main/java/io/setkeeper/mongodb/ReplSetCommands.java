@@ -21,6 +21,8 @@ import org.bson.BsonInt64;
 final class ReplSetCommands {
   private static final int STEP_DOWN_SECONDS = 60;
   private static final int CATCH_UP_SECONDS = 8;
+  private static final Duration CATCH_UP_FROM_STALLED = Duration.ofSeconds(2);
+  private static final Duration POLL = Duration.ofMillis(50);
 
   private ReplSetCommands() {}
 
@@ -141,6 +143,31 @@ final class ReplSetCommands {
             e.getCode() == ErrorCodes.COMMAND_FAILED
                 ? new Outcome.Stale("the election was lost: " + Failures.words(e))
                 : Failures.outcome(e));
+  }
+
+  /**
+   * Makes the mongod run for election against a stalled primary. The winner first fetches the
+   * writes that only that member has, and would wait for them for as long as it answers heartbeats.
+   * So the catch-up is aborted after a moment. A majority has acknowledged none of these writes.
+   */
+  static Outcome takeOver(Commands mongod) {
+    Outcome election = stepUp(mongod);
+    long end = System.nanoTime() + CATCH_UP_FROM_STALLED.toNanos();
+    try {
+      while (election instanceof Outcome.Done
+          && !Replies.flag(mongod.ask("hello"), "isWritablePrimary")) {
+        if (System.nanoTime() - end > 0) {
+          var _ = mongod.ask("replSetAbortPrimaryCatchUp");
+          break;
+        }
+        Thread.sleep(POLL);
+      }
+    } catch (MongoException _) {
+      // It is not catching up any more, or has lost its role again. The next pass shows which.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return election;
   }
 
   /**

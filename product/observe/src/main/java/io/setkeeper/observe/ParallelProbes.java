@@ -18,10 +18,10 @@ public final class ParallelProbes {
     return ask(pods, Pod::name, probe);
   }
 
-  /** The state of each target's mongod, by the target's key. */
-  public static <T, K> Map<K, Mongod> ask(
-      Collection<T> targets, Function<T, K> key, Function<T, Mongod> probe) {
-    Map<K, Mongod> answers = new ConcurrentHashMap<>();
+  /** The answer of each target's mongod, by the target's key. */
+  public static <T, K, A> Map<K, A> ask(
+      Collection<T> targets, Function<T, K> key, Function<T, A> probe) {
+    Map<K, A> answers = new ConcurrentHashMap<>();
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
       for (T target : targets) {
         each.execute(() -> answers.put(key.apply(target), probe.apply(target)));

@@ -4,6 +4,7 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.loop.DryRun;
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
@@ -48,7 +49,10 @@ public final class Assessment {
     return new SetStatus(
         set.setName(),
         decision instanceof Decision.Converged,
-        seen.map(in -> issues(in.config(), members, pods, policy)).orElse(List.of()),
+        Stream.concat(
+                conditions(snapshot),
+                seen.stream().flatMap(in -> issues(in.config(), members, pods, policy).stream()))
+            .toList(),
         primary,
         seen.map(in -> in.config().version()),
         members,
@@ -168,6 +172,17 @@ public final class Assessment {
       }
     }
     return List.copyOf(issues);
+  }
+
+  /** A slow disk is no issue: all disks may be slow, and operations must still be possible. */
+  private static Stream<String> conditions(Snapshot snapshot) {
+    return snapshot.pods().stream()
+        .flatMap(
+            pod ->
+                pod.condition().stream()
+                    .map(MemberCondition::kind)
+                    .filter(it -> it != MemberCondition.Kind.DISK_SLOW)
+                    .map(it -> "%s is impaired: %s".formatted(pod.name(), it.cause())));
   }
 
   /** The intended delay of a member in seconds. */

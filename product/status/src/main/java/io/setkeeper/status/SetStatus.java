@@ -162,7 +162,7 @@ public record SetStatus(
     return whole && issues.isEmpty();
   }
 
-  /** Whether the mongod of a pod keeps crashing because its volume is full. */
+  /** Whether the volume of a pod's mongod is full. */
   public boolean isDiskFull(String pod) {
     return problems.stream()
         .anyMatch(it -> it.topic() == Problem.Topic.DISK_FULL && it.object().equals("pod/" + pod));

@@ -242,10 +242,12 @@ public final class StatusReader implements DeploymentReader {
     return Risks.read(kube, set.namespace(), zones.addTo(seen), own);
   }
 
-  /** Nothing more is read about a healthy set, unless the node of a member does not report. */
+  /** Nothing more is read about a healthy set, unless a node does not report, or a disk is slow. */
   private SetStatus withProblems(SetStatus status, Snapshot snapshot) {
     Instant now = clock.instant();
-    if (status.healthy() && NodeFailure.of(snapshot, now).isEmpty()) {
+    if (status.healthy()
+        && NodeFailure.of(snapshot, now).isEmpty()
+        && snapshot.pods().stream().allMatch(it -> it.condition().isEmpty())) {
       return status;
     }
     boolean formed = !status.members().isEmpty();

@@ -15,13 +15,15 @@ import java.util.function.Predicate;
 /**
  * The members that are not pods of this StatefulSet. This pod's sidecar knows them, and its last
  * answer holds while it is unavailable. Without any answer, as from a sidecar of an earlier
- * version, the members' names decide.
+ * version, the members' names decide. The sidecar also knows which members are stalled.
  */
 final class ForeignMembers {
   private static final Duration REFRESH = Duration.ofSeconds(5);
 
   private final BackupSettings settings;
   private volatile Optional<List<String>> reported = Optional.empty();
+
+  private volatile List<String> stalled = List.of();
 
   ForeignMembers(BackupSettings settings) {
     this.settings = settings;
@@ -33,14 +35,19 @@ final class ForeignMembers {
    */
   void run() throws InterruptedException {
     while (true) {
-      settings.sidecar().flatMap(ForeignMembers::query).ifPresent(it -> reported = Optional.of(it));
+      query(SidecarPaths.FOREIGN_MEMBERS).ifPresent(it -> reported = Optional.of(it));
+      stalled = query(SidecarPaths.STALLED_MEMBERS).orElse(List.of());
       Thread.sleep(REFRESH);
     }
   }
 
-  private static Optional<List<String>> query(URI sidecar) {
+  private Optional<List<String>> query(String path) {
+    return settings.sidecar().flatMap(it -> query(it, path));
+  }
+
+  private static Optional<List<String>> query(URI sidecar, String path) {
     try {
-      return Optional.of(new SidecarClient(sidecar).post(SidecarPaths.FOREIGN_MEMBERS, ""))
+      return Optional.of(new SidecarClient(sidecar).post(path, ""))
           .filter(SidecarClient.Answer::isOk)
           .map(it -> it.text().lines().toList());
     } catch (IOException loggedByTheReporter) {
@@ -53,5 +60,10 @@ final class ForeignMembers {
     return reported
         .<Predicate<Member>>map(hosts -> member -> hosts.contains(member.host().toString()))
         .orElseGet(() -> BackupSource.foreignByName(seen));
+  }
+
+  /** The answer of this pod's mongod, with the stalled members marked. */
+  Mongod.InSet withStalls(Mongod.InSet seen) {
+    return seen.withStalled(member -> stalled.contains(member.host().toString()));
   }
 }

@@ -35,7 +35,10 @@ final class Role {
 
   /** Reads the set again. */
   synchronized void refresh() {
-    seen = mongods.ask(mongod) instanceof Mongod.InSet in ? Optional.of(in) : Optional.empty();
+    seen =
+        mongods.ask(mongod) instanceof Mongod.InSet in
+            ? Optional.of(foreign.withStalls(in))
+            : Optional.empty();
     // A mongod that does not answer for a moment changes nothing.
     if (seen.isPresent()) {
       duty =

@@ -1,5 +1,6 @@
 package io.setkeeper.core.decision;
 
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -50,6 +51,15 @@ public sealed interface Action {
 
   /** Sends {@code replSetStepDown} to this sidecar's mongod, never with {@code force}. */
   record StepDown() implements Action {}
+
+  /**
+   * Sends {@code replSetStepUp} to another pod's mongod, which runs for election at once against
+   * this sidecar's stalled primary.
+   */
+  record FailOver(String successor) implements Action {}
+
+  /** Fails the restart probe of this pod's mongod, so that the kubelet kills and restarts it. */
+  record RestartMongod(MemberCondition reason) implements Action {}
 
   /**
    * Sends {@code replSetFreeze} to this sidecar's mongod, which then does not run for election for

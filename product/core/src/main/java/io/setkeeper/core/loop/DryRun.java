@@ -7,14 +7,17 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.reconcile.DesiredMembers;
 import io.setkeeper.core.reconcile.MemberIdReservation;
 import io.setkeeper.core.reconcile.Reconciler;
+import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The explanation of what a sidecar would do. Nothing is changed.
@@ -46,7 +49,8 @@ public record DryRun(
    * @param now the time to compare the Lease's expiry with
    */
   public static DryRun of(Snapshot observed, Policy policy, Instant now) {
-    Reconciliation.Plan plan = Reconciliation.plan(observed, observed.memory(), policy, now);
+    Reconciliation.Plan plan =
+        Reconciliation.plan(withWorkingDisks(observed), observed.memory(), policy, now);
     Snapshot snapshot = plan.snapshot();
     Decision decision = next(plan, policy, now);
     Optional<DesiredMembers> end = endState(snapshot, policy);
@@ -76,6 +80,15 @@ public record DryRun(
       }
     }
     return decisive;
+  }
+
+  /** A reader makes no test writes. It assumes that a member without a stall would pass. */
+  private static Snapshot withWorkingDisks(Snapshot observed) {
+    return observed.selfPod().filter(Pod::isStalled).isEmpty()
+        ? observed
+        : observed.withJournalSyncs(
+            StallRecovery.podsToTest(observed).stream()
+                .collect(Collectors.toMap(Pod::name, _ -> Duration.ZERO)));
   }
 
   private static int weight(DryRun dryRun) {
@@ -127,6 +140,8 @@ public record DryRun(
       case Action.WriteRecord record -> List.of();
       case Action.StepUp stepUp -> List.of();
       case Action.StepDown stepDown -> List.of();
+      case Action.FailOver failOver -> List.of();
+      case Action.RestartMongod restart -> List.of();
       case Action.Freeze freeze -> List.of();
       case Action.RaiseCompatibility raise -> List.of();
       case Action.ChangeUser user -> List.of();

@@ -1,6 +1,7 @@
 package io.setkeeper.core.loop;
 
 import io.setkeeper.core.join.SourcePrimary;
+import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -17,7 +18,8 @@ import java.util.function.Predicate;
  * The pods whose mongods a sidecar must ask, besides its own. Its own mongod reports the health of
  * the members, so in a quiet set each mongod is asked only by the sidecar in its pod. While a
  * sidecar's own pod terminates, it asks all others: a mongod that is about to end answers
- * heartbeats as before, and refuses only {@code hello} (recorded: quiesce).
+ * heartbeats as before, and refuses only {@code hello} (recorded: quiesce). It also asks all others
+ * while its own member is stalled or slow.
  *
  * @param self the name of the sidecar's pod
  * @param pods all pods of the set
@@ -28,6 +30,9 @@ public record ProbeTargets(
 
   /** The other pods to ask, given what this sidecar's mongod answered. */
   public List<Pod> others(Mongod own) {
+    if (StallRecovery.fault(selfPod()).isPresent()) {
+      return others(pod -> true);
+    }
     return switch (own) {
       case Mongod.Uninitiated uninitiated -> mayInitiate() ? others(pod -> true) : List.of();
       case Mongod.InSet in when ends() -> others(pod -> true);

@@ -4,6 +4,7 @@ import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.reconcile.Fencing;
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -40,6 +41,7 @@ import java.util.stream.IntStream;
  *   has a primary in another pod                     follows it              yes
  *   has a primary in another pod                     syncs, recovers, lags   no
  *   has a primary in another pod                     can't join              no
+ *   has all pods after this one                      its disk has stalled    no
  * </pre>
  *
  * <p>Whether another pod has the primary is read from Kubernetes, where that pod's sidecar has
@@ -111,6 +113,10 @@ public record Readiness(
     if (!isNeeded(snapshot, set)) {
       return with(Optional.empty());
     }
+    Optional<MemberCondition> stall = snapshot.selfPod().flatMap(Pod::condition);
+    if (stall.filter(it -> it.kind() == MemberCondition.Kind.DISK_STALLED).isPresent()) {
+      return with(stall.map(it -> it.kind().cause()));
+    }
     boolean hasPrimary =
         snapshot.pods().stream().anyMatch(p -> p.isPrimary() && !p.name().equals(snapshot.self()))
             || SourceMembers.primarySeenBy(snapshot, snapshot.ownMongod()).isPresent()
@@ -175,6 +181,9 @@ public record Readiness(
     boolean isArbiter = own.state() == MemberState.ARBITER; // it has no data that could lag
     if (own.state() != MemberState.SECONDARY && !isArbiter) {
       return Optional.of("this member is " + own.state());
+    }
+    if (own.peer(own.selfId()).filter(PeerView::stalled).isPresent()) {
+      return Optional.of("this member makes no write durable");
     }
     Optional<Member> primary = own.primary();
     if (primary.isEmpty()) {

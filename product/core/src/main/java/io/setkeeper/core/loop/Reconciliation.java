@@ -9,6 +9,8 @@ import io.setkeeper.core.invariant.OneVotingChange;
 import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.reconcile.Reconciler;
 import io.setkeeper.core.reconcile.ReconfigPreconditions;
+import io.setkeeper.core.reconcile.StallRecovery;
+import io.setkeeper.core.stall.StallMemory;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
@@ -47,7 +49,9 @@ public record Reconciliation(
 
   /** Decides on a snapshot: the part of a pass between reading and acting. */
   public static Plan plan(Snapshot read, SidecarMemory memory, Policy policy, Instant now) {
-    Snapshot snapshot = read.remembering(memory.having(read, now));
+    Snapshot snapshot =
+        read.remembering(
+            memory.having(read, now).with(StallRecovery.remember(memory.stalls(), read, now)));
     return new Plan(snapshot, Reconciler.decide(snapshot, policy, now));
   }
 
@@ -65,9 +69,16 @@ public record Reconciliation(
 
     /** The complete pass, with the outcome of its action. */
     public Reconciliation with(Optional<Outcome> outcome) {
+      StallMemory stalls = snapshot.memory().stalls();
+      boolean isProbation = decision.reason().rule().equals(StallRecovery.PROBATION);
       SidecarMemory memory =
           switch (action().orElse(null)) {
             case Action.StepUp(long term) -> snapshot.memory().havingRun(term);
+            case Action.FailOver _ -> snapshot.memory().with(stalls.havingRequestedElection());
+            case Action.RestartMongod(var reason) when isDone(outcome) ->
+                snapshot.memory().with(stalls.havingRestarted(reason));
+            case Action.Freeze(var period, Instant until) when isProbation && isDone(outcome) ->
+                snapshot.memory().with(stalls.havingHeld(Optional.of(until)));
             case Action.Freeze(var period, Instant until) when isDone(outcome) ->
                 snapshot.memory().havingFrozen(until);
             case null, default -> snapshot.memory();

@@ -6,6 +6,7 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.reconcile.Fencing;
+import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
@@ -54,7 +55,8 @@ public final class RequeuePolicy {
    */
   public Duration after(Reconciliation step, Instant now) {
     Duration delay = delay(step, now);
-    return Fencing.keepsOut(step.decision())
+    boolean isHeld = step.memory().stalls().heldUntil().isPresent();
+    return Fencing.keepsOut(step.decision()) || isHeld
         ? shorter(delay, Fencing.renewal(step.snapshot()))
         : delay;
   }
@@ -69,6 +71,8 @@ public final class RequeuePolicy {
       case Decision.Act act -> Duration.ZERO;
       case Decision.ReadAgain again -> FRESH;
       case Decision some when ownPodTerminates(snapshot) -> closely(some, CLOSE, now);
+      case Decision.Wait wait when wait.reason().rule().equals(StallRecovery.RULE) ->
+          closely(wait, CLOSE, now);
       case Decision.Wait wait when isSecondary(snapshot) ->
           hasLivePrimary(snapshot) ? rest() : closely(wait, URGENT, now);
       case Decision.Wait wait when isFresh(snapshot) -> closely(wait, FRESH, now);

@@ -14,9 +14,9 @@ import java.util.function.Predicate;
  *
  * @param voters the members whose votes count
  * @param healthy the data-bearing voters that are known to be healthy. They are PRIMARY or
- *     SECONDARY, and have not been silent for longer than two heartbeats and a second. ({@code
- *     health: 1} alone can be 12 s out of date after a member died: recorded.) An arbiter
- *     acknowledges no write, so it does not count here.
+ *     SECONDARY, are not stalled, and have not been silent for longer than two heartbeats and a
+ *     second. ({@code health: 1} alone can be 12 s out of date after a member died: recorded.) An
+ *     arbiter acknowledges no write, so it does not count here.
  */
 public record Quorum(int voters, int healthy) {
   private static final Duration SLACK = Duration.ofSeconds(1);
@@ -39,14 +39,14 @@ public record Quorum(int voters, int healthy) {
     return new Quorum(config.voters().size(), healthy);
   }
 
-  /** Whether a member is PRIMARY or SECONDARY, and has sent a recent heartbeat. */
+  /** Whether a member is PRIMARY or SECONDARY, is not stalled, and has sent a recent heartbeat. */
   public static boolean isHealthy(Member member, Mongod.InSet seenBy) {
     return seenBy.peer(member.id()).filter(p -> isHealthy(p, seenBy)).isPresent();
   }
 
-  /** Whether a member is PRIMARY or SECONDARY, and has sent a recent heartbeat. */
+  /** Whether a member is PRIMARY or SECONDARY, is not stalled, and has sent a recent heartbeat. */
   public static boolean isHealthy(PeerView peer, Mongod.InSet seenBy) {
-    return hasRecentHeartbeat(peer, seenBy) && peer.state().readable();
+    return hasRecentHeartbeat(peer, seenBy) && peer.state().readable() && !peer.stalled();
   }
 
   /** Whether a member has sent a recent heartbeat, whatever its state. */

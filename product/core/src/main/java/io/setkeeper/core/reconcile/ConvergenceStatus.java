@@ -3,11 +3,14 @@ package io.setkeeper.core.reconcile;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.quorum.MemberPods;
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.Optional;
@@ -68,6 +71,13 @@ final class ConvergenceStatus {
   static String describe(PrimaryView view, Member member) {
     MemberState state = view.state(member);
     String seen = "the primary sees it as " + state;
+    Optional<MemberCondition> stall =
+        MemberPods.of(view.snapshot(), view.config(), member)
+            .filter(Pod::isStalled)
+            .flatMap(Pod::condition);
+    if (stall.isPresent()) {
+      return stall.get().kind().cause();
+    }
     if (view.ordinal(member).isEmpty()) {
       return "%s; it is not a pod of this StatefulSet; if it is permanently lost, remove it: %s"
           .formatted(
@@ -197,7 +207,8 @@ final class ConvergenceStatus {
 
   private static boolean isHealthy(PrimaryView view, Member member) {
     MemberState state = view.state(member);
-    return state == MemberState.ARBITER || state.readable();
+    return (state == MemberState.ARBITER || state.readable())
+        && view.own().peer(member.id()).filter(PeerView::stalled).isEmpty();
   }
 
   private static Decision waits(String what, String why) {

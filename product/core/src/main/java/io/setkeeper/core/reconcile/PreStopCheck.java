@@ -139,7 +139,7 @@ public final class PreStopCheck {
         .pod(primary.host())
         .map(pod -> snapshot.mongod(pod.name()))
         .or(() -> Optional.ofNullable(snapshot.sources().get(primary.host())))
-        .map(it -> it instanceof Mongod.InSet in && in.writable())
+        .map(it -> it instanceof Mongod.InSet in && in.writable() && Quorum.isHealthy(primary, in))
         .orElseGet(() -> !MemberPods.isGone(snapshot, primary));
   }
 

@@ -29,6 +29,8 @@ import java.util.Optional;
  *       steps ({@link Initiation}).
  *   <li><b>The pods join a running set:</b> nobody initiates, and one sidecar acts for a primary
  *       that is not a pod ({@link Joining}).
+ *   <li><b>A member is stalled:</b> its own sidecar has another member elected, and its mongod
+ *       restarted ({@link StallRecovery}).
  *   <li><b>The majority is lost for good:</b> the sidecar of the survivor that a person's order
  *       names forces the config ({@link Recovery}).
  * </ul>
@@ -76,7 +78,9 @@ public final class Reconciler {
     if (byOrder.isPresent() && !(byOrder.get() instanceof Decision.Refuse)) {
       return byOrder.get();
     }
-    Decision decision = withoutOrder(snapshot, wanted, policy, now);
+    Decision decision =
+        StallRecovery.decide(
+            snapshot, wanted, () -> withoutOrder(snapshot, wanted, policy, now), now);
     return decision instanceof Decision.Act ? decision : byOrder.orElse(decision);
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.stall.StallTimeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param external the horizons that the members should have
  * @param join the replica set to join, and the requested phase
  * @param memberNames the routable names that the members should have
+ * @param stallTimeout when a member counts as stalled, and whether the sidecars then act
  * @param faults annotations that can't be understood, each with the reason and the remedy. Their
  *     meaning is not guessed: see {@link #sizeIsKnown} and {@link #isKnown}
  */
@@ -37,6 +39,7 @@ public record AnnotationSpec(
     Optional<ExternalAccess> external,
     Join.Request join,
     Optional<AddressPattern> memberNames,
+    StallTimeout stallTimeout,
     List<Fault> faults) {
 
   /** No annotations. */
@@ -53,6 +56,7 @@ public record AnnotationSpec(
           Optional.empty(),
           Join.Request.NONE,
           Optional.empty(),
+          StallTimeout.DEFAULT,
           List.of());
 
   /**
@@ -90,6 +94,7 @@ public record AnnotationSpec(
         Optional.empty(),
         Join.Request.NONE,
         Optional.empty(),
+        StallTimeout.DEFAULT,
         faults);
   }
 
@@ -127,6 +132,25 @@ public record AnnotationSpec(
         external,
         request,
         memberNames,
+        stallTimeout,
+        faults);
+  }
+
+  /** The same annotations with another stall timeout. */
+  public AnnotationSpec with(StallTimeout timeout) {
+    return new AnnotationSpec(
+        paused,
+        size,
+        members,
+        recoverFrom,
+        startAfresh,
+        removals,
+        compatibility,
+        electionTimeout,
+        external,
+        join,
+        memberNames,
+        timeout,
         faults);
   }
 
@@ -186,6 +210,7 @@ public record AnnotationSpec(
         access,
         join,
         memberNames,
+        stallTimeout,
         faults);
   }
 }

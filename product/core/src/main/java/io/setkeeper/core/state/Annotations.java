@@ -51,6 +51,12 @@ public final class Annotations {
    */
   public static final String ELECTION_TIMEOUT = "setkeeper.io/election-timeout";
 
+  /**
+   * How long a member may wait for its disk before it counts as stalled: {@code 3s} to {@code 10m}.
+   * With {@code off}, stalls are only reported.
+   */
+  public static final String STALL_TIMEOUT = "failover.setkeeper.io/stall-timeout";
+
   /** The members' addresses for clients outside the cluster: see {@link ExternalAccess}. */
   public static final String EXTERNAL = "setkeeper.io/external";
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /** What a pod's mongod answered. No answer is a case of its own: {@link Unknown}. */
 public sealed interface Mongod {
@@ -169,6 +170,25 @@ public sealed interface Mongod {
       return copy(selfId, config, committed, Optional.of(other));
     }
 
+    /** The same answer, in which these members are {@linkplain PeerView#stalled stalled}. */
+    public InSet withStalled(Predicate<Member> isStalled) {
+      List<PeerView> marked =
+          peers.stream()
+              .map(it -> config.member(it.id()).filter(isStalled).isPresent() ? it.asStalled() : it)
+              .toList();
+      return new InSet(
+          selfId,
+          state,
+          writable,
+          term,
+          config,
+          committed,
+          marked,
+          heartbeatInterval,
+          defaultWriteConcern,
+          compatibility);
+    }
+
     private InSet copy(
         int selfId,
         ReplicaSetConfig config,
@@ -224,14 +244,21 @@ public sealed interface Mongod {
       return seen >= config.majority();
     }
 
-    /** The member that it sees as primary. */
+    /**
+     * The member that it sees as primary. A stalled primary can't step down, so it counts only
+     * until it has a successor.
+     */
     public Optional<Member> primary() {
+      Optional<Member> stalled = Optional.empty();
       for (PeerView peer : peers) {
         if (peer.healthy() && peer.state() == MemberState.PRIMARY) {
-          return config.member(peer.id());
+          if (!peer.stalled()) {
+            return config.member(peer.id());
+          }
+          stalled = config.member(peer.id());
         }
       }
-      return Optional.empty();
+      return stalled;
     }
   }
 }

@@ -7,5 +7,11 @@ import java.time.Instant;
  *
  * @param image the id of its image. Two containers with the same id run the same program.
  * @param since when it was started
+ * @param hasRestartProbe whether it has the liveness probe through which the sidecar restarts it
  */
-public record MongodContainer(String image, Instant since) {}
+public record MongodContainer(String image, Instant since, boolean hasRestartProbe) {
+  /** A container without the restart probe. */
+  public MongodContainer(String image, Instant since) {
+    this(image, since, false);
+  }
+}

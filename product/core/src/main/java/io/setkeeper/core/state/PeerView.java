@@ -17,6 +17,8 @@ import java.time.Duration;
  * @param unheard the time since the member last sent a heartbeat ({@code lastHeartbeatRecv}); zero
  *     for the mongod itself. It is long if this mongod reaches the member, but the member can't
  *     reach it.
+ * @param stalled whether the member's sidecar reports that it makes no write durable, which
+ *     heartbeats don't show. The {@link Snapshot} adds this.
  */
 public record PeerView(
     int id,
@@ -24,7 +26,23 @@ public record PeerView(
     boolean healthy,
     OpTime applied,
     Duration silence,
-    Duration unheard) {
+    Duration unheard,
+    boolean stalled) {
+  /** A member as replSetGetStatus shows it. */
+  public PeerView(
+      int id,
+      MemberState state,
+      boolean healthy,
+      OpTime applied,
+      Duration silence,
+      Duration unheard) {
+    this(id, state, healthy, applied, silence, unheard, false);
+  }
+
+  /** The same member, stalled. */
+  public PeerView asStalled() {
+    return new PeerView(id, state, healthy, applied, silence, unheard, true);
+  }
 
   /**
    * Whether the member looks like one without data, in its initial sync. For a moment after its

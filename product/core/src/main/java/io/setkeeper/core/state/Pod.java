@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.stall.MemberCondition;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,6 +22,7 @@ import java.util.Optional;
  *     is
  * @param placement its node, and what its status shows of that node
  * @param clusterHost the DNS name under the governing Service, and the port that mongod listens on
+ * @param condition what its sidecar reports against its running mongod
  */
 public record Pod(
     String name,
@@ -34,7 +36,8 @@ public record Pod(
     boolean isPrimary,
     Optional<MongodContainer> mongod,
     Placement placement,
-    HostPort clusterHost) {
+    HostPort clusterHost,
+    Optional<MemberCondition> condition) {
 
   /** A pod without a routable name. */
   public Pod(
@@ -50,8 +53,19 @@ public record Pod(
       Optional<MongodContainer> mongod,
       Placement placement) {
     this(
-        name, ordinal, uid, host, address, running, grace, zone, isPrimary, mongod, placement,
-        host);
+        name,
+        ordinal,
+        uid,
+        host,
+        address,
+        running,
+        grace,
+        zone,
+        isPrimary,
+        mongod,
+        placement,
+        host,
+        Optional.empty());
   }
 
   /** A pod whose node is not known. */
@@ -122,7 +136,8 @@ public record Pod(
         isPrimary,
         mongod,
         placement,
-        clusterHost);
+        clusterHost,
+        condition);
   }
 
   /** The same pod, with this role of its mongod. */
@@ -139,7 +154,8 @@ public record Pod(
         primary,
         mongod,
         placement,
-        clusterHost);
+        clusterHost,
+        condition);
   }
 
   /** The same pod, with another mongod container. */
@@ -156,7 +172,8 @@ public record Pod(
         isPrimary,
         container,
         placement,
-        clusterHost);
+        clusterHost,
+        condition);
   }
 
   /** The same pod, in this zone. */
@@ -173,7 +190,8 @@ public record Pod(
         isPrimary,
         mongod,
         placement,
-        clusterHost);
+        clusterHost,
+        condition);
   }
 
   /** The same pod, with another placement. */
@@ -190,7 +208,8 @@ public record Pod(
         isPrimary,
         mongod,
         other,
-        clusterHost);
+        clusterHost,
+        condition);
   }
 
   /** The same pod, whose member has the routable name that a pattern gives it, if any. */
@@ -208,7 +227,31 @@ public record Pod(
         isPrimary,
         mongod,
         placement,
-        clusterHost);
+        clusterHost,
+        condition);
+  }
+
+  /** The same pod, with another condition or none. */
+  public Pod withCondition(Optional<MemberCondition> other) {
+    return new Pod(
+        name,
+        ordinal,
+        uid,
+        host,
+        address,
+        running,
+        grace,
+        zone,
+        isPrimary,
+        mongod,
+        placement,
+        clusterHost,
+        other);
+  }
+
+  /** Whether its mongod runs, but makes no write durable. */
+  public boolean isStalled() {
+    return condition.filter(MemberCondition::isStall).isPresent();
   }
 
   /** Whether the pod has a deletionTimestamp. */

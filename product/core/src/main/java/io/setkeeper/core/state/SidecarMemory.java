@@ -1,5 +1,6 @@
 package io.setkeeper.core.state;
 
+import io.setkeeper.core.stall.StallMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.OptionalLong;
  * @param unreadSince the time since which the StatefulSet can't be read; empty while it can
  * @param terminatingSince the time since which the sidecar sees its own pod terminate; empty while
  *     it does not
+ * @param stalls what it remembers of its own member's stalls
  */
 public record SidecarMemory(
     OptionalLong ranInTerm,
@@ -31,7 +33,8 @@ public record SidecarMemory(
     boolean ordersKnown,
     Optional<Instant> frozenUntil,
     Optional<Instant> unreadSince,
-    Optional<Instant> terminatingSince) {
+    Optional<Instant> terminatingSince,
+    StallMemory stalls) {
   /** The memory of a sidecar that has just started. */
   public static final SidecarMemory NONE =
       new SidecarMemory(
@@ -42,6 +45,26 @@ public record SidecarMemory(
           Optional.empty(),
           Optional.empty(),
           Optional.empty());
+
+  /** A memory without any stall. */
+  public SidecarMemory(
+      OptionalLong ranInTerm,
+      Optional<SeenPrimary> lastPrimary,
+      Optional<Vacancy> vacancy,
+      boolean ordersKnown,
+      Optional<Instant> frozenUntil,
+      Optional<Instant> unreadSince,
+      Optional<Instant> terminatingSince) {
+    this(
+        ranInTerm,
+        lastPrimary,
+        vacancy,
+        ordersKnown,
+        frozenUntil,
+        unreadSince,
+        terminatingSince,
+        StallMemory.NONE);
+  }
 
   /**
    * A primary that was seen.
@@ -86,7 +109,7 @@ public record SidecarMemory(
     Optional<Instant> terminating =
         snapshot.selfPod().filter(Pod::terminating).map(_ -> terminatingSince.orElse(now));
     return new SidecarMemory(
-        ranInTerm, lastPrimary, vacancy, ordersKnown, frozenUntil, unread, terminating);
+        ranInTerm, lastPrimary, vacancy, ordersKnown, frozenUntil, unread, terminating, stalls);
   }
 
   private SidecarMemory withOrdersKnown(Snapshot snapshot, Mongod.InSet own) {
@@ -101,7 +124,14 @@ public record SidecarMemory(
     return known == ordersKnown
         ? this
         : new SidecarMemory(
-            ranInTerm, lastPrimary, vacancy, known, frozenUntil, unreadSince, terminatingSince);
+            ranInTerm,
+            lastPrimary,
+            vacancy,
+            known,
+            frozenUntil,
+            unreadSince,
+            terminatingSince,
+            stalls);
   }
 
   /**
@@ -129,7 +159,8 @@ public record SidecarMemory(
             ordersKnown,
             frozenUntil,
             unreadSince,
-            terminatingSince);
+            terminatingSince,
+            stalls);
   }
 
   /**
@@ -153,7 +184,8 @@ public record SidecarMemory(
         ordersKnown,
         frozenUntil,
         unreadSince,
-        terminatingSince);
+        terminatingSince,
+        stalls);
   }
 
   /** The memory after this sidecar froze its mongod. */
@@ -163,6 +195,19 @@ public record SidecarMemory(
 
   private SidecarMemory withFrozenUntil(Optional<Instant> until) {
     return new SidecarMemory(
-        ranInTerm, lastPrimary, vacancy, ordersKnown, until, unreadSince, terminatingSince);
+        ranInTerm, lastPrimary, vacancy, ordersKnown, until, unreadSince, terminatingSince, stalls);
+  }
+
+  /** The same memory with another one of stalls. */
+  public SidecarMemory with(StallMemory other) {
+    return new SidecarMemory(
+        ranInTerm,
+        lastPrimary,
+        vacancy,
+        ordersKnown,
+        frozenUntil,
+        unreadSince,
+        terminatingSince,
+        other);
   }
 }

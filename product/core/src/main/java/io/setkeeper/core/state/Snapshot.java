@@ -1,6 +1,8 @@
 package io.setkeeper.core.state;
 
 import io.setkeeper.core.users.UsersView;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,8 @@ import java.util.stream.Stream;
  *     horizons are to be set; one that is missing is unknown.
  * @param users the declared users and roles, as the primary's sidecar knows them
  * @param sources what the members of a migration's source answered, by the address that was asked
+ * @param journalSyncs how long the mongods took to make a test write durable, by pod name. They are
+ *     tested only while this pod's disk is stalled or slow; one that is missing has not passed.
  */
 public record Snapshot(
     String self,
@@ -31,13 +35,15 @@ public record Snapshot(
     SidecarMemory memory,
     Map<String, Protection> protections,
     UsersView users,
-    Map<HostPort, Mongod> sources) {
+    Map<HostPort, Mongod> sources,
+    Map<String, Duration> journalSyncs) {
   private static final Mongod NOT_ASKED = new Mongod.Unknown("it was not asked yet", false);
 
   public Snapshot {
     pods = List.copyOf(pods);
     claims = List.copyOf(claims);
-    mongods = Map.copyOf(mongods);
+    mongods = withStalls(mongods, pods);
+    journalSyncs = Map.copyOf(journalSyncs);
     protections = Map.copyOf(protections);
     sources = Map.copyOf(sources);
   }
@@ -63,6 +69,7 @@ public record Snapshot(
         memory,
         Map.of(),
         UsersView.NONE,
+        Map.of(),
         Map.of());
   }
 
@@ -91,7 +98,8 @@ public record Snapshot(
         known,
         protections,
         users,
-        sources);
+        sources,
+        journalSyncs);
   }
 
   /** The same snapshot as the sidecar of another pod would take it. */
@@ -107,13 +115,25 @@ public record Snapshot(
         memory,
         protections,
         users,
-        sources);
+        sources,
+        journalSyncs);
   }
 
   /** The same snapshot with another StatefulSet. */
   public Snapshot with(StatefulSetView other) {
     return new Snapshot(
-        self, other, pods, claims, record, lease, mongods, memory, protections, users, sources);
+        self,
+        other,
+        pods,
+        claims,
+        record,
+        lease,
+        mongods,
+        memory,
+        protections,
+        users,
+        sources,
+        journalSyncs);
   }
 
   /** The same snapshot with these users. */
@@ -129,7 +149,8 @@ public record Snapshot(
         memory,
         protections,
         known,
-        sources);
+        sources,
+        journalSyncs);
   }
 
   /** The same snapshot with other pods. */
@@ -145,7 +166,8 @@ public record Snapshot(
         memory,
         protections,
         users,
-        sources);
+        sources,
+        journalSyncs);
   }
 
   /** The same snapshot with other answers of the mongods, by pod name. */
@@ -161,13 +183,25 @@ public record Snapshot(
         memory,
         protections,
         users,
-        sources);
+        sources,
+        journalSyncs);
   }
 
   /** The same snapshot with the protections of the mongods, by pod name. */
   public Snapshot withProtections(Map<String, Protection> answers) {
     return new Snapshot(
-        self, statefulSet, pods, claims, record, lease, mongods, memory, answers, users, sources);
+        self,
+        statefulSet,
+        pods,
+        claims,
+        record,
+        lease,
+        mongods,
+        memory,
+        answers,
+        users,
+        sources,
+        journalSyncs);
   }
 
   /** The same snapshot with other answers of the source's members. */
@@ -183,7 +217,41 @@ public record Snapshot(
         memory,
         protections,
         users,
-        answers);
+        answers,
+        journalSyncs);
+  }
+
+  /** The same snapshot with the results of the test writes, by pod name. */
+  public Snapshot withJournalSyncs(Map<String, Duration> results) {
+    return new Snapshot(
+        self,
+        statefulSet,
+        pods,
+        claims,
+        record,
+        lease,
+        mongods,
+        memory,
+        protections,
+        users,
+        sources,
+        results);
+  }
+
+  /** Marks the stalled pods' members in every answer, so that no quorum counts on them. */
+  private static Map<String, Mongod> withStalls(Map<String, Mongod> answers, List<Pod> pods) {
+    Map<String, Mongod> marked = answers;
+    for (Pod pod : pods) {
+      if (pod.isStalled()) {
+        marked = new HashMap<>(marked);
+        marked.replaceAll(
+            (_, answer) ->
+                answer instanceof Mongod.InSet in
+                    ? in.withStalled(it -> it.host().equals(pod.host()) || pod.isAt(it.host()))
+                    : answer);
+      }
+    }
+    return Map.copyOf(marked);
   }
 
   /**
@@ -215,7 +283,8 @@ public record Snapshot(
         memory,
         protections,
         users,
-        sources);
+        sources,
+        journalSyncs);
   }
 
   /**

@@ -322,6 +322,7 @@ public final class Scene {
             none.external(),
             none.join(),
             Optional.of(names),
+            none.stallTimeout(),
             none.faults()));
   }
 

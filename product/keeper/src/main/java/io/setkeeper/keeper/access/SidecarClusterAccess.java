@@ -7,6 +7,7 @@ import io.setkeeper.core.loop.PrimaryConnection;
 import io.setkeeper.core.loop.ProbeTargets;
 import io.setkeeper.core.loop.SourceTargets;
 import io.setkeeper.core.reconcile.Horizons;
+import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -14,6 +15,8 @@ import io.setkeeper.core.state.Protection;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.keeper.stall.RestartRequests;
+import io.setkeeper.keeper.stall.StallMonitor;
 import io.setkeeper.keeper.users.UserWorker;
 import io.setkeeper.kubernetes.ClusterView;
 import io.setkeeper.kubernetes.InformerCache;
@@ -22,6 +25,7 @@ import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.observe.AddressResolver;
 import io.setkeeper.observe.ExitedMongods;
 import io.setkeeper.observe.ParallelProbes;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +48,8 @@ public final class SidecarClusterAccess implements ClusterAccess {
   private final UnaryOperator<List<Pod>> ending;
   private final UnaryOperator<Outcome> initiated;
   private final Switchover handOver;
+  private final StallMonitor stalls;
+  private final RestartRequests restarts;
   private Optional<Snapshot> last = Optional.empty();
   private StatefulSetView lastStatefulSet = new StatefulSetView.Unknown("it has not been read yet");
 
@@ -70,6 +76,8 @@ public final class SidecarClusterAccess implements ClusterAccess {
       Mongods mongods,
       UserWorker users,
       MemberHostnames names,
+      StallMonitor stalls,
+      RestartRequests restarts,
       UnaryOperator<List<Pod>> ending,
       UnaryOperator<Outcome> initiated,
       Consumer<String> undrained) {
@@ -79,6 +87,8 @@ public final class SidecarClusterAccess implements ClusterAccess {
     this.mongods = mongods;
     this.users = users;
     this.names = names;
+    this.stalls = stalls;
+    this.restarts = restarts;
     this.ending = ending;
     this.initiated = initiated;
     this.handOver = new Switchover(mongods, self.mongod(), undrained);
@@ -100,7 +110,7 @@ public final class SidecarClusterAccess implements ClusterAccess {
         };
     lastStatefulSet = view.statefulSet();
     names.learn(view.pods());
-    List<Pod> pods = ending.apply(view.pods());
+    List<Pod> pods = stalls.in(ending.apply(view.pods()), self.pod());
     Mongod ownMongod = mongods.ask(self.mongod());
     ProbeTargets targets =
         new ProbeTargets(self.pod(), view.statefulSet(), pods, this::hasLostConnection);
@@ -120,7 +130,8 @@ public final class SidecarClusterAccess implements ClusterAccess {
     Map<String, Mongod> answers = new HashMap<>(ParallelProbes.ask(others, this::ask));
     answers.put(self.pod(), ownMongod);
     mongods.keepOnly(addresses(others, primary, known.sources().keySet()));
-    Snapshot read = known.withMongods(ExitedMongods.explained(answers, view.ends()));
+    Snapshot read =
+        withTestWrites(known.withMongods(ExitedMongods.explained(answers, view.ends())));
     return Horizons.withProtections(read.withUsers(users.view(read)), this::protection);
   }
 
@@ -140,6 +151,8 @@ public final class SidecarClusterAccess implements ClusterAccess {
       case Action.ChangeUser(var change) -> unlessOutdated(() -> users.perform(change));
       case Action.StepUp stepUp -> mongods.stepUp(self.mongod());
       case Action.StepDown stepDown -> handOver.stepDown(last.orElseThrow());
+      case Action.FailOver(String successor) -> failOver(successor);
+      case Action.RestartMongod _ -> unlessOutdated(restarts::restart);
       case Action.Freeze(var period, var until) -> mongods.freeze(self.mongod(), period);
       case Action.RaiseCompatibility(var to) -> mongods.raiseCompatibility(self.mongod(), to);
     };
@@ -167,6 +180,31 @@ public final class SidecarClusterAccess implements ClusterAccess {
 
   private Outcome unlessOutdated(Supplier<Outcome> action) {
     return cluster.outdated(lastStatefulSet).<Outcome>map(Outcome.Stale::new).orElseGet(action);
+  }
+
+  /**
+   * Tests the other members' disks, and then this member's again: it may have returned with them.
+   */
+  private Snapshot withTestWrites(Snapshot snapshot) {
+    List<Pod> tested = StallRecovery.podsToTest(snapshot);
+    if (tested.isEmpty()) {
+      return snapshot;
+    }
+    Map<String, Duration> passed = new HashMap<>();
+    ParallelProbes.ask(
+            tested, Pod::name, pod -> reach(pod).flatMap(at -> mongods.progress(at).testWrite()))
+        .forEach((pod, latency) -> latency.ifPresent(it -> passed.put(pod, it)));
+    stalls.confirm();
+    return snapshot.withPods(stalls.in(snapshot.pods(), self.pod())).withJournalSyncs(passed);
+  }
+
+  private Outcome failOver(String successor) {
+    return last.orElseThrow().pods().stream()
+        .filter(pod -> pod.name().equals(successor))
+        .findFirst()
+        .flatMap(this::address)
+        .map(mongods::takeOver)
+        .orElseGet(() -> new Outcome.Stale("its pod has no address"));
   }
 
   /** Adds the answers of a migration's source. */
@@ -202,8 +240,10 @@ public final class SidecarClusterAccess implements ClusterAccess {
   }
 
   private Optional<Protection> protection(Pod pod) {
-    return pod.name().equals(self.pod())
-        ? mongods.protection(self.mongod())
-        : address(pod).flatMap(mongods::protection);
+    return reach(pod).flatMap(mongods::protection);
+  }
+
+  private Optional<HostPort> reach(Pod pod) {
+    return pod.name().equals(self.pod()) ? Optional.of(self.mongod()) : address(pod);
   }
 }

@@ -7,7 +7,8 @@ package io.setkeeper.keeper.http;
  * @param contentType the type of the body
  */
 public record EndpointResponse(int status, String contentType, String body) {
-  static EndpointResponse text(int status, String line) {
+  /** Any status with a line of text. */
+  public static EndpointResponse text(int status, String line) {
     return new EndpointResponse(status, "text/plain; charset=utf-8", line + "\n");
   }
 

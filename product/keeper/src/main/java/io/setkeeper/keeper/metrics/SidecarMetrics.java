@@ -10,7 +10,9 @@ import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.quorum.SinglePoint;
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.core.users.UsersView;
 import io.setkeeper.keeper.loop.ControlLoop;
@@ -42,6 +44,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private volatile Instant lastStep;
   private volatile boolean loginRefused;
   private volatile Optional<VitalsMonitor> vitals = Optional.empty();
+  private volatile Optional<MemberCondition.Kind> condition = Optional.empty();
   private volatile UsersView users = UsersView.NONE;
   private volatile SetMeasurements latest = SetMeasurements.UNKNOWN;
   private final AtomicReference<Instant> certificateExpiry = new AtomicReference<>(NEVER_READ);
@@ -93,6 +96,17 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         .forEach(this::showOrder);
     UnfinishedPlans.COMMANDS.forEach(this::showPlan);
     List.of(UserStatus.State.values()).forEach(this::showUsers);
+    List.of(MemberCondition.Kind.values()).forEach(this::showCondition);
+  }
+
+  private void showCondition(MemberCondition.Kind kind) {
+    Gauge.builder(
+            "setkeeper.member.condition",
+            this,
+            meters -> meters.condition.equals(Optional.of(kind)) ? 1 : 0)
+        .tag("condition", kind.label())
+        .description("1 while this mongod runs, but has this fault")
+        .register(registry);
   }
 
   private void showUsers(UserStatus.State state) {
@@ -162,6 +176,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     }
     latest = latest.next(step.snapshot());
     users = step.snapshot().users();
+    condition = step.snapshot().selfPod().flatMap(Pod::condition).map(MemberCondition::kind);
     placement.showPoints(SinglePoint.of(step.snapshot()));
   }
 
@@ -194,6 +209,16 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     // A gauge holds a supplier, but any other object only weakly: it would soon be collected.
     Gauge.builder("setkeeper.ready", () -> ready.getAsBoolean() ? 1 : 0)
         .description("1 while this pod is ready, as far as the sidecar can tell")
+        .register(registry);
+  }
+
+  /** Shows for how long the set has committed no write. An idle primary writes every 10 seconds. */
+  public void commitAge(Supplier<Optional<Duration>> age) {
+    Gauge.builder(
+            "setkeeper.majority.commit.age",
+            () -> age.get().map(it -> it.toMillis() / 1000.0).orElse(Double.NaN))
+        .baseUnit("seconds")
+        .description("Time since this mongod last learned of a majority-committed write")
         .register(registry);
   }
 
@@ -246,6 +271,8 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         case Action.ForceReconfig force -> "force-reconfig";
         case Action.StepUp up -> "step-up";
         case Action.StepDown down -> "step-down";
+        case Action.FailOver failOver -> "fail-over";
+        case Action.RestartMongod restart -> "restart-mongod";
         case Action.Freeze freeze -> "freeze";
         case Action.RaiseCompatibility raise -> "raise-compatibility";
         case Action.OnSource onSource -> of(onSource.action());

@@ -1,7 +1,9 @@
 package io.setkeeper.keeper.prestop;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -27,6 +29,14 @@ public record ExitPreparation(Mongods mongods, HostPort own) {
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
       SyncSourceChange.beforeExit(snapshot).forEach(change -> each.execute(() -> request(change)));
       shortenQuiescing();
+    }
+  }
+
+  /** Redirects the secondaries that sync from this member, if it has stalled and is replaced. */
+  public void bypassIfStalled(Snapshot snapshot) {
+    if (!StallRecovery.podsToTest(snapshot).isEmpty()
+        && snapshot.selfPod().filter(Pod::isStalled).isPresent()) {
+      SyncSourceChange.beforeExit(snapshot).forEach(this::request);
     }
   }
 
@@ -77,8 +87,8 @@ public record ExitPreparation(Mongods mongods, HostPort own) {
     static List<SyncSourceChange> beforeExit(Snapshot snapshot) {
       if (snapshot.statefulSet().paused()
           || !(snapshot.ownMongod() instanceof Mongod.InSet own)
-          || own.state() != MemberState.SECONDARY
-          || own.primary().isEmpty()) {
+          || !own.state().readable()
+          || own.primary().map(Member::id).filter(id -> id != own.selfId()).isEmpty()) {
         return List.of();
       }
       HostPort primary = own.primary().orElseThrow().host();

@@ -14,5 +14,8 @@ public final class SidecarPaths {
   /** The hosts of the members that are not pods of the StatefulSet, one per line. */
   public static final String FOREIGN_MEMBERS = "/foreign-members";
 
+  /** The hosts of the members that make no write durable, one per line. */
+  public static final String STALLED_MEMBERS = "/stalled-members";
+
   private SidecarPaths() {}
 }

@@ -6,11 +6,13 @@ import com.mongodb.MongoSecurityException;
 import com.mongodb.MongoServerException;
 import com.mongodb.MongoSocketOpenException;
 import com.mongodb.MongoSocketReadException;
+import com.mongodb.MongoSocketReadTimeoutException;
 import com.mongodb.MongoTimeoutException;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.Mongod;
 import java.net.ConnectException;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
@@ -95,7 +97,15 @@ public final class Failures {
         && command.getErrorMessage().contains("requires authentication");
   }
 
-  private static boolean refusedTheConnection(MongoException e) {
+  /** Whether the server was silent, instead of closing the connection or refusing something. */
+  public static boolean timedOut(MongoException e) {
+    return (e instanceof MongoTimeoutException && !answered(e))
+        || cause(e, MongoSocketReadTimeoutException.class).isPresent()
+        || cause(e, SocketTimeoutException.class).isPresent();
+  }
+
+  /** Whether no process listens at the server's address. */
+  public static boolean refusedTheConnection(MongoException e) {
     return cause(e, ConnectException.class)
         .filter(refused -> String.valueOf(refused.getMessage()).contains("refused"))
         .isPresent();

@@ -141,7 +141,7 @@ public record VitalsProbe(Commands mongod) {
     return command;
   }
 
-  private static BsonDocument section(BsonDocument reply, String name) {
+  static BsonDocument section(BsonDocument reply, String name) {
     return Replies.document(reply, name).orElseGet(BsonDocument::new);
   }
 

@@ -79,7 +79,8 @@ public final class BackupSource {
   private static boolean isSecondary(Mongod.InSet seen, Member member) {
     return member.delaySecs() == 0
         && seen.peer(member.id())
-            .filter(peer -> peer.healthy() && peer.state() == MemberState.SECONDARY)
+            .filter(
+                peer -> peer.healthy() && peer.state() == MemberState.SECONDARY && !peer.stalled())
             .isPresent();
   }
 

@@ -52,7 +52,7 @@ record MongodRemedies(SetObjects set, Commands commands) {
   }
 
   /** Doubles the size of the pod's largest PVC. Empty if it has none. */
-  private Optional<String> expand(PodObject pod) {
+  Optional<String> expand(PodObject pod) {
     String suffix = "-" + pod.name();
     List<JsonNode> own =
         set.claims().stream().filter(it -> Json.name(it).endsWith(suffix)).toList();

@@ -33,7 +33,7 @@ public record Problem(
     STOPPED,
     /** A certificate is expired or unusable. */
     CERTIFICATE,
-    /** mongod keeps crashing on a full volume. */
+    /** The volume of a mongod is full. */
     DISK_FULL,
     /** A running container fails a probe. */
     PROBE,

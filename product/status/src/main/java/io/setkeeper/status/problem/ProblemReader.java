@@ -11,6 +11,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.remote.cluster.ApiRefusal;
@@ -141,12 +142,14 @@ public final class ProblemReader {
             .toList();
     Commands commands = new Commands(place, namespace);
     ContainerProblems containers = new ContainerProblems(set, this::log, commands);
+    ConditionProblems conditions = new ConditionProblems(set, commands);
     ProbeProblems probes = new ProbeProblems(set, commands, now);
     return Stream.of(
             ofNodes.stream(),
             ClaimProblems.of(set),
             PodProblems.missing(set).stream(),
             pods.stream().flatMap(pod -> PodProblems.unscheduled(set, pod, commands).stream()),
+            pods.stream().map(PodObject::new).flatMap(pod -> conditions.of(pod).stream()),
             pods.stream().flatMap(containers::of),
             pods.stream()
                 .flatMap(

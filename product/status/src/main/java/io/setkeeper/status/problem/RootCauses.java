@@ -23,7 +23,13 @@ public final class RootCauses {
           cause.topic() == Problem.Topic.CERTIFICATE
               && cause.container().isEmpty()
               && effect.container().isPresent();
-      case STOPPED, DISK_FULL, OTHER -> false;
+      // A crash on the full volume says more than its free space.
+      case DISK_FULL ->
+          cause.topic() == Problem.Topic.DISK_FULL
+              && cause.object().equals(effect.object())
+              && cause.container().isPresent()
+              && effect.container().isEmpty();
+      case STOPPED, OTHER -> false;
     };
   }
 }

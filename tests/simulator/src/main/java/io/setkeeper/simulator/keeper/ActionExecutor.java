@@ -68,6 +68,8 @@ record ActionExecutor(
               then);
       case Action.StepUp stepUp -> command(SimulatedMongod::stepUp, then);
       case Action.StepDown stepDown -> stepDown(snapshot, then);
+      case Action.FailOver _, Action.RestartMongod _ ->
+          throw new IllegalStateException("no member has stalled");
       case Action.Freeze(var period, var until) ->
           command((m, answer) -> m.freeze(period.toMillis(), answer), then);
       case Action.RaiseCompatibility(var to) ->

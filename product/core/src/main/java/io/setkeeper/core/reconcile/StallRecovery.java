@@ -1,0 +1,313 @@
+package io.setkeeper.core.reconcile;
+
+import io.setkeeper.core.decision.Action;
+import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.quorum.RemainingVoters;
+import io.setkeeper.core.stall.MemberCondition;
+import io.setkeeper.core.stall.MemberCondition.Kind;
+import io.setkeeper.core.stall.StallDetector;
+import io.setkeeper.core.stall.StallMemory;
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.MongodContainer;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The rule that frees a set from a member that runs, but makes no progress. Only that member's own
+ * sidecar applies it, on what its {@link StallDetector} has seen itself.
+ *
+ * <pre>
+ *   its disk has stalled, and it is primary    another member is elected, then mongod is restarted
+ *   its disk has stalled, or mongod hangs      mongod is restarted after 30 s
+ *   its disk is slow, and it is primary        it steps down after two minutes
+ * </pre>
+ *
+ * <p>A stalled primary can't step down or shut down: both wait for the disk. It also goes on
+ * answering {@code hello}, so drivers keep waiting for their operations. They retry them on the new
+ * primary only once SIGKILL has silenced the process (measured).
+ *
+ * <p>Why this is safe:
+ *
+ * <ol>
+ *   <li><b>No majority-acknowledged write is lost.</b> The successor only runs for election, and
+ *       needs a majority of the votes like any candidate. SIGKILL is a crash, which the journal
+ *       survives. No config changes.
+ *   <li><b>The set loses nothing that it needs.</b> Each step requires a majority of the voters
+ *       without this member, caught up, and each of them has made a test write durable in this pass
+ *       ({@link RemainingVoters}). mongod is restarted only when one of them is primary. A stalled
+ *       member passes no such test, so two stalled members never count on each other.
+ *   <li><b>A stall of shared storage is only reported.</b> The disks of a pool return one after the
+ *       other. So after a pass without such a majority, this member gets the full timeout again.
+ *   <li><b>Nothing that is missing causes a restart.</b> The kubelet kills mongod only on the
+ *       explicit answer of a running sidecar, and only once for each stall. A sidecar that has lost
+ *       the API server does not give that answer, because the set may have been paused.
+ *   <li><b>The primary does not move back and forth.</b> A member with a higher priority would take
+ *       over again as soon as it has caught up. It stays frozen until its disk has worked for ten
+ *       minutes, but only while another primary works. If a disk has become slow with its member's
+ *       election, the load is the cause, and a step-down would only move it.
+ * </ol>
+ */
+public final class StallRecovery {
+  public static final String RULE = "recover-from-stall";
+
+  /** The rule's name while it only keeps a member from a priority takeover. */
+  public static final String PROBATION = "no-takeover-after-stall";
+
+  private static final Duration SLOW_FOR = Duration.ofMinutes(2);
+
+  /** How long the other disks must have been fast in every pass. */
+  private static final Duration OTHERS_FAST_FOR = Duration.ofSeconds(30);
+
+  /** The longest journal sync of a working disk. A test write waits little longer. */
+  private static final Duration WORKING_SYNC = Duration.ofSeconds(1);
+
+  private static final int TIMES_FASTER = 10;
+
+  /** The time in which a new primary receives its load, and for how long that excuses its disk. */
+  private static final Duration LOAD_ARRIVES = Duration.ofSeconds(30);
+
+  private static final Duration LOAD_EXCUSES = Duration.ofHours(1);
+  private static final Duration PROBATION_TIME = Duration.ofMinutes(10);
+
+  /** The member is electable again this long after its sidecar has stopped. */
+  private static final Duration FREEZE = Duration.ofMinutes(1);
+
+  private StallRecovery() {}
+
+  /** The condition of this pod if the rule may act on it. The other mongods must then be asked. */
+  public static Optional<MemberCondition> fault(Optional<Pod> self) {
+    return self.flatMap(Pod::condition)
+        .filter(
+            it ->
+                switch (it.kind()) {
+                  case DISK_STALLED, NOT_RESPONDING, DISK_SLOW -> true;
+                  case LOCKED, DISK_FULL, NO_CONNECTIONS -> false;
+                });
+  }
+
+  /** The pods whose mongods must make a test write for this pass. Usually there are none. */
+  public static List<Pod> podsToTest(Snapshot snapshot) {
+    boolean acts =
+        snapshot.statefulSet() instanceof StatefulSetView.Known set
+            && !set.paused()
+            && set.annotations().stallTimeout().acts();
+    return fault(snapshot.selfPod())
+        .filter(_ -> acts)
+        .flatMap(
+            it -> RemainingVoters.of(snapshot, it.since()).map(all -> all.podsToTest(isSlow(it))))
+        .orElse(List.of());
+  }
+
+  /** The memory of stalls after this snapshot. */
+  public static StallMemory remember(StallMemory before, Snapshot snapshot, Instant now) {
+    Optional<MemberCondition> fault = fault(snapshot.selfPod());
+    Optional<RemainingVoters> others = fault.flatMap(it -> working(snapshot, it));
+    StallMemory current = before.havingHeld(before.heldUntil().filter(now::isBefore));
+    StallMemory memory =
+        fault.isEmpty()
+            ? current
+            : current.havingFault(others.filter(RemainingVoters::isMajority).isPresent(), now);
+    if (others.filter(RemainingVoters::seeSelfAsPrimary).isPresent()) {
+      return memory.havingRole(true, now);
+    }
+    return snapshot.ownMongod() instanceof Mongod.InSet own && own.state().readable()
+        ? memory.havingRole(own.state() == MemberState.PRIMARY, now)
+        : memory.havingHeld(Optional.empty()); // a restarted mongod is not frozen
+  }
+
+  /**
+   * The next step.
+   *
+   * @param usual the decision of the other rules
+   */
+  static Decision decide(
+      Snapshot snapshot, StatefulSetView.Known set, Supplier<Decision> usual, Instant now) {
+    Decision next =
+        fault(snapshot.selfPod())
+            .flatMap(
+                it -> isSlow(it) ? slow(snapshot, set, it, now) : stalled(snapshot, set, it, now))
+            .orElseGet(usual);
+    return probation(snapshot, set, next, now).orElse(next);
+  }
+
+  private static Optional<Decision> stalled(
+      Snapshot snapshot, StatefulSetView.Known set, MemberCondition stall, Instant now) {
+    Pod self = snapshot.selfPod().orElseThrow();
+    Optional<RemainingVoters> others = working(snapshot, stall);
+    boolean leads = others.filter(RemainingVoters::seeSelfAsPrimary).isPresent();
+    boolean isSyncing = snapshot.ownMongod() instanceof Mongod.InSet in && !in.state().readable();
+    if (isSyncing || (self.terminating() && !leads)) {
+      return Optional.empty();
+    }
+    String why = "%s: %s".formatted(self.name(), stall.kind().cause());
+    if (!set.annotations().stallTimeout().acts()) {
+      return waits(
+          "Only reporting the stall, as %s says".formatted(Annotations.STALL_TIMEOUT),
+          why + "; that annotation is off or invalid");
+    }
+    if (others.filter(RemainingVoters::isMajority).isEmpty()
+        || wasNeededWithin(snapshot, others.get().stallTimeout(set), now)) {
+      return waits(
+          "Waiting for a working majority without " + self.name(),
+          why + "; a failover or a restart helps only if the other members' disks work");
+    }
+    // If only its sidecar gets no answer, the member still serves the set.
+    if (stall.kind() == Kind.NOT_RESPONDING && others.get().hearSelf()) {
+      return waits(
+          "Not restarting %s, which still answers heartbeats".formatted(self.name()),
+          why + " to its sidecar");
+    }
+    if (others.get().primary().isPresent()) {
+      return restart(snapshot, self, stall, why, now);
+    }
+    return others
+        .get()
+        .successor(snapshot.memory().stalls().elections())
+        .filter(_ -> leads)
+        .map(successor -> failOver(successor.name(), why))
+        .or(() -> waits("Waiting for another member to become primary", why));
+  }
+
+  private static Decision failOver(String name, String why) {
+    return new Decision.Act(
+        new Action.FailOver(name),
+        Reason.of(RULE, "Failing over to " + name, why + "; a majority works without it"));
+  }
+
+  /** Clients wait for a former primary. A short stall of a secondary is not worth a restart. */
+  private static Optional<Decision> restart(
+      Snapshot snapshot, Pod self, MemberCondition stall, String why, Instant now) {
+    StallMemory memory = snapshot.memory().stalls();
+    if (memory.restartedFor().equals(Optional.of(stall))) {
+      return waits(
+          "Waiting for the mongod of %s to exit".formatted(self.name()),
+          why
+              + "; it was killed, but a process that waits for its disk exits only when that responds");
+    }
+    if (self.mongod().filter(MongodContainer::hasRestartProbe).isEmpty()) {
+      return waits(
+          "Not restarting %s without the restart probe".formatted(self.name()),
+          why + "; setkeeper modernize adds that probe to its container");
+    }
+    boolean wasPrimary = memory.primaryAt().filter(it -> !it.isBefore(stall.since())).isPresent();
+    if (!wasPrimary && now.isBefore(stall.since().plus(StallDetector.HUNG_AFTER))) {
+      return waits("Waiting before %s is restarted".formatted(self.name()), why);
+    }
+    return Optional.of(
+        new Decision.Act(
+            new Action.RestartMongod(stall),
+            Reason.of(
+                RULE,
+                "Restarting the mongod of " + self.name(),
+                why + "; another member is primary, and a majority works without it")));
+  }
+
+  private static Optional<Decision> slow(
+      Snapshot snapshot, StatefulSetView.Known set, MemberCondition slow, Instant now) {
+    boolean cameWithTheLoad =
+        snapshot
+            .memory()
+            .stalls()
+            .primarySince()
+            .filter(it -> Duration.between(it, slow.since()).abs().compareTo(LOAD_ARRIVES) <= 0)
+            .filter(it -> now.isBefore(it.plus(LOAD_EXCUSES)))
+            .isPresent();
+    boolean isDue =
+        snapshot.ownMongod() instanceof Mongod.InSet own
+            && own.writable()
+            && set.annotations().stallTimeout().acts()
+            && !cameWithTheLoad
+            && !now.isBefore(slow.since().plus(SLOW_FOR))
+            && !wasNeededWithin(snapshot, OTHERS_FAST_FOR, now);
+    return working(snapshot, slow)
+        .filter(others -> isDue && others.isMajority() && others.successor(0).isPresent())
+        .map(
+            _ ->
+                new Decision.Act(
+                    new Action.StepDown(),
+                    Reason.of(
+                        RULE,
+                        "Stepping down from a slow disk",
+                        "for two minutes, the journal syncs of %s took at least ten times as long as those of a majority"
+                            .formatted(snapshot.self()))));
+  }
+
+  /** Freezes or releases a secondary whose priority would make it primary again. */
+  private static Optional<Decision> probation(
+      Snapshot snapshot, StatefulSetView.Known set, Decision next, Instant now) {
+    if (!(snapshot.ownMongod() instanceof Mongod.InSet own)
+        || own.state() != MemberState.SECONDARY) {
+      return Optional.empty();
+    }
+    StallMemory memory = snapshot.memory().stalls();
+    boolean isHeld =
+        memory.replaceableAt().filter(it -> now.isBefore(it.plus(PROBATION_TIME))).isPresent()
+            && set.annotations().stallTimeout().acts()
+            && own.primary().filter(it -> mayStayPrimary(snapshot, own, it)).isPresent();
+    if (isHeld) {
+      Reason reason =
+          Reason.of(
+              PROBATION,
+              "Keeping %s from taking over by its priority".formatted(snapshot.self()),
+              "it stalled or was slow less than ten minutes ago, and another primary works");
+      if (memory.heldUntil().filter(now.plus(FREEZE.dividedBy(2))::isBefore).isEmpty()) {
+        return Optional.of(new Decision.Act(new Action.Freeze(FREEZE, now.plus(FREEZE)), reason));
+      }
+      return Optional.<Decision>of(new Decision.Wait(reason))
+          .filter(_ -> next.reason().rule().equals(SecondaryReconciler.RULE));
+    }
+    // Fencing has its own reasons for a freeze, and ends it itself.
+    boolean isFenced = snapshot.memory().frozenUntil().filter(now::isBefore).isPresent();
+    Reason release =
+        Reason.of(
+            PROBATION,
+            "Letting %s run for election again".formatted(snapshot.self()),
+            "its disk has worked for ten minutes, or the set needs another primary");
+    return memory
+        .heldUntil()
+        .filter(it -> now.isBefore(it) && !isFenced)
+        .map(_ -> new Decision.Act(new Action.Freeze(Duration.ZERO, now), release));
+  }
+
+  private static boolean mayStayPrimary(Snapshot snapshot, Mongod.InSet own, Member primary) {
+    return own.self().filter(self -> self.priority() > primary.priority()).isPresent()
+        && snapshot
+            .pod(primary.host())
+            .filter(pod -> pod.terminating() || fault(Optional.of(pod)).isPresent())
+            .isEmpty();
+  }
+
+  /** The other voters whose test writes were fast enough to do without this member. */
+  private static Optional<RemainingVoters> working(Snapshot snapshot, MemberCondition fault) {
+    Duration longest =
+        isSlow(fault)
+            ? snapshot
+                .journalSyncs()
+                .getOrDefault(snapshot.self(), WORKING_SYNC)
+                .dividedBy(TIMES_FASTER)
+            : WORKING_SYNC;
+    return RemainingVoters.of(snapshot, fault.since()).map(it -> it.fasterThan(longest));
+  }
+
+  private static boolean wasNeededWithin(Snapshot snapshot, Duration time, Instant now) {
+    return snapshot.memory().stalls().neededAt().filter(now.minus(time)::isBefore).isPresent();
+  }
+
+  private static boolean isSlow(MemberCondition condition) {
+    return condition.kind() == Kind.DISK_SLOW;
+  }
+
+  private static Optional<Decision> waits(String what, String why) {
+    return Optional.of(new Decision.Wait(Reason.of(RULE, what, why)));
+  }
+}

@@ -1,0 +1,86 @@
+package io.setkeeper.core.stall;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a sidecar remembers of its own member's stalls. All times are by its clock.
+ *
+ * @param neededAt when the member last had a fault, and the set had no working majority without it
+ * @param replaceableAt when it last had a fault, and the set had one
+ * @param primarySince when it last became primary; empty if the sidecar did not see that
+ * @param primaryAt when it was last seen as primary
+ * @param secondaryAt when it was last seen as secondary
+ * @param elections the number of elections that this sidecar has requested for other members
+ * @param restartedFor the last condition for which the kubelet was asked to restart mongod
+ * @param heldUntil until when mongod is frozen, to keep it from a priority takeover
+ */
+public record StallMemory(
+    Optional<Instant> neededAt,
+    Optional<Instant> replaceableAt,
+    Optional<Instant> primarySince,
+    Optional<Instant> primaryAt,
+    Optional<Instant> secondaryAt,
+    int elections,
+    Optional<MemberCondition> restartedFor,
+    Optional<Instant> heldUntil) {
+  /** The memory of a sidecar that has just started. */
+  public static final StallMemory NONE =
+      new StallMemory(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          0,
+          Optional.empty(),
+          Optional.empty());
+
+  /** The memory after a pass in which the member had a fault. */
+  public StallMemory havingFault(boolean isReplaceable, Instant now) {
+    return new StallMemory(
+        isReplaceable ? neededAt : Optional.of(now),
+        isReplaceable ? Optional.of(now) : replaceableAt,
+        primarySince,
+        primaryAt,
+        secondaryAt,
+        elections,
+        restartedFor,
+        heldUntil);
+  }
+
+  /** The memory after a pass in which the member was primary, or else secondary. */
+  public StallMemory havingRole(boolean isPrimary, Instant now) {
+    boolean isElected =
+        isPrimary && secondaryAt.filter(it -> primaryAt.filter(it::isBefore).isEmpty()).isPresent();
+    return new StallMemory(
+        neededAt,
+        replaceableAt,
+        isElected ? Optional.of(now) : primarySince,
+        isPrimary ? Optional.of(now) : primaryAt,
+        isPrimary ? secondaryAt : Optional.of(now),
+        elections,
+        restartedFor,
+        heldUntil);
+  }
+
+  /** The memory after another member was asked to run for election. */
+  public StallMemory havingRequestedElection() {
+    return after(elections + 1, restartedFor, heldUntil);
+  }
+
+  /** The memory after the kubelet was asked to restart mongod. */
+  public StallMemory havingRestarted(MemberCondition reason) {
+    return after(elections, Optional.of(reason), heldUntil);
+  }
+
+  /** The memory after mongod was frozen until this time, or is no longer frozen. */
+  public StallMemory havingHeld(Optional<Instant> until) {
+    return after(elections, restartedFor, until);
+  }
+
+  private StallMemory after(int count, Optional<MemberCondition> reason, Optional<Instant> until) {
+    return new StallMemory(
+        neededAt, replaceableAt, primarySince, primaryAt, secondaryAt, count, reason, until);
+  }
+}

@@ -1,0 +1,59 @@
+package io.setkeeper.status.problem;
+
+import io.setkeeper.core.reconcile.StallRecovery;
+import io.setkeeper.core.stall.MemberCondition;
+import io.setkeeper.kubernetes.OwnPod;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.RestartProbe;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The problems that the sidecars report of their own members. Pure. */
+record ConditionProblems(SetObjects set, Commands commands) {
+  Optional<Problem> of(PodObject pod) {
+    return MemberCondition.parse(Meta.annotation(pod.tree(), MemberCondition.ANNOTATION))
+        .map(
+            it ->
+                Problem.of(
+                        "pod/" + pod.name(),
+                        "%s (since %s)".formatted(it.kind().cause(), it.since()),
+                        remedy(pod, it.kind()))
+                    .about(
+                        it.kind() == MemberCondition.Kind.DISK_FULL
+                            ? Problem.Topic.DISK_FULL
+                            : Problem.Topic.OTHER));
+  }
+
+  private String remedy(PodObject pod, MemberCondition.Kind kind) {
+    return switch (kind) {
+      case DISK_FULL -> new MongodRemedies(set, commands).expand(pod).orElse(kind.remedy());
+      case LOCKED ->
+          "%s\nOr restart the member, which also ends the lock: %s"
+              .formatted(kind.remedy(), commands.deletePods(List.of(pod.name())));
+      case DISK_STALLED, NOT_RESPONDING ->
+          Stream.of(Optional.of(kind.remedy()), decision(pod), manualRestart(pod))
+              .flatMap(Optional::stream)
+              .collect(Collectors.joining("\n"));
+      case NO_CONNECTIONS, DISK_SLOW -> kind.remedy();
+    };
+  }
+
+  private static Optional<String> decision(PodObject pod) {
+    return Optional.of("Its sidecar: " + Meta.annotation(pod.tree(), OwnPod.DECISION))
+        .filter(_ -> Meta.annotation(pod.tree(), OwnPod.RULE).equals(StallRecovery.RULE));
+  }
+
+  private Optional<String> manualRestart(PodObject pod) {
+    return pod.template(ConfigMaps.NONE)
+        .member()
+        .filter(it -> !RestartProbe.isIn(it.container()))
+        .map(
+            _ ->
+                "Its sidecar can't restart it without the restart probe, which setkeeper modernize adds. Once another member is primary, restart it to free its clients: "
+                    + commands.deletePods(List.of(pod.name())));
+  }
+}
