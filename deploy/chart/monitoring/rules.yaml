@@ -22,6 +22,42 @@ groups:
         setkeeper explain --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperNoPrimary)
 
+  # An idle primary writes a no-op every 10 to 20 seconds. The sidecar that has seen the latest commit speaks for the set, and `>= 0`
+  # leaves out those that have seen none.
+  - alert: SetkeeperNoMajorityWrites
+    expr: |-
+      min by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_majority_commit_age_seconds >= 0, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) > 30
+      unless
+      max by (cluster, namespace, statefulset) (
+        label_replace(setkeeper_joining, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+    for: 30s
+    labels:
+      severity: critical
+    annotations:
+      summary: The replica set {{ $labels.namespace }}/{{ $labels.statefulset }} can't commit majority writes
+      description: >-
+        A majority has acknowledged no write for {{ $value | humanizeDuration }}. This command says why:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperNoMajorityWrites)
+
+  - alert: SetkeeperMemberImpaired
+    expr: |-
+      max by (cluster, namespace, statefulset, pod, condition) (
+        label_replace(setkeeper_member_condition, "statefulset", "$1", "pod", "(.+)-[0-9]+")
+      ) == 1
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: The mongod of {{ $labels.namespace }}/{{ $labels.pod }} has the condition {{ $labels.condition }}
+      description: >-
+        It runs, but does not work as it should. This command gives the cause and the remedy:
+        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        (docs/operate/monitoring.md, SetkeeperMemberImpaired)
+
   # The source of a migration may be working, although the pods don't reach it.
   - alert: SetkeeperSourceUnavailable
     expr: |-

@@ -36,6 +36,33 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperNoPrimary", alertstate="firing", severity="critical", namespace="shop", statefulset="mongo"}', value: 1}
 
+- name: a set that commits nothing alerts, and one in which a single member is cut off or has just started does not
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_majority_commit_age_seconds{namespace="shop", pod="mongo-0"}', values: '5 9 65+60x5'}
+  - {series: 'setkeeper_majority_commit_age_seconds{namespace="shop", pod="mongo-1"}', values: '5 9 65+60x5'}
+  - {series: 'setkeeper_majority_commit_age_seconds{namespace="shop", pod="mongo-2"}', values: 'NaN NaN NaN NaN NaN'}
+  - {series: 'setkeeper_majority_commit_age_seconds{namespace="shop", pod="orders-0"}', values: '19x7'}
+  - {series: 'setkeeper_majority_commit_age_seconds{namespace="shop", pod="orders-1"}', values: '5+60x7'}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 3m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperNoMajorityWrites", alertstate="firing", severity="critical", namespace="shop", statefulset="mongo"}', value: 1}
+
+- name: a lasting condition of a member alerts, and a short one does not
+  interval: 1m
+  input_series:
+  - {series: 'setkeeper_member_condition{namespace="shop", pod="mongo-0", condition="disk-stalled"}', values: '1x6'}
+  - {series: 'setkeeper_member_condition{namespace="shop", pod="mongo-0", condition="locked"}', values: '0x6'}
+  - {series: 'setkeeper_member_condition{namespace="shop", pod="mongo-1", condition="locked"}', values: '1x2 0x4'}
+  promql_expr_test:
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 5m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="SetkeeperMemberImpaired", alertstate="firing", severity="warning", namespace="shop", statefulset="mongo", pod="mongo-0", condition="disk-stalled"}', value: 1}
+
 - name: pods that can't join their source don't claim that writes fail
   interval: 1m
   input_series:

@@ -47,7 +47,7 @@ final class ConditionReporter implements ControlLoop.Listener {
     log.warn("pod/{}: {}", pod, text);
     events.accept(new EventRecorder.Note(true, kind.label(), "pod/%s: %s".formatted(pod, text)));
     history.accept(
-        Mark.of(condition.since(), Mark.Kind.NODE, pod, kind.title(), text)
+        Mark.of(condition.since(), Mark.Kind.NODE, pod, kind.title(), kind.remedy())
             .warning(true)
             .named(pod + condition.text()));
   }

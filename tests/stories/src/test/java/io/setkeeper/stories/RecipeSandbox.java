@@ -18,9 +18,18 @@ public final class RecipeSandbox implements BeforeAllCallback, AfterAllCallback 
   private final TempFolder home = TempFolder.create("story-");
   private final Cli setkeeper = Cli.sandbox(home.path(), home.path().resolve("state"));
 
+  private final String[] options;
+
+  /**
+   * @param options further options of {@code up}
+   */
+  public RecipeSandbox(String... options) {
+    this.options = options.clone();
+  }
+
   @Override
   public void beforeAll(ExtensionContext context) {
-    setkeeper.up();
+    setkeeper.up(options);
   }
 
   @Override

@@ -45,6 +45,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private volatile boolean loginRefused;
   private volatile Optional<VitalsMonitor> vitals = Optional.empty();
   private volatile Optional<MemberCondition.Kind> condition = Optional.empty();
+  private volatile Supplier<Optional<Duration>> commitAge = Optional::empty;
   private volatile UsersView users = UsersView.NONE;
   private volatile SetMeasurements latest = SetMeasurements.UNKNOWN;
   private final AtomicReference<Instant> certificateExpiry = new AtomicReference<>(NEVER_READ);
@@ -71,6 +72,13 @@ public final class SidecarMetrics implements ControlLoop.Listener {
         .register(registry);
     Gauge.builder("setkeeper.login.refused", this, meters -> meters.loginRefused ? 1 : 0)
         .description("1 while this mongod rejects the sidecar's credentials")
+        .register(registry);
+    Gauge.builder(
+            "setkeeper.majority.commit.age",
+            this,
+            meters -> meters.commitAge.get().map(it -> it.toMillis() / 1000.0).orElse(Double.NaN))
+        .baseUnit("seconds")
+        .description("Time since this mongod last learned of a majority-committed write")
         .register(registry);
     show("members", "Members of this mongod's config", s -> s.members());
     show("voters", "Voters of this mongod's config", s -> s.quorum().voters());
@@ -214,12 +222,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
 
   /** Shows for how long the set has committed no write. An idle primary writes every 10 seconds. */
   public void commitAge(Supplier<Optional<Duration>> age) {
-    Gauge.builder(
-            "setkeeper.majority.commit.age",
-            () -> age.get().map(it -> it.toMillis() / 1000.0).orElse(Double.NaN))
-        .baseUnit("seconds")
-        .description("Time since this mongod last learned of a majority-committed write")
-        .register(registry);
+    commitAge = age;
   }
 
   /** Counts a request that the API server refused or did not answer. */

@@ -53,7 +53,7 @@ record ConditionProblems(SetObjects set, Commands commands) {
         .filter(it -> !RestartProbe.isIn(it.container()))
         .map(
             _ ->
-                "Its sidecar can't restart it without the restart probe, which setkeeper modernize adds. Once another member is primary, restart it to free its clients: "
+                "It lacks the restart probe, which setkeeper modernize adds. Once another member is primary, restart it yourself:  "
                     + commands.deletePods(List.of(pod.name())));
   }
 }
