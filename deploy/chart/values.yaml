@@ -78,6 +78,9 @@ mongod:
   # Whether mongod gets two parameters that let a secondary detect sooner that the primary's node has failed
   # (docs/concepts/failover.md). A parameter of the same name in `args` wins.
   failoverParameters: true
+  # Whether mongod gets the liveness probe through which the sidecar has it restarted when it stalls or hangs. The probe
+  # needs bash: disable it for an image that has none.
+  restartProbe: true
   # Whether mongod uses IPv6, too (--ipv6). It must, if the pods' first or only address is IPv6 (docs/deploy/networking.md#ipv6).
   ipv6: false
   # Without a memory limit, mongod uses about half of its node's memory for its cache.

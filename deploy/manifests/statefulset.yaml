@@ -64,13 +64,29 @@ spec:
         - name: mongodb
           containerPort: 27017
         # Checks that mongod listens. The sidecar's probe reports whether the rollout may continue with the next pod.
-        # The probe needs no shell and no client in the image. There is no liveness probe: a mongod that recovers after
-        # a crash does not listen yet, and must not be killed for that.
         readinessProbe:
           tcpSocket:
             port: 27017
           periodSeconds: 2
           timeoutSeconds: 5
+        # Lets the sidecar have a stalled or hung mongod restarted. The probe waits for the sidecar's answer, and fails only
+        # on status 410: not if the sidecar is missing, and not while mongod recovers after a crash. The image needs bash.
+        livenessProbe:
+          exec:
+            command:
+            - bash
+            - "-c"
+            - |
+              trap '' PIPE
+              { printf 'POST /restart-probe HTTP/1.0\r\nContent-Length: 0\r\n\r\n' >&0
+                read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/8427
+              if [ "$code" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi
+          initialDelaySeconds: 10
+          periodSeconds: 1
+          timeoutSeconds: 300
+          failureThreshold: 2
+          # A stalled mongod can't shut down, so it is killed.
+          terminationGracePeriodSeconds: 1
         # The sidecar's preStop hook. It returns when mongod may shut down: after the primary has stepped down, or after
         # the member was removed.
         lifecycle:

@@ -110,13 +110,36 @@ spec:
         ports:
         - name: mongodb
           containerPort: 27017
-        # No liveness probe: a mongod that recovers after a crash does not listen yet, and must not be killed for that.
         readinessProbe:
           tcpSocket:
             port: 27017
           periodSeconds: 2
           timeoutSeconds: 5
         {{- if $isMember }}
+        {{- /* With --reuse-values, an older release has no such value. */}}
+        {{- $port := get (.Values.keeper.env | default dict) "SETKEEPER_HTTP_PORT" | toString | default "8427" }}
+        {{- if and (ne (toString .Values.mongod.restartProbe) "false") (ne $port "0") }}
+        # Lets the sidecar have a stalled or hung mongod restarted. The probe waits for the sidecar's answer, and fails only
+        # on status 410: not if the sidecar is missing, and not while mongod recovers after a crash. The image needs bash.
+        livenessProbe:
+          exec:
+            command:
+            - bash
+            - "-c"
+            - |
+              trap '' PIPE
+              { printf 'POST /restart-probe HTTP/1.0\r\nContent-Length: 0\r\n\r\n' >&0
+                read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/{{ $port }}
+              if [ "$code" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi
+          initialDelaySeconds: 10
+          periodSeconds: 1
+          timeoutSeconds: 300
+          failureThreshold: 2
+          {{- if semverCompare ">=1.25.0-0" .Capabilities.KubeVersion.Version }}
+          # A stalled mongod can't shut down, so it is killed.
+          terminationGracePeriodSeconds: 1
+          {{- end }}
+        {{- end }}
         # The sidecar's preStop hook. It returns when mongod may shut down: after the primary has stepped down, or after
         # the member was removed.
         lifecycle:

@@ -770,6 +770,23 @@ spec:
             port: 27017
           periodSeconds: 2
           timeoutSeconds: 5
+        # Fails only when the sidecar requests the restart of a stalled mongod. The image needs bash.
+        livenessProbe:
+          exec:
+            command:
+            - bash
+            - "-c"
+            - |
+              trap '' PIPE
+              { printf 'POST /restart-probe HTTP/1.0\r\nContent-Length: 0\r\n\r\n' >&0
+                read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/8427
+              if [ "$code" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi
+          initialDelaySeconds: 10
+          periodSeconds: 1
+          timeoutSeconds: 300
+          failureThreshold: 2
+          # A stalled mongod can't shut down, so it is killed.
+          terminationGracePeriodSeconds: 1
         # mongod stops only when the sidecar allows it: after a step-down, or after its removal.
         lifecycle:
           preStop:

@@ -43,6 +43,17 @@ final class Chart {
     return Documents.objects(command.call());
   }
 
+  /** Renders the chart with a values file, in which a number can be a string. */
+  static Map<String, ObjectNode> render(Path values) {
+    return Documents.objects(
+        new Helm(FOLDER)
+            .template()
+            .withName("mongo")
+            .withKubeVersion("1.31.0")
+            .withValuesFile(values)
+            .call());
+  }
+
   /**
    * Returns the text that `helm install` prints at the end, for the release {@code mongo} in the
    * namespace {@code shop}.

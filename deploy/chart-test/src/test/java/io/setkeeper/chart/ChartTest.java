@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -83,6 +87,24 @@ class ChartTest {
                 .map(MatchResult::group)
                 .collect(Collectors.joining(" ")))
         .isEqualTo(expected);
+  }
+
+  /** A null removes the value, which a release from an older chart lacks too. */
+  @ParameterizedTest
+  @CsvSource({
+    "replicas: 3, 8427",
+    "mongod: {restartProbe: null}, 8427",
+    "keeper: {env: {SETKEEPER_HTTP_PORT: \"9000\"}}, 9000",
+    "keeper: {env: {SETKEEPER_HTTP_PORT: \"0\"}}, ''",
+    "mongod: {restartProbe: false}, ''"
+  })
+  void theRestartProbeCallsTheSidecarUnlessItIsDisabled(
+      String values, String port, @TempDir Path directory) throws IOException {
+    String script =
+        Documents.pod(Chart.render(Files.writeString(directory.resolve("values.yaml"), values)))
+            .at("/containers/0/livenessProbe/exec/command/2")
+            .asString("");
+    assertThat(script.replaceFirst("(?s).*/127.0.0.1/(\\d+).*", "$1")).isEqualTo(port);
   }
 
   @ParameterizedTest

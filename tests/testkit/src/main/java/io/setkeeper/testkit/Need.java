@@ -42,6 +42,8 @@ public enum Need {
   CHROMEDRIVER("chromedriver on the PATH, which Debian's package chromium-driver has"),
   /** A program that installs packages of conda-forge. */
   CONDA("micromamba on the PATH"),
+  /** The shell that runs mongod's liveness probe. */
+  BASH("bash on the PATH"),
   /** The program that installs Debian packages. */
   DPKG("dpkg on the PATH"),
   /** A GlusterFS server, and the right to mount its volumes. */
@@ -84,6 +86,7 @@ public enum Need {
       case CHROMIUM -> onPath("chromium");
       case CHROMEDRIVER -> onPath("chromedriver");
       case CONDA -> onPath("micromamba");
+      case BASH -> onPath("bash");
       case DPKG -> onPath("dpkg");
       case GLUSTERFS ->
           in(Stream.of("/usr/sbin", "/usr/local/sbin"), "glusterd")

@@ -10,7 +10,7 @@ final class ShellCheck implements Check {
   private static final String NAME = "missing-shell";
 
   private static final String PROBE =
-      "Use a tcpSocket probe on mongod's port, and no liveness probe: setkeeper modernize does that";
+      "Use a tcpSocket probe for readiness, and let the sidecar answer the liveness probe: setkeeper modernize does that";
 
   private static final String HOOK =
       "Let the sidecar answer the hook: setkeeper modernize does that";

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record Comments(List<ObjectChange> changes, Map<String, String> fields) {
   private static final Pattern FIELD =
       Pattern.compile(
-          "(?m)^( +)(?:- )?(name: backup(?=\n +image)|[\\w./]+(?=:)|\"--port|\"--setParameter=oplogNetwork)");
+          "(?m)^( +)(?:- )?(name: backup(?=\n +image)|livenessProbe:(?=\n +exec)|terminationGracePeriodSeconds: 1$|[\\w./]+(?=:)|\"--port|\"--setParameter=oplogNetwork)");
 
   /** For a replica set. */
   public static final Map<String, String> OF_SETS =
@@ -31,6 +31,10 @@ public record Comments(List<ObjectChange> changes, Map<String, String> fields) {
           "\"--setParameter=oplogNetwork",
           "These two parameters let a secondary detect sooner that the primary's node has"
               + " failed.",
+          "livenessProbe:",
+          "Fails only when the sidecar requests the restart of a stalled mongod. The image needs bash.",
+          "terminationGracePeriodSeconds: 1",
+          "A stalled mongod can't shut down, so it is killed.",
           "lifecycle",
           "mongod stops only when the sidecar allows it: after a step-down, or after its"
               + " removal.",

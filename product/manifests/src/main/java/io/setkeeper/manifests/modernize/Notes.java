@@ -17,6 +17,7 @@ import io.setkeeper.manifests.rule.RestrictedNamespace;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.ImageUser;
 import io.setkeeper.manifests.template.PodPaths;
+import io.setkeeper.manifests.template.RestartProbe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,7 @@ final class Notes {
     for (DeclaredSet set : after.sets().toList()) {
       Stream.of(
               hook(set),
+              liveness(set),
               mounts(set),
               UserNote.of(before, set),
               policy(set, after),
@@ -69,6 +71,18 @@ final class Notes {
                 ("mongod has its own preStop hook, which is kept. Without the sidecar's hook"
                         + " (httpGet prestop on port %d), a primary that stops causes a failover")
                     .formatted(set.keeperPort())))
+        : Optional.empty();
+  }
+
+  private static Optional<Note> liveness(DeclaredSet set) {
+    return set.mongod().tree().has("livenessProbe")
+            && !RestartProbe.isIn(set.mongod())
+            && set.keeperPort() != 0
+        ? Optional.of(
+            Note.of(
+                set.item(),
+                "mongod has its own livenessProbe, which is kept, so the sidecar can't have a stalled"
+                    + " mongod restarted. To allow that, remove the probe and run modernize again"))
         : Optional.empty();
   }
 

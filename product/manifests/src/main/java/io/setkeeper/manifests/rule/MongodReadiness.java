@@ -12,9 +12,8 @@ import java.util.stream.Stream;
  * opens a connection. So the image needs no shell, and neither {@code mongo} nor {@code mongosh},
  * of which each image has only one.
  *
- * <p>There is no liveness probe. A mongod that has ended is restarted without one. A mongod that
- * recovers after a crash does not listen until it has finished, and a liveness probe would kill it
- * again.
+ * <p>The liveness probe ({@link MongodLiveness}) must not test that port. A mongod that recovers
+ * after a crash does not listen until it has finished, and would be killed again.
  */
 final class MongodReadiness implements Rule.OfSet {
   @Override

@@ -73,6 +73,7 @@ public interface Rule {
           each(new GracePeriod()),
           each(new MissingShells()),
           each(new MongodReadiness()),
+          each(new MongodLiveness()),
           each(new PreStopGate()),
           each(new LastLogLines()),
           each(new ServiceAccountRule()),

@@ -5,6 +5,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.util.HashSet;
 import java.util.List;
@@ -112,8 +113,16 @@ record SandboxPodAdapter(String name, PodEntries pod, Contents contents) {
   }
 
   private void reduce(ObjectNode container) {
-    // Probes and hooks that run a program of the image.
-    container.removeIf(field -> field.isObject() && !field.findValues("exec").isEmpty());
+    // Probes and hooks that run a program of the image. The sandbox needs none for the restart
+    // probe.
+    boolean hasRestartProbe = RestartProbe.isIn(Container.of(container));
+    container
+        .properties()
+        .removeIf(
+            field ->
+                field.getValue().isObject()
+                    && !field.getValue().findValues("exec").isEmpty()
+                    && !(hasRestartProbe && field.getKey().equals("livenessProbe")));
     PodEditor.env(container).removeIf(this::isUnknown);
     new PodEditor.NamedList(container, "envFrom")
         .removeIf(source -> !PodEntries.required(source).allMatch(contents::has));

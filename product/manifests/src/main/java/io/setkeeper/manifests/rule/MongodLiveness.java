@@ -1,0 +1,72 @@
+package io.setkeeper.manifests.rule;
+
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.KubernetesVersion;
+import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.Step;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.RestartProbe;
+import io.setkeeper.manifests.text.Edit;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+
+/**
+ * The rule that gives mongod the {@link RestartProbe}, unless it has a liveness probe of the
+ * user's.
+ *
+ * <p>A stalled mongod can't shut down, so the probe has a grace period of its own. Kubernetes 1.20
+ * rejects that field, and versions before 1.25 drop it by default. The pod's grace period applies
+ * there.
+ */
+final class MongodLiveness implements Rule.OfSet {
+  private static final String PROBE = "livenessProbe";
+  private static final String GRACE = "terminationGracePeriodSeconds";
+  private static final String SHORT_GRACE = GRACE + ": 1\n";
+  private static final KubernetesVersion GRACE_KNOWN = KubernetesVersion.v1(21);
+  private static final KubernetesVersion GRACE_ENABLED = KubernetesVersion.v1(25);
+
+  @Override
+  public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    Container mongod = set.mongod();
+    if (RestartProbe.isIn(mongod)) {
+      return gracePeriod(set, options).stream();
+    }
+    if (mongod.tree().has(PROBE) || set.keeperPort() == 0) {
+      return Stream.empty();
+    }
+    String grace = options.isBefore(GRACE_ENABLED) ? "" : SHORT_GRACE.indent(2);
+    return Stream.of(
+        Step.of(
+            set.item(),
+            PodEditor.addFields(mongod, RestartProbe.yaml(set.keeperPort()) + grace),
+            "mongod's livenessProbe: the sidecar's %s, called with bash"
+                .formatted(RestartProbe.PATH),
+            "a stalled or hung mongod is restarted, but only when the sidecar requests it"));
+  }
+
+  /** Adapts a probe that was written for another version of Kubernetes. */
+  private static Optional<Step> gracePeriod(DeclaredSet set, ModernizeOptions options) {
+    JsonPointer probe = set.mongod().at().appendProperty(PROBE);
+    boolean hasGrace = set.mongod().tree().path(PROBE).has(GRACE);
+    if (hasGrace && options.isBefore(GRACE_KNOWN)) {
+      return Optional.of(
+          Step.of(
+              set.item(),
+              new Edit.Remove(probe.appendProperty(GRACE)),
+              "mongod's livenessProbe without " + GRACE,
+              "a probe has this field only from Kubernetes %s on".formatted(GRACE_KNOWN)));
+    }
+    if (!hasGrace && options.isFor(GRACE_ENABLED)) {
+      return Optional.of(
+          Step.of(
+              set.item(),
+              new Edit.Put(probe, SHORT_GRACE, Optional.empty()),
+              "mongod's livenessProbe: " + SHORT_GRACE.strip(),
+              "a stalled mongod can't shut down, and its clients wait until it is killed"));
+    }
+    return Optional.empty();
+  }
+}
