@@ -296,15 +296,15 @@ final class ContainerRunner {
    * Kills the container after a failed liveness or startup probe, so that it is restarted. Does
    * nothing in a terminating pod, where the kubelet stops probing too.
    */
-  private void kill(String probe) {
+  private void kill(String kind, Probe probe) {
     if (stopping()) {
       return;
     }
     say(
         Note.Type.Normal,
         "Killing",
-        "Container %s failed %s probe, will be restarted".formatted(name(), probe));
-    Threads.run(() -> end(pod.grace(), true));
+        "Container %s failed %s probe, will be restarted".formatted(name(), kind));
+    Threads.run(() -> end(probe.grace().orElseGet(pod::grace), true));
   }
 
   private synchronized Optional<RunningContainer> current() {

@@ -1,6 +1,8 @@
 package io.setkeeper.sandbox.node;
 
 import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.system.Poll;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,6 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param timeout the time limit of an attempt
  * @param successes the consecutive successes that count as success
  * @param failures the consecutive failures that count as failure
+ * @param grace the grace period after a failure, if it differs from the pod's
  */
 record Probe(
     Action action,
@@ -23,7 +26,8 @@ record Probe(
     Duration period,
     Duration timeout,
     int successes,
-    int failures) {
+    int failures,
+    Optional<Duration> grace) {
   private static final Duration GLANCE = Duration.ofMillis(100);
 
   /** The container's probe in this field, if it has one. */
@@ -31,14 +35,21 @@ record Probe(
     if (!(container.get(field) instanceof ObjectNode probe)) {
       return Optional.empty();
     }
+    Action action =
+        RestartProbe.portIn(Container.of(container))
+            .filter(_ -> field.equals("livenessProbe"))
+            .<Action>map(Action.AskSidecar::new)
+            .orElseGet(() -> Action.of(probe, container));
     return Optional.of(
         new Probe(
-            Action.of(probe, container),
+            action,
             seconds(probe, 0, "initialDelaySeconds"),
             seconds(probe, 10, "periodSeconds"),
             seconds(probe, 1, "timeoutSeconds"),
             Fields.number(probe, 1, "successThreshold"),
-            Fields.number(probe, 3, "failureThreshold")));
+            Fields.number(probe, 3, "failureThreshold"),
+            Optional.of(seconds(probe, 0, "terminationGracePeriodSeconds"))
+                .filter(Duration::isPositive)));
   }
 
   private static Duration seconds(ObjectNode probe, int otherwise, String field) {
@@ -59,7 +70,7 @@ record Probe(
     var _ =
         Poll.of(GLANCE, period.multipliedBy(failures))
             .until(() -> action.run(target, timeout).isEmpty());
-    return new Probe(action, Duration.ZERO, period, timeout, successes, failures);
+    return new Probe(action, Duration.ZERO, period, timeout, successes, failures, grace);
   }
 
   /**

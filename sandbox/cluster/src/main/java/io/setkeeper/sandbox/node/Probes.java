@@ -6,7 +6,7 @@ import io.setkeeper.sandbox.controller.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -26,12 +26,15 @@ final class Probes implements AutoCloseable {
   private final ObjectNode container;
   private final ActionTarget target;
   private final Observer observer;
-  private final Consumer<String> unhealthy;
+  private final BiConsumer<String, Probe> unhealthy;
   private final List<Thread> threads = new ArrayList<>();
   private boolean closed;
 
   private Probes(
-      ObjectNode container, ActionTarget target, Observer observer, Consumer<String> unhealthy) {
+      ObjectNode container,
+      ActionTarget target,
+      Observer observer,
+      BiConsumer<String, Probe> unhealthy) {
     this.container = container;
     this.target = target;
     this.observer = observer;
@@ -41,15 +44,21 @@ final class Probes implements AutoCloseable {
   /**
    * Starts the probes.
    *
-   * @param unhealthy called once with the kind of the probe, when the container must be killed
+   * @param unhealthy called once with the probe and its kind, when the container must be killed
    */
   static Probes start(
-      ObjectNode container, ActionTarget target, Observer observer, Consumer<String> unhealthy) {
+      ObjectNode container,
+      ActionTarget target,
+      Observer observer,
+      BiConsumer<String, Probe> unhealthy) {
     Probes probes = new Probes(container, target, observer, unhealthy);
     Optional<Probe> startup = Probe.of(container, "startupProbe");
     if (startup.isPresent()) {
       probes.spawn(
-          "Startup", startup.get(), last(probes::begun), last(() -> unhealthy.accept("startup")));
+          "Startup",
+          startup.get(),
+          last(probes::begun),
+          last(() -> unhealthy.accept("startup", startup.get())));
     } else {
       probes.begun();
     }
@@ -67,7 +76,8 @@ final class Probes implements AutoCloseable {
                 () -> observer.observed(true, true),
                 () -> observer.observed(true, false)));
     Probe.of(container, "livenessProbe")
-        .ifPresent(p -> spawn("Liveness", p, () -> {}, last(() -> unhealthy.accept("liveness"))));
+        .ifPresent(
+            p -> spawn("Liveness", p, () -> {}, last(() -> unhealthy.accept("liveness", p))));
   }
 
   /** A final result: it interrupts its own thread, which ends the probe. */

@@ -5,21 +5,27 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.sandbox.Yaml;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.Part;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 class NodeIT {
   @TempDir Path state;
@@ -314,6 +320,65 @@ class NodeIT {
         "livenessProbe: {exec: {command: [/bin/false]}, periodSeconds: 1, failureThreshold: 1}");
     soon().until(() -> node.container("/restartCount").equals("1"));
     assertThat(node.events("Unhealthy")).anyMatch(m -> m.startsWith("Liveness probe failed"));
+  }
+
+  @Test
+  void aStoppedProcessIsKilledOnlyWhenTheSidecarRequestsIt() throws IOException {
+    AtomicInteger status = new AtomicInteger(404);
+    AtomicInteger requests = new AtomicInteger();
+    HttpServer sidecar =
+        HttpServer.create(new InetSocketAddress(TestNode.BLOCK + ".10", 18_427), 0);
+    sidecar.createContext(
+        RestartProbe.PATH,
+        exchange -> {
+          try (exchange) {
+            boolean isOfPod =
+                exchange
+                    .getRemoteAddress()
+                    .getAddress()
+                    .equals(exchange.getLocalAddress().getAddress());
+            exchange.sendResponseHeaders(isOfPod ? status.get() : 403, -1);
+            requests.incrementAndGet();
+          }
+        });
+    sidecar.start();
+    try {
+      node.pod(
+          "terminationGracePeriodSeconds: 600",
+          "test -f stopped && exec sleep 600; touch stopped; trap '' TERM; kill -STOP $$$$",
+          restartProbe());
+      soon().until(() -> requests.get() >= 3);
+      assertThat(node.events("Unhealthy")).isEmpty();
+
+      status.set(RestartProbe.RESTART);
+      soon().until(() -> node.container("/restartCount").equals("1"));
+      assertThat(node.container("/lastState/terminated/exitCode")).isEqualTo("137");
+      assertThat(node.events("Unhealthy")).anyMatch(it -> it.contains(RestartProbe.MESSAGE));
+    } finally {
+      sidecar.stop(0);
+    }
+  }
+
+  @Test
+  void aRestartProbeThatWaitsForItsAnswerEndsWithThePod() throws IOException {
+    try (ServerSocket sidecar =
+        new ServerSocket(18_427, 1, InetAddress.ofLiteral(TestNode.BLOCK + ".10"))) {
+      sidecar.setSoTimeout(20_000);
+      node.run("sleep 600", restartProbe());
+      try (Socket probe = sidecar.accept()) {
+        probe.setSoTimeout(20_000);
+        assertThat(probe.getInputStream().read()).isEqualTo('P');
+        node.delete();
+        assertThat(probe.getInputStream().readAllBytes()).asString().contains(RestartProbe.PATH);
+      }
+    }
+    soon().until(() -> node.pod().isEmpty());
+  }
+
+  private static String restartProbe() {
+    ObjectNode probe = Yaml.parse(RestartProbe.yaml(18_427)).withObject("livenessProbe");
+    return "livenessProbe: "
+        + probe.put("initialDelaySeconds", 0).put("terminationGracePeriodSeconds", 1);
   }
 
   @Test

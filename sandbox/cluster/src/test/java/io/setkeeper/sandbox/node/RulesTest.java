@@ -130,7 +130,8 @@ class RulesTest {
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(1),
                 1,
-                3));
+                3,
+                Optional.empty()));
   }
 
   @Test
