@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 
 /**
  * The image of a real mongod from this machine. It contains the program and the libraries that the
- * loader gives it here, the mongos beside it if there is one, and {@code install}, with which pods
- * copy their key file.
+ * loader gives it here, the mongos beside it if there is one, {@code install}, with which pods copy
+ * their key file, and {@code bash}, which runs their liveness probe.
  */
 final class GivenMongod {
   private static final Path INSTALL = Path.of("/usr/bin/install");
@@ -40,6 +40,7 @@ final class GivenMongod {
       Folders.copy(program.getValue(), Layout.in(root, Layout.MONGOD + "/bin/" + program.getKey()));
     }
     Files.createDirectories(Layout.in(root, "/data/db"));
+    Root.addBash(order, root);
     Set<String> libraries = new TreeSet<>();
     if (order.base().isEmpty()) {
       for (Path program : programs.values()) {

@@ -35,6 +35,7 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
     if (program == Program.STANDIN) {
       MongodLauncher.layOut(root, jars.getFirst(), flags, order.work().resolve("launcher"));
       Files.createDirectories(Layout.in(root, "/data/db"));
+      addBash(order, root);
     }
     Set<String> libraries =
         order.base().isPresent() ? Set.of() : MachineBase.layOut(order.machine(), root);
@@ -62,6 +63,18 @@ record Root(Program program, Path folder, List<String> jars, Set<String> librari
   /** Returns the path of the cache. */
   Path cache() {
     return Layout.in(folder, Layout.CACHE);
+  }
+
+  /**
+   * Copies the machine's bash for mongod's liveness probe, if it has one. {@link MachineBase} adds
+   * the libraries later. An image with a base gets none: the kubelet ignores a probe whose program
+   * is missing, but restarts the container if the program lacks a library.
+   */
+  static void addBash(Order order, Path root) throws IOException {
+    Path bash = order.machine().file("/bin/bash");
+    if (order.base().isEmpty() && Files.isRegularFile(bash)) {
+      Folders.copy(bash, Layout.in(root, Layout.MONGOD + "/bin/bash"));
+    }
   }
 
   /** Copies the jars of a program and its licence into a file system. */
