@@ -2,6 +2,7 @@ package io.setkeeper.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.stall.StallTimeout;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.CompatibilityOrder;
 import io.setkeeper.core.state.ConfigVersion;
@@ -46,6 +47,28 @@ class AnnotationReaderTest {
   @Test
   void withoutAnnotationsNothingIsSet() {
     assertThat(AnnotationReader.read(Map.of())).isEqualTo(AnnotationSpec.NONE);
+  }
+
+  @Test
+  void theStallTimeoutIsATimeOrOff() {
+    assertThat(stallTimeout("1m30s").stallTimeout())
+        .isEqualTo(new StallTimeout(Optional.of(Duration.ofSeconds(90)), true));
+    assertThat(stallTimeout("off")).isEqualTo(AnnotationSpec.NONE.with(StallTimeout.OFF));
+  }
+
+  @Test
+  void withAnInvalidStallTimeoutStallsAreOnlyReported() {
+    assertThat(List.of("2s", "11m", "20", "false", ""))
+        .map(AnnotationReaderTest::stallTimeout)
+        .allSatisfy(
+            it -> {
+              assertThat(it.stallTimeout()).isEqualTo(StallTimeout.OFF);
+              assertThat(it.faults()).singleElement().asString().contains("3s to 10m");
+            });
+  }
+
+  private static AnnotationSpec stallTimeout(String text) {
+    return AnnotationReader.read(Map.of("failover.setkeeper.io/stall-timeout", text));
   }
 
   @Test

@@ -58,6 +58,14 @@ class BackupSourceTest {
   }
 
   @Test
+  void aStalledSecondaryNeitherArchivesNorIsASpareVoter() {
+    Mongod.InSet set = set(PRIMARY, VOTER, VOTER).withStalled(it -> it.id() == 2);
+
+    assertThat(BackupSource.of(set, _ -> false).map(Member::id)).contains(1);
+    assertThat(BackupSource.toCopy(set, _ -> false)).isEmpty();
+  }
+
+  @Test
   void nobodyIsCopiedIfTheSetNeedsEveryMember() {
     assertThat(source(PRIMARY)).isEmpty();
     assertThat(source(PRIMARY, VOTER)).isEmpty();

@@ -7,7 +7,6 @@ import io.setkeeper.kubernetes.exit.MongodEnd;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
-import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.RestartProbe;
 import java.time.Instant;
 import java.util.List;
@@ -142,7 +141,7 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
         .filter(_ -> wasKilled(pod, container, ended))
         .map(
             failure ->
-                hasRestartProbe(pod, container) && failure.kind().equals("liveness")
+                failure.why().contains(RestartProbe.MESSAGE)
                     ? new ExitReason(
                         ExitReason.Kind.KILLED,
                         "because its sidecar had it restarted after a stall",
@@ -152,12 +151,6 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
                         ExitReason.Kind.KILLED,
                         "because its " + failure,
                         "Correct the probe, or the endpoint that it checks, in " + set.name()));
-  }
-
-  private static boolean hasRestartProbe(JsonNode pod, String container) {
-    return new PodObject(pod)
-        .template(ConfigMaps.NONE).containers().stream()
-            .anyMatch(it -> it.name().equals(container) && RestartProbe.isIn(it));
   }
 
   /** A container that crashes while it starts fails its probes too, but they are not the cause. */
