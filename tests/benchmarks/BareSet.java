@@ -82,7 +82,7 @@ final class BareSet implements AutoCloseable {
         .allMatch(member -> member.getString("stateStr").equals("SECONDARY"));
   }
 
-  private static boolean succeeds(MongoDatabase admin, Document command) {
+  static boolean succeeds(MongoDatabase admin, Document command) {
     try {
       admin.runCommand(command);
       return true;

@@ -3,6 +3,7 @@ import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.Filters;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
@@ -29,13 +30,20 @@ final class DriverClient {
 
   /** Starts a script from {@code drivers/}. */
   static DriverClient script(String interpreter, String script, String uri) throws IOException {
+    return script(interpreter, script, uri, 0);
+  }
+
+  /** The same with documents of this many random bytes, whose writes {@link #doubled} can count. */
+  static DriverClient script(String interpreter, String script, String uri, int bytes)
+      throws IOException {
     DriverClient client = new DriverClient();
     ProcessBuilder builder =
         new ProcessBuilder(
             interpreter,
             "tests/benchmarks/drivers/" + script,
             client.collection,
-            String.valueOf(PAUSE_MILLIS));
+            String.valueOf(PAUSE_MILLIS),
+            String.valueOf(bytes));
     builder.environment().put("MONGODB_URI", uri);
     Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     client.terminate = process.toHandle()::destroy;
@@ -83,6 +91,12 @@ final class DriverClient {
     return acknowledgedAt.size();
   }
 
+  /** The acknowledged writes a second between two values of {@link System#nanoTime()}. */
+  double rate(long from, long to) {
+    return acknowledgedAt.values().stream().filter(at -> at > from && at <= to).count()
+        / ((to - from) / 1e9);
+  }
+
   int failures() {
     return failures.get();
   }
@@ -107,6 +121,11 @@ final class DriverClient {
     Set<Integer> missing = new HashSet<>(acknowledgedAt.keySet());
     database.getCollection(collection).find().forEach(it -> missing.remove(it.getInteger("_id")));
     return missing.size();
+  }
+
+  /** The number of writes that were applied more than once. */
+  long doubled(MongoDatabase database) {
+    return database.getCollection(collection).countDocuments(Filters.gt("applied", 1));
   }
 
   void stop() {

@@ -17,23 +17,35 @@ record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
   /** The name of the set, and of the application's database. */
   static final String NAME = "mongo";
 
-  /** Creates the set on the workers, and waits for its first base backup. */
-  void create(S3Bucket bucket, String mongodImage) throws Exception {
-    create(bucket.credentials(), mongodImage, ElectionTimeouts::place);
+  /**
+   * Creates the set on the workers, and waits for its first base backup.
+   *
+   * @param options further options of {@code create}
+   */
+  void create(S3Bucket bucket, String mongodImage, String... options) throws Exception {
+    create(bucket.credentials(), mongodImage, ElectionTimeouts::place, options);
     harness.await(
         "the first base backup", () -> awaitHealthy().at("/backup/restorable/from").isNumber());
   }
 
   /** Creates the set with a change, and waits until its pods are ready. */
-  void create(Map<String, String> credentials, String mongodImage, Consumer<StatefulSet> change)
+  void create(
+      Map<String, String> credentials,
+      String mongodImage,
+      Consumer<StatefulSet> change,
+      String... options)
       throws Exception {
-    setkeeper(
-        "create",
-        NAME,
-        "--backup=" + S3Bucket.REPOSITORY,
-        "--mongodb=" + mongodImage,
-        "--cpu=50m",
-        "--output=" + directory);
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "create",
+                NAME,
+                "--backup=" + S3Bucket.REPOSITORY,
+                "--mongodb=" + mongodImage,
+                "--cpu=50m",
+                "--output=" + directory));
+    command.addAll(List.of(options));
+    setkeeper(command.toArray(String[]::new));
     for (String file :
         List.of("private/secrets", "access", "maintenance", "network", "statefulset")) {
       try (InputStream in = Files.newInputStream(directory.resolve(file + ".yaml"))) {
