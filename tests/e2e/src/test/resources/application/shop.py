@@ -2,9 +2,11 @@
 
 shop.py                   tries what it may and may not do, and prints how each attempt ends
 shop.py write NAME BYTES  inserts documents of that size until it is stopped, and prints the result of each write
+shop.py load              replaces documents and builds indexes until it is stopped, and prints its progress
 shop.py book NAME         counts with retryable writes and with transactions, watches the latter, and prints each number
 """
 
+import functools
 import itertools
 import os
 import re
@@ -12,7 +14,7 @@ import sys
 import threading
 import time
 
-from pymongo import MongoClient, ReturnDocument
+from pymongo import MongoClient, ReplaceOne, ReturnDocument
 from pymongo.errors import OperationFailure, PyMongoError, ServerSelectionTimeoutError
 
 
@@ -53,6 +55,38 @@ def write(uri, name, size):
         except PyMongoError as error:
             print(f"failed {name}/{number} at {time.strftime('%T')}: {error!r}", flush=True)
         time.sleep(0.2)
+
+
+def load(uri):
+    """Writes up to 4 MB a second, a quarter of it random, to at most 100,000 documents. The limits keep the backups small."""
+    items = MongoClient(uri, appname="load").get_default_database().items
+    writers, batch, thousand = 4, 50, 1000
+
+    def replace(writer, turn):
+        first = (turn * writers + writer) * thousand % 100_000
+        for start in range(first, first + thousand, batch):
+            documents = ({"_id": key, "tag": os.urandom(8).hex(), "data": os.urandom(1000) + bytes(3000)} for key in range(start, start + batch))
+            items.bulk_write([ReplaceOne({"_id": it["_id"]}, it, upsert=True) for it in documents])
+        return "replaced 1000 documents"
+
+    def index(_):
+        items.drop_index(items.create_index("tag"))
+        return "indexed"
+
+    def repeat(seconds, work):
+        for turn in itertools.count():
+            begun = time.monotonic()
+            try:
+                result = work(turn)
+            except PyMongoError as error:
+                result = f"failed at {time.strftime('%T')}: {error!r}"
+            os.write(1, f"{result}\n".encode())
+            time.sleep(max(0, begun + seconds - time.monotonic()))
+
+    for writer in range(writers):
+        threading.Thread(target=repeat, args=(writers, functools.partial(replace, writer))).start()
+    time.sleep(20)
+    repeat(60, index)
 
 
 def book(uri, name):
@@ -110,6 +144,8 @@ def explore(uri):
 if __name__ == "__main__":
     if sys.argv[1:2] == ["write"]:
         write(os.environ["MONGODB_URI"], sys.argv[2], int(sys.argv[3]))
+    elif sys.argv[1:2] == ["load"]:
+        load(os.environ["MONGODB_URI"])
     elif sys.argv[1:2] == ["book"]:
         book(os.environ["MONGODB_URI"], sys.argv[2])
     else:

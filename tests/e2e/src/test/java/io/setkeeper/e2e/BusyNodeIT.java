@@ -2,18 +2,12 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.mongodb.MongoException;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.setkeeper.testkit.Background;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,16 +26,11 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ClusterNeeds({ClusterNeeds.Thing.WORKERS, ClusterNeeds.Thing.MONGOD})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BusyNodeIT {
-  private static final long BUSY_MINUTES =
-      Long.parseLong(System.getProperty("e2e.busyMinutes", "1"));
-
   /** Several election time-outs, even at MongoDB's default. */
   private static final Duration TROUBLE = Duration.ofSeconds(30);
 
   /** Longer than Kubernetes waits before it calls a node not ready. */
   private static final Duration UNTIL_NOT_READY = Duration.ofSeconds(70);
-
-  private static final int SLOW_WRITES_PER_SECOND = 5;
 
   private Nodes nodes;
   private TestSet set;
@@ -84,43 +73,7 @@ class BusyNodeIT {
 
   @Test
   void twoBusyLoopsForEachCoreCauseNoElection() throws Exception {
-    nobodyIsElected(
-        "busy loops",
-        () -> {
-          List<Background> loops = new ArrayList<>();
-          try {
-            while (loops.size() < 2 * Runtime.getRuntime().availableProcessors()) {
-              // A loop also ends if this JVM is killed.
-              loops.add(
-                  Background.start(
-                      new ProcessBuilder("sh", "-c", "while [ -e /proc/$PPID ]; do :; done")));
-            }
-            for (long minute = 1; minute <= BUSY_MINUTES; minute++) {
-              Thread.sleep(Duration.ofMinutes(1));
-              System.out.printf("Busy loops: %d of %d min%n", minute, BUSY_MINUTES);
-            }
-            assertThat(loops).allMatch(loop -> loop.process().isAlive());
-          } finally {
-            loops.forEach(Background::close);
-          }
-        });
-  }
-
-  @Test
-  void aPrimaryWithASlowDiskStaysPrimary() throws Exception {
-    ContainerProcess mongod = ContainerProcess.of(primary(), "mongo");
-    nobodyIsElected(
-        "a slow disk",
-        () -> {
-          try {
-            mongod.limitWrites(SLOW_WRITES_PER_SECOND);
-            long before = mongod.writes();
-            Thread.sleep(TROUBLE);
-            assertThat(mongod.writes()).as("writes that met the limit").isGreaterThan(before);
-          } finally {
-            mongod.unlimitWrites();
-          }
-        });
+    nobodyIsElected("busy loops", () -> BusyLoops.during(() -> Thread.sleep(BusyLoops.LENGTH)));
   }
 
   @Test
@@ -165,36 +118,15 @@ class BusyNodeIT {
             .orElseThrow());
   }
 
-  /** A term never goes back, so it shows every election afterwards, even one that nobody won. */
   private void nobodyIsElected(String name, Story trouble) throws Exception {
-    Map<String, Long> before = terms();
+    Map<String, Long> before = set.terms();
     Story.underAWriter(
         set,
         name,
         () -> {
           trouble.play();
           set.awaitWhole(3, 3);
-          assertThat(terms()).as("the members' terms").isEqualTo(before);
+          assertThat(set.terms()).as("the members' terms").isEqualTo(before);
         });
-  }
-
-  private Map<String, Long> terms() {
-    Map<String, Long> terms = new TreeMap<>();
-    for (Pod pod : set.pods()) {
-      String name = pod.getMetadata().getName();
-      terms.put(
-          name,
-          TestSet.patiently("the term of " + name)
-              .ignoreExceptionsInstanceOf(MongoException.class)
-              .until(() -> term(pod), term -> term > 0));
-    }
-    return terms;
-  }
-
-  /** Uses a new port-forward, because one from before a cut may hang. */
-  private long term(Pod pod) {
-    try (Mongods mongods = new Mongods(set.client(), set.login())) {
-      return Mongods.number(mongods.run(pod, new Document("replSetGetStatus", 1)), "term");
-    }
   }
 }

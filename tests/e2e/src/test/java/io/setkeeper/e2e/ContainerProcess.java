@@ -9,16 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The process of a container, as the machine of {@code e2e/cluster} sees it. */
 record ContainerProcess(long pid) {
-  private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
-  private static final boolean IS_CGROUP_V2 = Files.exists(CGROUPS.resolve("cgroup.controllers"));
-
-  /** Finds the process by its cgroup, whose name is the ID of the container. */
+  /**
+   * Finds the main process by its cgroup, whose name is the ID of the container. A probe that runs
+   * there has another ID than 1 in the container.
+   */
   static ContainerProcess of(Pod pod, String name) {
     String container =
         Containers.statuses(pod)
@@ -30,8 +27,9 @@ record ContainerProcess(long pid) {
         ProcessHandle.allProcesses()
             .map(process -> new ContainerProcess(process.pid()))
             .filter(process -> process.read("cgroup").contains(container))
+            .filter(process -> process.read("status").matches("(?s).*\nNSpid:[^\n]*\t1\n.*"))
             .toList();
-    assertThat(found).as("the processes of the container %s", container).hasSize(1);
+    assertThat(found).as("the main processes of the container %s", container).hasSize(1);
     return found.getFirst();
   }
 
@@ -54,42 +52,6 @@ record ContainerProcess(long pid) {
     String script = "kill -STOP $0 && { sleep $1; grep State: /proc/$0/status; kill -CONT $0; }";
     String state = Run.ok(List.of("sh", "-c", script, "" + pid, "" + time.toMillis() / 1000.0));
     assertThat(state).contains("stopped");
-  }
-
-  /** Lets the kernel delay the container's writes to each disk, to this number in a second. */
-  void limitWrites(int perSecond) throws IOException {
-    limit(IS_CGROUP_V2 ? "wiops=" + perSecond : "" + perSecond);
-  }
-
-  void unlimitWrites() throws IOException {
-    limit(IS_CGROUP_V2 ? "wiops=max" : "0");
-  }
-
-  private void limit(String value) throws IOException {
-    Path file = cgroup().resolve(IS_CGROUP_V2 ? "io.max" : "blkio.throttle.write_iops_device");
-    try (Stream<Path> devices = Files.list(Path.of("/sys/block"))) {
-      for (Path disk : devices.filter(it -> Files.exists(it.resolve("device"))).toList()) {
-        Files.writeString(file, Files.readString(disk.resolve("dev")).strip() + " " + value);
-      }
-    }
-  }
-
-  /** Returns the number of writes to disks that the kernel has counted for the container. */
-  long writes() throws IOException {
-    Path file = cgroup().resolve(IS_CGROUP_V2 ? "io.stat" : "blkio.throttle.io_serviced");
-    return Pattern.compile(" (?:wios=|Write )([0-9]+)")
-        .matcher(Files.readString(file))
-        .results()
-        .mapToLong(count -> Long.parseLong(count.group(1)))
-        .sum();
-  }
-
-  private Path cgroup() {
-    String controller = IS_CGROUP_V2 ? "" : "blkio";
-    String cgroups = read("cgroup");
-    Matcher line = Pattern.compile("(?m)^[0-9]+:" + controller + ":/(.+)$").matcher(cgroups);
-    assertThat(line.find()).as("a cgroup for I/O in %s", cgroups).isTrue();
-    return CGROUPS.resolve(controller).resolve(line.group(1));
   }
 
   private String read(String file) {

@@ -27,6 +27,27 @@ class DeadNodeIT {
   }
 
   @Test
+  @Tag("long")
+  @ClusterNeeds(ClusterNeeds.Thing.STORAGE)
+  void onGlusterfsThePrimaryLosesItsStorageMachineAndNoAcknowledgedWrite(@TempDir Path folder)
+      throws Exception {
+    try (Nodes nodes = Nodes.up();
+        StoragePool pool = StoragePool.start(Target.fromProperties(), folder);
+        TestSet set =
+            Recipe.onGlusterfs(
+                "dead-storage",
+                folder,
+                pool.url().orElseThrow(),
+                StoragePool.PLUGIN,
+                Nodes::place)) {
+      set.awaitWhole(3, 3);
+      set.awaitReady(3);
+      NodeFailure.awaitQuickFailover(nodes, set);
+      GlusterIT.cutOffThePrimarysStorage(pool, set, "three nodes");
+    }
+  }
+
+  @Test
   @ClusterNeeds(ClusterNeeds.Thing.STORAGE)
   void onGlusterfsTheMemberStartsOnAnotherNodeWithItsData(@TempDir Path folder) throws Exception {
     try (Nodes nodes = Nodes.up();

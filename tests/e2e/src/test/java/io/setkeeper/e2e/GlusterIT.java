@@ -83,6 +83,12 @@ class GlusterIT {
 
   @Test
   void aStorageMachineThatIsCutOffCostsItsMemberAndNoAcknowledgedWrite() throws Exception {
+    cutOffThePrimarysStorage(pool, set, "one node");
+  }
+
+  /** Cuts the storage machine off until another member accepts writes. No write may get lost. */
+  static void cutOffThePrimarysStorage(StoragePool pool, TestSet set, String placement)
+      throws Exception {
     String primary = set.primary();
     int machine = pool.machineOf(volumeOf(set, primary));
     try (Writer writer = set.startWriter("cut")) {
@@ -96,7 +102,7 @@ class GlusterIT {
       }
       set.awaitWhole(3, 3);
       Writer.Result result = writer.finish();
-      Figures.print("the storage machine of the primary cut off", result);
+      Figures.print("the storage machine of the primary cut off, " + placement, result);
       assertThat(result.missing()).isEmpty();
     }
   }

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * The files from which the owner installs the reference set, and which stay in Git. They differ
- * from the documented ones only in images and scheduling, and have the test's bucket.
+ * from the documented ones only in images, scheduling and the StorageClass, and have the test's
+ * bucket.
  */
 sealed interface Installation {
   Page DISASTER = new Page("docs/backup/disaster-recovery.md");
@@ -122,7 +123,9 @@ sealed interface Installation {
               .replace("\nbackup:\n", "\nbackup:\n  secret: shop-backup\n")
               .replace("cpu: 500m", "cpu: 50m")
               .replace("database: app", "database: shop");
-      Files.writeString(terminal.shell().directory().resolve(files()), values + SCHEDULING);
+      Files.writeString(
+          terminal.shell().directory().resolve(files()),
+          values + SCHEDULING + "storage: {className: %s}\n".formatted(DiskFault.STORAGE_CLASS));
       createSecrets();
       terminal.type(HELM.command("helm install shop"));
     }

@@ -60,6 +60,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class LifecycleIT {
   private static final String VARIANT = System.getProperty("e2e.lifecycle", "create");
   private static final boolean IS_SHARDED = VARIANT.equals("sharded");
+  private static final String STORAGE = "--storage-class " + DiskFault.STORAGE_CLASS;
   private static final String ROTATION = "security/rotation";
   private static final String UPGRADE = "operate/upgrade-mongodb";
   private static final Page RESTORE = new Page("docs/backup/restore.md");
@@ -98,8 +99,9 @@ class LifecycleIT {
     application = new Application(set);
     installation =
         switch (VARIANT) {
-          case "create", "bitnami", "machines" -> new Installation.Created(terminal, bucket, "");
-          case "sharded" -> new Installation.Created(terminal, bucket, "--shards 1");
+          case "create", "bitnami", "machines" ->
+              new Installation.Created(terminal, bucket, STORAGE);
+          case "sharded" -> new Installation.Created(terminal, bucket, STORAGE + " --shards 1");
           case "chart" -> new Installation.Chart(terminal, bucket);
           default ->
               throw new IllegalArgumentException(
@@ -198,6 +200,61 @@ class LifecycleIT {
 
   @Test
   @Order(3)
+  void thePrimarysDiskStallsAndItsMemberRejoinsAfterAFailoverAndARestart() throws Exception {
+    restartingStep(
+        "stalled disk",
+        () -> {
+          NodeFailure.awaitQuickFailover(nodes, set);
+          String pod = set.primary();
+          int restarts = set.restarts(pod, "mongo");
+          Map<String, String> others = shop.containers();
+          others.keySet().removeIf(it -> it.equals(pod + "/mongo") || it.startsWith("shop-router"));
+
+          try (DiskFault _ = DiskFault.stall(set, List.of(pod))) {
+            awaitAnotherPrimaryThan(pod);
+            if (IS_SHARDED) {
+              application.awaitPendingWrite();
+            }
+            application.awaitWrites();
+            awaitReportsOfTheStalledDisk(pod);
+          }
+
+          TestSet.patiently("the restart of " + pod)
+              .until(() -> set.restarts(pod, "mongo") > restarts);
+          set.awaitWhole(3, 3);
+          awaitHealthy();
+          assertThat(set.restarts(pod, "mongo")).isEqualTo(restarts + 1);
+          assertThat(shop.containers()).containsAllEntriesOf(others);
+          assertThat(
+                  terminal.type("setkeeper history statefulset/%s -n shop".formatted(set.name())))
+              .containsIgnoringCase("disk stalled");
+        });
+  }
+
+  /** Asks only the other members, because a request to the stalled one would time out. */
+  private void awaitAnotherPrimaryThan(String pod) {
+    TestSet.patiently("another primary than " + pod)
+        .until(
+            () ->
+                set.pods().stream()
+                    .filter(it -> !it.getMetadata().getName().equals(pod))
+                    .flatMap(it -> set.mongods().ask(it).stream())
+                    .anyMatch(Seen::writable));
+  }
+
+  private void awaitReportsOfTheStalledDisk(String pod) {
+    TestSet.patiently("the reports of the stalled disk")
+        .untilAsserted(
+            () -> {
+              assertThat(shop.events("DiskStalled")).isNotEmpty();
+              Run status = status();
+              assertThat(status.out().replaceAll("\\s+", " ")).contains(pod, "disk has stalled");
+              assertThat(status.exitCode()).isEqualTo(1);
+            });
+  }
+
+  @Test
+  @Order(4)
   void thePrimarysNodeDiesAndThePrintedCommandReplacesItsMember() throws Exception {
     restartingStep(
         "dead node",
@@ -225,7 +282,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void theVolumesGrowUnderTheRunningPodsAlthoughTheCommandIsKilled() throws Exception {
     step(
         "resize",
@@ -246,7 +303,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void theKeyFileAndAllPasswordsAreRotatedInSpiteOfInterruptions() throws Exception {
     restartingStep(
         "key file and passwords",
@@ -302,7 +359,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void certificatesFromTheCommandAndTheCronJobAreLoadedWithoutARestartOfAMember() throws Exception {
     step(
         "certificate",
@@ -318,7 +375,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
-  @Order(7)
+  @Order(8)
   void theCaIsReplacedWithOneRestartOfTheApplication() throws Exception {
     restartingStep(
         "CA",
@@ -333,7 +390,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
-  @Order(8)
+  @Order(9)
   void aForeignCaInTheSecretIsNamedAndThePrintedCommandsUndoIt() throws Exception {
     restartingStep(
         "foreign CA",
@@ -364,7 +421,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void anInterruptedUpgradeResumesAndBackupsWorkWithTheNewVersion() throws Exception {
     restartingStep(
         "upgrade",
@@ -392,7 +449,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void aDroppedCollectionIsReadFromThePastAndRestored() throws Exception {
     step(
         "past data",
@@ -452,7 +509,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void aDropAndADeleteManyAreFoundAndUndoneWithThePrintedCommands() throws Exception {
     step(
         "accidents",
@@ -482,7 +539,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   void theNamespaceIsLostAndTheSetReturnsFromItsRepository() throws Exception {
     step(
         "lost namespace",
@@ -509,7 +566,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(13)
+  @Order(14)
   void anInPlaceRestoreIsResumedAfterAKillAndKeepsTheConnectionSecret() throws Exception {
     restartingStep(
         "in-place restore",

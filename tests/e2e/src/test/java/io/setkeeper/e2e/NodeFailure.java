@@ -19,6 +19,15 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
 
   /** Waits until the set is prepared for a quick failover, and switches the node off. */
   static NodeFailure ofThePrimary(Nodes nodes, TestSet set) {
+    awaitQuickFailover(nodes, set);
+    String primary = set.primary();
+    String node = nodes.nodeOf(set.pod(primary));
+    nodes.switchOff(node);
+    return new NodeFailure(nodes, set, primary, node);
+  }
+
+  /** Waits until a set with a member on each node has the settings for a quick failover. */
+  static void awaitQuickFailover(Nodes nodes, TestSet set) {
     assertThat(set.pods()).map(nodes::nodeOf).containsExactlyInAnyOrderElementsOf(nodes.names());
     TestSet.patiently("the settings for a quick failover")
         .untilAsserted(
@@ -27,10 +36,6 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
                     .containsEntry("electionTimeoutMillis", 4000)
                     .containsEntry("heartbeatIntervalMillis", 200)
                     .containsEntry("heartbeatTimeoutSecs", 1));
-    String primary = set.primary();
-    String node = nodes.nodeOf(set.pod(primary));
-    nodes.switchOff(node);
-    return new NodeFailure(nodes, set, primary, node);
   }
 
   private static Document settings(TestSet set) {

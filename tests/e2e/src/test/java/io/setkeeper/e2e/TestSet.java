@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoException;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -26,6 +27,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionFactory;
+import org.bson.Document;
 
 /**
  * A StatefulSet of mongods in its own namespace. Closing it deletes the namespace, without waiting
@@ -274,6 +276,30 @@ final class TestSet implements AutoCloseable {
     Map<String, Integer> ids = new TreeMap<>();
     seen().members().forEach(m -> ids.put(m.pod(), m.id()));
     return ids;
+  }
+
+  /**
+   * Returns the members' terms by pod. A term never goes back, so it shows every election
+   * afterwards, even one that nobody won.
+   */
+  Map<String, Long> terms() {
+    Map<String, Long> terms = new TreeMap<>();
+    for (Pod pod : pods()) {
+      String podName = pod.getMetadata().getName();
+      terms.put(
+          podName,
+          patiently("the term of " + podName)
+              .ignoreExceptionsInstanceOf(MongoException.class)
+              .until(() -> term(pod), term -> term > 0));
+    }
+    return terms;
+  }
+
+  /** Uses a new port-forward, because one from before a cut may hang. */
+  private long term(Pod pod) {
+    try (Mongods fresh = mongods.copy()) {
+      return Mongods.number(fresh.run(pod, new Document("replSetGetStatus", 1)), "term");
+    }
   }
 
   Target target() {
