@@ -68,6 +68,30 @@ final class ClusterReporter implements ClusterPass.Listener {
     }
   }
 
+  /** Reports the command that shuts down a stuck router. Any thread may call it. */
+  void routerRestarted(Reason reason, Outcome outcome) {
+    switch (outcome) {
+      // A router that is shutting down may still answer with an error.
+      case Outcome.Done _, Outcome.Stale _ -> {
+        log.info("cluster: {}", reason);
+        record(Mark.Kind.ACTION, reason);
+      }
+      case Outcome.Refused(String why) -> routerNotRestarted(reason, why);
+      case Outcome.Unknown(String why) -> routerNotRestarted(reason, why);
+    }
+  }
+
+  private void routerNotRestarted(Reason reason, String failure) {
+    Reason refusal =
+        Reason.of(
+            reason.rule(),
+            "can't " + reason.what(),
+            "%s. Delete its pod, because the shutdown command has failed: %s"
+                .formatted(reason.why(), failure));
+    log.warn("cluster: {}", refusal);
+    record(Mark.Kind.REFUSAL, refusal);
+  }
+
   private void record(Mark.Kind kind, Reason reason) {
     boolean warning = kind == Mark.Kind.REFUSAL;
     String what = reason.what();

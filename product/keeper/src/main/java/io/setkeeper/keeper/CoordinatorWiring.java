@@ -10,6 +10,7 @@ import io.setkeeper.keeper.sharding.ClusterPass;
 import io.setkeeper.keeper.sharding.Coordinator;
 import io.setkeeper.keeper.sharding.CoordinatorDuty;
 import io.setkeeper.keeper.sharding.RouterUsers;
+import io.setkeeper.keeper.sharding.RouterWatch;
 import io.setkeeper.keeper.sharding.SidecarClusterServers;
 import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.ShardReport;
@@ -49,12 +50,11 @@ record CoordinatorWiring(
             events::record,
             ". For the remedy, run setkeeper status for the sharded cluster",
             steady));
-    listeners.add(
+    ClusterReporter reporter =
         new ClusterReporter(
-            events::record,
-            history,
-            snapshot -> ShardReport.write(client, scope, snapshot),
-            clock));
+            events::record, history, snapshot -> ShardReport.write(client, scope, snapshot), clock);
+    listeners.add(reporter);
+    listeners.add(new RouterWatch(reporter::routerRestarted, steady));
     if (settings.access().tls().isPresent()) {
       listeners.add(
           new RouterCertificates(

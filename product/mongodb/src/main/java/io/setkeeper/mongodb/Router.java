@@ -3,12 +3,14 @@ package io.setkeeper.mongodb;
 import static io.setkeeper.mongodb.connection.Queries.text;
 
 import com.mongodb.MongoException;
+import com.mongodb.MongoSocketReadException;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.sharding.Balancer;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterAction;
 import io.setkeeper.core.sharding.CollectionSize;
 import io.setkeeper.core.sharding.NameList;
+import io.setkeeper.core.sharding.RouterPools;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.Failures;
@@ -136,6 +138,53 @@ public final class Router {
                 "mongosShutdownTimeoutMillisForSignaledShutdown",
                 new BsonInt32((int) SHORT_QUIESCE.toMillis())),
         Failures::outcome);
+  }
+
+  /** Reads which members the router is waiting for; empty without an answer. */
+  public Optional<RouterPools> pools() {
+    try {
+      return Optional.of(
+          pools(mongos.askRaw("admin", new BsonDocument("connPoolStats", new BsonInt32(1)))));
+    } catch (MongoException | BsonInvalidOperationException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Only the task executors' pools carry the operations of clients. */
+  private static RouterPools pools(BsonDocument stats) {
+    return new RouterPools(
+        stats.getDocument("replicaSets").values().stream()
+            .map(set -> view(Replies.documents(set.asDocument(), "hosts").toList()))
+            .toList(),
+        stats.getDocument("pools").entrySet().stream()
+            .filter(pool -> pool.getKey().contains("TaskExecutorPool"))
+            .flatMap(pool -> pool.getValue().asDocument().entrySet().stream())
+            .filter(
+                it ->
+                    it.getValue() instanceof BsonDocument host
+                        && Replies.integer(host, "inUse", 0) > 0)
+            .map(host -> HostPort.parse(host.getKey()))
+            .collect(Collectors.toSet()));
+  }
+
+  /** A former primary with a stalled disk is {@code ok}, but has neither role. */
+  private static RouterPools.SetView view(List<BsonDocument> hosts) {
+    return new RouterPools.SetView(
+        hosts.stream().anyMatch(it -> Replies.flag(it, "ismaster")),
+        hosts.stream()
+            .filter(it -> !Replies.flag(it, "ismaster") && !Replies.flag(it, "secondary"))
+            .map(it -> HostPort.parse(text(it, "addr")))
+            .toList());
+  }
+
+  /**
+   * Makes the router exit at once. It closes the connection instead of answering. Without
+   * authentication, it accepts this only from localhost.
+   */
+  public Outcome shutDown() {
+    return mongos.attempt(
+        new BsonDocument("shutdown", new BsonInt32(1)).append("timeoutSecs", new BsonInt32(0)),
+        e -> e instanceof MongoSocketReadException ? new Outcome.Done() : Failures.outcome(e));
   }
 
   /** Sends a command, and waits for its end. A move may take hours. */

@@ -1,6 +1,7 @@
 package io.setkeeper.core.sharding;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Pod;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,22 @@ public record ClusterLayout(
   /** The part whose pods are the members of a shard. */
   public Optional<ClusterPart> partOf(Shard shard) {
     return parts.stream().filter(shard::runsIn).findFirst();
+  }
+
+  /** The name of a member's pod, or its host if it has none. */
+  public String nameOf(HostPort member) {
+    return podOf(member).map(Pod::name).orElse(member.toString());
+  }
+
+  /** Whether a member's pod terminates on a node that is not known to have failed. */
+  public boolean isShuttingDown(HostPort member) {
+    return podOf(member)
+        .filter(pod -> pod.terminating() && pod.placement().unreportedSince().isEmpty())
+        .isPresent();
+  }
+
+  private Optional<Pod> podOf(HostPort member) {
+    return parts.stream().flatMap(part -> part.podOf(member).stream()).findFirst();
   }
 
   /** The hosts of all wanted routers. */

@@ -53,6 +53,17 @@ public record ClusterPart(
         || pods.stream().anyMatch(pod -> pod.isAt(host));
   }
 
+  /** The pod of a member, under any of its names. */
+  Optional<Pod> podOf(HostPort member) {
+    return pods.stream()
+        .filter(
+            pod ->
+                pod.host().equals(member)
+                    || pod.isAt(member)
+                    || (owns(member) && (member.host() + ".").startsWith(pod.name() + ".")))
+        .findFirst();
+  }
+
   /** Whether data may be moved to it. */
   boolean takesData() {
     return !orders.staysOut() && !statefulSet.paused() && !statefulSet.removesAllPods();

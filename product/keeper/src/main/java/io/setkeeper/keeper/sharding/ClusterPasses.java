@@ -3,6 +3,7 @@ package io.setkeeper.keeper.sharding;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.sharding.ClusterAction;
 import io.setkeeper.core.sharding.ClusterDecision;
+import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterReconciler;
 import io.setkeeper.core.sharding.ClusterSnapshot;
 import io.setkeeper.core.sharding.Coordination;
@@ -51,7 +52,9 @@ final class ClusterPasses implements AutoCloseable {
   ClusterDecision take() {
     answer.ifPresent(this::ended);
     Instant begun = steady.instant();
-    ClusterSnapshot snapshot = servers.snapshot(servers.layout().with(memory.failures()));
+    ClusterLayout layout = servers.layout().with(memory.failures());
+    listeners.forEach(it -> it.begun(layout, servers, onDuty));
+    ClusterSnapshot snapshot = servers.snapshot(layout);
     memory
         .due(snapshot, begun, servers::layout, steady::instant)
         .filter(_ -> onDuty.getAsBoolean())

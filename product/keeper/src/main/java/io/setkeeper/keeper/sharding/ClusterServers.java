@@ -4,7 +4,11 @@ import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.sharding.ClusterAction;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.mongodb.Router;
 import io.setkeeper.observe.PodTransport;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** The coordinator's way to its cluster. */
 public interface ClusterServers extends PodTransport, AutoCloseable {
@@ -16,6 +20,9 @@ public interface ClusterServers extends PodTransport, AutoCloseable {
 
   /** Sends a command, and waits for its end. Another thread reads snapshots meanwhile. */
   Outcome perform(ClusterAction action);
+
+  /** Sends a short command to a router, on a connection that no snapshot or move occupies. */
+  <T> Optional<T> toRouter(Pod pod, Function<Router, Optional<T>> request);
 
   @Override
   void close();

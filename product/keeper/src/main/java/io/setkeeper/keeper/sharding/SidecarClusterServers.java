@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The watch and the connections of a coordinator. The control loop of its own set shares none. */
@@ -37,6 +38,7 @@ public final class SidecarClusterServers implements ClusterServers {
   private final Supplier<ClusterLayout> layouts;
   private final HostPort ownMongod;
   private final Mongods mongods;
+  private final Mongods routers;
   private final Runnable endWatch;
 
   /**
@@ -55,6 +57,12 @@ public final class SidecarClusterServers implements ClusterServers {
     this.ownMongod = settings.ownMongod();
     this.mongods =
         new Mongods(settings.access(), TIMEOUTS, at -> names.getOrDefault(at, at.host()), onChange);
+    this.routers =
+        new Mongods(
+            settings.access(),
+            Timeouts.NEAR.polledEvery(Duration.ofSeconds(10)),
+            at -> names.getOrDefault(at, at.host()),
+            () -> {});
     this.endWatch = ClusterLayouts.watch(client, settings.namespace(), cluster, onChange);
     names.put(ownMongod, self.host());
   }
@@ -75,6 +83,7 @@ public final class SidecarClusterServers implements ClusterServers {
           .flatMap(it -> it.pods().stream())
           .forEach(pod -> AddressResolver.POD_ADDRESS.to(pod).ifPresent(used::add));
       mongods.keepOnly(used);
+      routers.keepOnly(used);
       names.keySet().retainAll(used);
     }
     return snapshot;
@@ -95,14 +104,24 @@ public final class SidecarClusterServers implements ClusterServers {
   @Override
   public <T> Optional<T> send(
       ClusterPart part, Pod pod, BiFunction<Mongods, HostPort, Optional<T>> request) {
+    return address(pod).flatMap(at -> request.apply(mongods, at));
+  }
+
+  @Override
+  public <T> Optional<T> toRouter(Pod pod, Function<Router, Optional<T>> request) {
+    return address(pod).map(routers::router).flatMap(request);
+  }
+
+  private Optional<HostPort> address(Pod pod) {
     Optional<HostPort> address = AddressResolver.POD_ADDRESS.to(pod);
     address.ifPresent(at -> names.put(at, pod.clusterHost().host()));
-    return address.flatMap(at -> request.apply(mongods, at));
+    return address;
   }
 
   @Override
   public void close() {
     endWatch.run();
     mongods.close();
+    routers.close();
   }
 }
