@@ -1,10 +1,10 @@
 package io.setkeeper.status;
 
-import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.sharding.Catalog;
 import io.setkeeper.core.sharding.ClusterLayout;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.sharding.ClusterSnapshot;
+import io.setkeeper.core.sharding.RouterPools;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -35,10 +35,11 @@ import io.setkeeper.system.Parallel;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -124,21 +125,18 @@ public final class ClusterStatusReader implements DeploymentReader {
   }
 
   private Optional<Problem> stalledRouters(ClusterStatus status) {
-    String namespace = status.cluster().namespace();
-    List<NodeFailure> failures =
-        status
-            .needed()
-            .flatMap(it -> NodeFailure.of(reader(it.set()).snapshot(), status.at()).stream())
-            .toList();
-    List<String> serving =
-        status.routers().stream().filter(RouterStatus::serves).map(it -> it.pod().name()).toList();
-    Supplier<List<JsonNode>> pods =
-        () ->
-            kube.list(Kind.POD, namespace).stream()
-                .filter(it -> serving.contains(Json.name(it)))
-                .toList();
-    return StalledRouters.problem(
-        status.cluster().toString(), failures, pods, new Commands(place, namespace), status.at());
+    ClusterLayout layout = status.snapshot().layout();
+    Map<String, RouterPools> answers =
+        Parallel.map(
+                status.routers().stream().filter(RouterStatus::serves).toList(),
+                router ->
+                    send(layout, router.pod().name(), (mongods, at) -> mongods.router(at).pools())
+                        .map(pools -> Map.entry(router.pod().name(), pools)))
+            .stream()
+            .flatMap(Optional::stream)
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    Commands commands = new Commands(place, status.cluster().namespace());
+    return StalledRouters.problem(status.cluster().toString(), layout, answers, commands);
   }
 
   private List<ClusterSet> sets(ShardedCluster cluster) {

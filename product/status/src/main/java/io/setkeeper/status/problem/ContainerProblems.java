@@ -1,5 +1,6 @@
 package io.setkeeper.status.problem;
 
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.DataFault;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.kubernetes.exit.LogLine;
@@ -7,6 +8,8 @@ import io.setkeeper.kubernetes.exit.MongodEnd;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -65,12 +68,30 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
                   "Create the missing Secret, ConfigMap or key, or correct " + set.name()));
       case "CreateContainerError", "RunContainerError" ->
           Optional.of(cannotRun(pod, container, message, "Correct it in " + set.name()));
-      case "CrashLoopBackOff" -> Optional.of(crash(pod, status, container));
+      case "CrashLoopBackOff" ->
+          shutDownRouter(pod, status, container)
+              .or(() -> Optional.of(crash(pod, status, container)));
       default ->
           hasFailedAgain(pod, status)
               ? Optional.of(crash(pod, status, container))
               : Optional.empty();
     };
+  }
+
+  /** The kubelet also delays the start of a router that the coordinator has shut down again. */
+  private Optional<Problem> shutDownRouter(JsonNode pod, JsonNode status, String container) {
+    JsonNode ended = Json.at(status, "lastState", "terminated");
+    PodTemplate template = new PodObject(pod).template(ConfigMaps.NONE);
+    return Fields.number(ended, -1, "exitCode") == 0
+            && template.role().equals(Optional.of(ClusterRole.ROUTER))
+            && template.server().filter(it -> it.container().name().equals(container)).isPresent()
+            && killingProbe(pod, container, ended).isEmpty()
+        ? Optional.of(
+            Problem.of(
+                SetObjects.name(pod),
+                "the router was shut down again, and the kubelet delays its start",
+                "Wait. If Setkeeper has restarted it, the config servers' history says why"))
+        : Optional.empty();
   }
 
   /** A kubelet may report a container as terminated for most of the pause before its restart. */

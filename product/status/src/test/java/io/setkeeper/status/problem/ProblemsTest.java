@@ -126,6 +126,23 @@ class ProblemsTest {
   }
 
   @Test
+  void aRouterThatWasShutDownTwiceIsNotCrashing() {
+    String router =
+        "{metadata: {name: tea-0}, spec: {containers: [{name: mongod, command: [mongos]}]},"
+            + " status: {"
+            + CRASHED.formatted(3)
+            + "}}";
+
+    assertThat(containers(read(router.replace("exitCode: 2", "exitCode: 0")), ""))
+        .singleElement()
+        .matches(problem -> !problem.lasting())
+        .extracting(Problem::cause)
+        .isEqualTo("the router was shut down again, and the kubelet delays its start");
+    assertThat(causes(containers(read(router), "")))
+        .containsExactly("pod/tea-0: the container mongod keeps crashing, with exit code 2");
+  }
+
+  @Test
   void aContainerThatIsEndedForItsProbeNamesTheProbe() {
     assertThat(
             causes(

@@ -2,61 +2,46 @@ package io.setkeeper.status.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.quorum.NodeFailure;
-import io.setkeeper.manifests.json.Json;
+import io.setkeeper.core.sharding.ClusterLayout;
+import io.setkeeper.core.sharding.RouterPools;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.testkit.Printed;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
 
 class StalledRoutersTest {
-  private static final Instant FAILURE = Instant.parse("2026-12-10T08:00:00Z");
+  private static final HostPort DEAD = HostPort.parse("db-shard-0-1.db-shard-0");
+  private static final List<RouterPools.SetView> SETS =
+      List.of(new RouterPools.SetView(true, List.of(DEAD)));
+  private static final RouterPools STUCK = new RouterPools(SETS, Set.of(DEAD));
+  private static final RouterPools FREE = new RouterPools(SETS, Set.of());
 
   @Test
-  void eachRouterFromBeforeTheFailureHasItsOwnRestart() {
+  void eachStuckRouterHasItsOwnRestart() {
     Problem problem =
-        after(14, NodeFailure.State.SILENT, router(0, -60), router(1, 60), router(2, -5))
+        problem(Map.of("db-router-0", STUCK, "db-router-1", FREE, "db-router-2", STUCK))
             .orElseThrow();
 
-    assertThat(problem.cause()).contains("db-shard-0-1", "15 minutes");
-    assertThat(problem.remedy().lines())
-        .map(it -> Printed.command(it, "kubectl delete pod"))
+    assertThat(problem.cause()).contains("db-router-0, db-router-2", "db-shard-0-1");
+    assertThat(Printed.commands(problem.remedy(), "kubectl delete pod"))
         .containsExactly(
             "kubectl delete pod db-router-0 -n shop --kubeconfig /srv/box/kubeconfig",
             "kubectl delete pod db-router-2 -n shop --kubeconfig /srv/box/kubeconfig");
   }
 
   @Test
-  void theProblemEndsWithTheRestartsOrWithTheTcpTimeout() {
-    assertThat(after(2, NodeFailure.State.SILENT, router(0, 60))).isEmpty();
-    assertThat(after(15, NodeFailure.State.SILENT, router(0, -60))).isEmpty();
+  void aDeadMemberThatNoRouterWaitsForIsNoProblemOfTheRouters() {
+    assertThat(problem(Map.of("db-router-0", FREE))).isEmpty();
   }
 
-  @Test
-  void aMemberThatStillAnswersStallsNoRouter() {
-    assertThat(after(2, NodeFailure.State.RUNNING, router(0, -60))).isEmpty();
-  }
-
-  private static Optional<Problem> after(
-      int minutes, NodeFailure.State state, JsonNode... routers) {
+  private static Optional<Problem> problem(Map<String, RouterPools> answers) {
     return StalledRouters.problem(
         "cluster/db",
-        List.of(new NodeFailure("db-shard-0-1", Optional.of("worker"), FAILURE, state)),
-        () -> List.of(routers),
-        new Commands(new FolderPlace(), "shop"),
-        FAILURE.plus(Duration.ofMinutes(minutes)));
-  }
-
-  private static JsonNode router(int ordinal, int secondsAfterFailure) {
-    return Json.parse(
-        """
-        {"metadata": {"name": "db-router-%d"},
-         "spec": {"containers": [{"name": "a", "command": ["mongos"]}]},
-         "status": {"containerStatuses": [{"name": "a", "state": {"running": {"startedAt": "%s"}}}]}}
-        """
-            .formatted(ordinal, FAILURE.plusSeconds(secondsAfterFailure)));
+        ClusterLayout.of("db", List.of()),
+        answers,
+        new Commands(new FolderPlace(), "shop"));
   }
 }
