@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.setkeeper.e2e.MigrationSteps.Fault;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
@@ -203,8 +202,8 @@ class LifecycleIT {
         "dead node",
         () -> {
           NodeFailure failure = NodeFailure.ofThePrimary(nodes, set);
-          if (IS_SHARDED) {
-            restartTheRouters();
+          if (IS_SHARDED && hasRouter(failure.node())) {
+            application.awaitPendingWrite();
           }
           application.awaitWrites();
           terminal.type(failure.advice("setkeeper replace pod/" + failure.pod()));
@@ -212,16 +211,8 @@ class LifecycleIT {
         });
   }
 
-  /** mongos has no timeout for an operation that it has already sent to the dead node. */
-  private void restartTheRouters() {
-    String restart = "kubectl delete pod shop-router";
-    for (String command : Printed.commands(awaitStatus(restart), restart)) {
-      terminal.type(command);
-      String router = command.split(" ", -1)[3];
-      TestSet.patiently(router)
-          .until(() -> set.findPod(router).filter(Readiness::isPodReady).isPresent());
-    }
-    application.awaitPendingWrite();
+  private boolean hasRouter(String node) {
+    return set.beside("shop-router").pods().stream().map(nodes::nodeOf).anyMatch(node::equals);
   }
 
   @Test
