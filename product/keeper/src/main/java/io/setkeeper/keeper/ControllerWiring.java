@@ -34,6 +34,7 @@ import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.kubernetes.SecretCache;
 import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.StateWriter;
+import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.backup.CopyOrder;
 import io.setkeeper.mongodb.settings.UnusableSettings;
@@ -160,6 +161,9 @@ record ControllerWiring(
       HistoryObserver observer =
           new HistoryObserver(cluster::objects, backups::latest, history::add, clock, steady);
       listeners.add(observer);
+      RollbackReporter rollbacks = rollbackReporter(mongods, cluster, ownPod, observer, meters);
+      listeners.add(rollbacks);
+      shutdown.onHalt(rollbacks.start()::interrupt);
       listeners.add(
           new CoordinatorWiring(settings, client, scope, clock, steady)
               .listener(
@@ -300,6 +304,26 @@ record ControllerWiring(
             text -> events.record(new EventRecorder.Note(true, "users", text))),
         wakeup::ring,
         shutdown::checkpoint);
+  }
+
+  private RollbackReporter rollbackReporter(
+      Mongods mongods,
+      InformerCache cluster,
+      OwnPod ownPod,
+      HistoryObserver history,
+      SidecarMetrics meters) {
+    return new RollbackReporter(
+        settings.pod(),
+        () -> mongods.rollbacks(settings.ownMongod()),
+        new RollbackReporter.Outputs(
+            () -> RollbackAnnotation.of(cluster.objects().pods(), settings.pod()),
+            ownPod::publishRollbacks,
+            podEvents::record,
+            mark -> {
+              history.add(mark);
+              wakeup.ring();
+            },
+            meters::rolledBack));
   }
 
   private UserCreation userCreation(Mongods mongods) {

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.vitals.VolumeRollbacks;
+import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
@@ -111,6 +113,12 @@ public final class OwnPod {
   public Outcome publishDiskGrowth(OptionalLong bytesPerDay) {
     String value = bytesPerDay.isPresent() ? Long.toString(bytesPerDay.getAsLong()) : null;
     return merge(Map.of("annotations", Json.object().put(DiskGrowth.ANNOTATION, value)));
+  }
+
+  /** Writes the member's rollbacks on the pod, or removes them. */
+  public Outcome publishRollbacks(VolumeRollbacks rollbacks) {
+    String value = RollbackAnnotation.text(rollbacks).orElse(null);
+    return merge(Map.of("annotations", Json.object().put(RollbackAnnotation.KEY, value)));
   }
 
   /** Writes the state of the declared users on the pod. */

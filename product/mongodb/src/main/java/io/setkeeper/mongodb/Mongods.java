@@ -21,6 +21,7 @@ import io.setkeeper.mongodb.tls.CertificateView;
 import io.setkeeper.mongodb.tls.Pem;
 import io.setkeeper.mongodb.tls.TlsContext;
 import io.setkeeper.mongodb.tls.TlsSettings;
+import io.setkeeper.mongodb.vitals.RollbackProbe;
 import io.setkeeper.mongodb.vitals.VitalsProbe;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -178,6 +179,11 @@ public final class Mongods implements AutoCloseable {
   /** The probe of a mongod's vital signs. */
   public VitalsProbe vitals(HostPort address) {
     return new VitalsProbe(connection(address));
+  }
+
+  /** The probe of a member's rollbacks. */
+  public RollbackProbe rollbacks(HostPort address) {
+    return new RollbackProbe(connection(address));
   }
 
   /** The commands about collections. */

@@ -7,6 +7,7 @@ import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.BackupLock;
+import io.setkeeper.mongodb.vitals.RollbackProbe;
 import io.setkeeper.repository.BackupFailure;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
@@ -89,6 +90,8 @@ public record Restoration(Path program, Path files, Supervision supervision) {
         OpTime last = later.read(copied, entry -> add(entry, oplog, added.incrementAndGet()));
         oplog.flush();
         new BackupLock(alone::run).deleteMark();
+        // They are those of the original's member.
+        alone.collection("local", RollbackProbe.COLLECTION).deleteMany(new BsonDocument());
         store(alone, config);
         Replay replay =
             new Replay(this, old, port, last, unapplied + added.get(), Replay.memory(alone));

@@ -46,6 +46,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   private volatile SetMeasurements latest = SetMeasurements.UNKNOWN;
   private final AtomicReference<Instant> certificateExpiry = new AtomicReference<>(NEVER_READ);
   private volatile Instant renewalDeadline = NEVER_READ;
+  private final AtomicReference<Instant> lastRollback = new AtomicReference<>(NEVER_READ);
 
   /**
    * @param waiting the number of preStop hooks that are waiting
@@ -205,6 +206,17 @@ public final class SidecarMetrics implements ControlLoop.Listener {
   /** Counts a failure of this pod's mongod. */
   public void mongodEnded(ExitReason.Kind reason) {
     registry.counter("setkeeper.mongod.failures", "reason", reason.label()).increment();
+  }
+
+  /** Shows the time of this member's latest rollback. Without one, the metric does not exist. */
+  public void rolledBack(Instant at) {
+    if (lastRollback.getAndSet(at).equals(NEVER_READ)) {
+      Gauge.builder(
+              "setkeeper.last.rollback.timestamp", lastRollback, it -> it.get().getEpochSecond())
+          .baseUnit("seconds")
+          .description("When this member last rolled back writes, as a Unix timestamp")
+          .register(registry);
+    }
   }
 
   /** Notes whether this pod's mongod refuses the sidecar's login. */

@@ -44,6 +44,7 @@ final class Scrape {
     meters.refused("pod-metadata");
     meters.mongodEnded(ExitReason.Kind.DISK_FULL);
     meters.certificateExpires(NOW, NOW);
+    meters.rolledBack(NOW);
     new BackupMetrics(registry).show(Optional.of(REPORT));
     new ClusterMetrics(registry).show(ClusterMetricsTest.troubled(1), (_, _) -> true);
     VitalsMonitor vitals = meters.ofVitals(new FakeVitals(), () -> NOW);

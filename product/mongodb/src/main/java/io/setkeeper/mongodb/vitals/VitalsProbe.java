@@ -135,7 +135,7 @@ public record VitalsProbe(Commands mongod) {
                     integer(sync, "approxTotalDataSize", 0)));
   }
 
-  private static BsonDocument serverStatus() {
+  static BsonDocument serverStatus() {
     BsonDocument command = new BsonDocument("serverStatus", ON);
     UNUSED_SECTIONS.forEach(section -> command.append(section, OFF));
     return command;
