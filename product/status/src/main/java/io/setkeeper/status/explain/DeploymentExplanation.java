@@ -8,6 +8,7 @@ import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.check.FindingText;
 import io.setkeeper.manifests.check.Scope;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
@@ -29,6 +30,7 @@ import io.setkeeper.status.problem.ProblemReader;
 import io.setkeeper.status.problem.ProblemText;
 import io.setkeeper.status.problem.RootCauses;
 import io.setkeeper.status.view.ClusterTable;
+import io.setkeeper.status.vitals.MemberRollbacks;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,8 +68,21 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
     json.putArray("findings").addAll(findings.stream().map(FindingText::json).toList());
     List<String> lines = new ArrayList<>(text);
     ProblemText.of(problems).forEach(it -> lines.addAll(it.lines()));
+    for (ProblemText rollback : rollbacks(deployment)) {
+      Json.list(json, "rollbacks").add(rollback.json());
+      lines.addAll(rollback.lines());
+    }
     findings.forEach(it -> lines.addAll(FindingText.lines(it)));
     return new DeploymentExplanation(json, List.copyOf(lines));
+  }
+
+  private static List<ProblemText> rollbacks(MongoDeployment deployment) {
+    return MemberRollbacks.warnings(
+        deployment.replicaSets().stream()
+            .flatMap(it -> it.pods(deployment.kube()).stream())
+            .toList(),
+        new Commands(deployment.place(), deployment.namespace()),
+        Instant.now());
   }
 
   /** Unlike a status, this also explains a set whose members the caller may not reach. */

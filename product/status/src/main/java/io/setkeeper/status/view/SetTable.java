@@ -90,7 +90,11 @@ public final class SetTable {
   /** A line for each warning, with its remedy below it. */
   static List<String> warnings(List<ProblemText> all, Colours colours) {
     return all.stream()
-        .flatMap(it -> Stream.of(colours.waiting("Warning: " + it.cause()), "  " + it.remedy()))
+        .flatMap(
+            it ->
+                Stream.concat(
+                    Stream.of(colours.waiting("Warning: " + it.cause())),
+                    it.remedy().lines().map("  "::concat)))
         .toList();
   }
 

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The vital signs of a replica set. They do not count for its health.
  *
  * @param members those that report any, by ordinal
- * @param warnings about its volumes, oplog, certificates and scheduled maintenance
+ * @param warnings about its volumes, oplog, certificates, rollbacks and scheduled maintenance
  */
 public record SetVitals(
     List<MemberVitals> members, CertificateStatus certificate, List<ProblemText> warnings) {

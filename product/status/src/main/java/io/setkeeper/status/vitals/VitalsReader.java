@@ -46,6 +46,7 @@ public final class VitalsReader {
   private List<Member> queried = List.of();
   private List<MemberVitals> members = List.of();
   private List<ProblemText> warnings = List.of();
+  private List<ProblemText> rollbacks = List.of();
   private Instant expiry = Instant.MIN;
 
   /** A reader that sends no request yet. */
@@ -67,7 +68,9 @@ public final class VitalsReader {
                         : Stream.empty())
             .toList();
     if (now.isAfter(expiry) || !answering.equals(queried)) {
-      members = answering.isEmpty() ? List.of() : queryAll(answering);
+      List<JsonNode> pods = set.pods(kube);
+      members = answering.isEmpty() ? List.of() : queryAll(answering, pods);
+      rollbacks = MemberRollbacks.warnings(pods, commands, now);
       warnings =
           kube.find(set.ref())
               .map(it -> new VitalWarnings(it, members, commands).all(now))
@@ -78,11 +81,10 @@ public final class VitalsReader {
     return new SetVitals(
         members,
         certificate,
-        Stream.concat(warnings.stream(), certificate.warnings().stream()).toList());
+        Stream.of(warnings, certificate.warnings(), rollbacks).flatMap(List::stream).toList());
   }
 
-  private List<MemberVitals> queryAll(List<Member> answering) {
-    List<JsonNode> pods = set.pods(kube);
+  private List<MemberVitals> queryAll(List<Member> answering, List<JsonNode> pods) {
     List<JsonNode> claims = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace());
     return Parallel.map(answering, it -> query(it, named(it.pod().name(), pods), claims)).stream()
         .filter(it -> !it.diskText().isEmpty() || !it.oplogText().isEmpty())
