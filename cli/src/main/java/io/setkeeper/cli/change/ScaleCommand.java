@@ -61,6 +61,7 @@ public final class ScaleCommand implements Callable<Integer> {
                 ref.namespace(),
                 List.of(Aspect.REPLICAS),
                 () -> List.of(scaling.scaled())));
+    scaling.deletedRollbackFiles(opened.place()).forEach(streams.err()::println);
     scaling.apply();
     streams.println(ref + " scaled");
     if (manifests.isGiven()) {

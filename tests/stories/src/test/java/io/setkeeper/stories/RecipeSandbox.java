@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.TempFolder;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -18,9 +19,16 @@ public final class RecipeSandbox implements BeforeAllCallback, AfterAllCallback 
   private final TempFolder home = TempFolder.create("story-");
   private final Cli setkeeper = Cli.sandbox(home.path(), home.path().resolve("state"));
 
+  private final List<String> options;
+
+  /** A sandbox that is started with these options of {@code up}. */
+  public RecipeSandbox(String... options) {
+    this.options = List.of(options);
+  }
+
   @Override
   public void beforeAll(ExtensionContext context) {
-    setkeeper.up();
+    setkeeper.up(options.toArray(String[]::new));
   }
 
   @Override

@@ -27,6 +27,7 @@ public enum MaintenanceReason implements StepReason.Code {
   OTHER_REBUILD(""),
   REBUILD_DISABLED("pod evidence"),
   FAULT_RETURNED("pod time evidence"),
+  ROLLBACK_FILES("pod time evidence"),
   NO_EVIDENCE("pod"),
   RECOVERED("pod"),
   INTERRUPTED("pod operation"),

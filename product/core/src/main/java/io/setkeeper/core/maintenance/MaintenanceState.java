@@ -56,6 +56,7 @@ public record MaintenanceState(
    *
    * @param volume the PVC with the data; empty unless it is bound, and is not being deleted
    * @param rebuiltAt when the last automatic rebuild began
+   * @param rolledBackAt the time of the last rollback that has left files on the volume
    */
   public record Replica(
       int ordinal,
@@ -64,7 +65,20 @@ public record MaintenanceState(
       Optional<DataFault> fault,
       Optional<Volume> volume,
       RebuildStage rebuild,
-      Optional<Instant> rebuiltAt) {}
+      Optional<Instant> rebuiltAt,
+      Optional<Instant> rolledBackAt) {
+    /** A member without rollback files. */
+    public Replica(
+        int ordinal,
+        String pod,
+        Health health,
+        Optional<DataFault> fault,
+        Optional<Volume> volume,
+        RebuildStage rebuild,
+        Optional<Instant> rebuiltAt) {
+      this(ordinal, pod, health, fault, volume, rebuild, rebuiltAt, Optional.empty());
+    }
+  }
 
   /** What a member's own mongod reports. */
   public enum Health {

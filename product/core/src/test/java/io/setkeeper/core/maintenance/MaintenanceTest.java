@@ -136,6 +136,27 @@ class MaintenanceTest {
   }
 
   @Test
+  void aRebuildWaitsADayForAPersonToFetchRollbackFiles() {
+    assertThat(decide(ALL, false, damagedAfterRollback(minutes(-60))))
+        .containsExactly(
+            MaintenanceReason.ROLLBACK_FILES.with("db-1", minutes(23 * 60), "damaged"));
+    assertThat(decide(ALL, false, damagedAfterRollback(minutes(-24 * 60))))
+        .containsExactly(MaintenanceReason.REBUILD.with("db-1", "damaged"));
+  }
+
+  private static Replica damagedAfterRollback(Instant at) {
+    return new Replica(
+        1,
+        "db-1",
+        Health.SILENT,
+        Optional.of(new DataFault("db-1", "uid", DataFault.Kind.DAMAGED, "damaged")),
+        Optional.empty(),
+        RebuildStage.NONE,
+        Optional.empty(),
+        Optional.of(at));
+  }
+
+  @Test
   void aMemberThatFallsSilentDuringItsRebuildKeepsItsVolumeAndFailsTheRun() {
     Replica silent =
         new Replica(

@@ -26,6 +26,7 @@ import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.SetClient;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
@@ -270,6 +271,7 @@ public final class DrainProcedure implements SetProcedure {
             .filter(shard::ownsClaim)
             .map("pvc/"::concat);
     List<StepReason> lines = new ArrayList<>();
+    lines.addAll(RollbackFilesReason.of(set.podObjects()));
     lines.add(DrainReason.REMOVED.with(cluster.toString()));
     lines.add(
         ChartValues.release(set.statefulSet())

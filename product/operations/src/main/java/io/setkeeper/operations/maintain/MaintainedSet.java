@@ -11,8 +11,10 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.vitals.DiskUse;
+import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.kubernetes.DiskGrowth;
+import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
@@ -165,7 +167,8 @@ record MaintainedSet(
             .filter(ClaimExpansion::isPossible)
             .map(it -> it.forMaintenance(pod(pod), Optional.ofNullable(disks.get(pod)))),
         rebuild.stage(claims),
-        rebuild.begunAt());
+        rebuild.begunAt(),
+        RollbackAnnotation.of(set.podObjects(), pod).lastWithFiles().map(RolledBackWrites::at));
   }
 
   private Health health(String pod) {

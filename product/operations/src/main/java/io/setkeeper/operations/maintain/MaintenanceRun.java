@@ -14,6 +14,7 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.replace.RebuildRecord;
 import io.setkeeper.operations.replace.ReplaceProcedure;
@@ -234,6 +235,7 @@ public final class MaintenanceRun implements AutoCloseable {
     } else if (task instanceof Task.Rebuild rebuild) {
       Plan plan = operation(rebuild).plan();
       plan.steps().forEach(it -> printStep(task, it.what()));
+      rollbackFiles(plan.notes()).forEach(it -> printStep(task, it));
       Optional<StepResult.Blocked> blocked =
           plan.blocked()
               .or(() -> plan.obstacles().stream().findFirst().map(StepResult.Blocked::refused));
@@ -282,7 +284,17 @@ public final class MaintenanceRun implements AutoCloseable {
 
   private Duration step(Task.Rebuild task) {
     switch (operation(task).step()) {
-      case StepResult.Begun _ -> {
+      case StepResult.Begun(List<StepReason> notes) -> {
+        for (StepReason note : rollbackFiles(notes)) {
+          printStep(task, note);
+          if (note.code() == RollbackFilesReason.ON_VOLUME) {
+            recorder.action(
+                task.statefulSet(),
+                Events.Type.WARNING,
+                "Rebuild deletes rollback files",
+                text(task.statefulSet(), note));
+          }
+        }
         return step(task);
       }
       case StepResult.Running running -> {
@@ -307,6 +319,10 @@ public final class MaintenanceRun implements AutoCloseable {
       }
     }
     return SOON;
+  }
+
+  private static List<StepReason> rollbackFiles(List<StepReason> notes) {
+    return notes.stream().filter(it -> it.code() instanceof RollbackFilesReason).toList();
   }
 
   private Operation operation(Task.Rebuild task) {

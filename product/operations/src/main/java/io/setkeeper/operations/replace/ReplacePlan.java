@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.resize.ConfigOnlySettings;
 import io.setkeeper.operations.resize.InitialSync;
 import io.setkeeper.operations.resize.VolumeReason;
@@ -76,6 +77,7 @@ record ReplacePlan(
   /** What a person should know before the volume is deleted. */
   List<StepReason> notes() {
     List<StepReason> notes = new ArrayList<>();
+    RollbackFilesReason.of(member.set(), member.name()).ifPresent(notes::add);
     sync.ifPresent(
         it ->
             notes.add(

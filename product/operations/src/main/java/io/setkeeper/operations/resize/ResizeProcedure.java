@@ -15,6 +15,7 @@ import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.SetClient;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The change of the volumes of a set's members. {@link Resize} decides each step. */
@@ -89,7 +91,7 @@ public final class ResizeProcedure implements SetProcedure {
         List.of(),
         left.stream().map(plan::of).map(Plan.Step::new).toList(),
         obstacles(volumes, sync),
-        List.of(),
+        rollbackFiles(volumes),
         List.of(VolumeReason.WHEN_STEPS_BEGIN.with()));
   }
 
@@ -105,7 +107,18 @@ public final class ResizeProcedure implements SetProcedure {
     if (!obstacles.isEmpty()) {
       throw new BlockedException(obstacles.getFirst());
     }
-    return sync.map(InitialSync::estimate).stream().toList();
+    return Stream.concat(rollbackFiles(volumes).stream(), sync.map(InitialSync::estimate).stream())
+        .toList();
+  }
+
+  private List<StepReason> rollbackFiles(MemberVolumes volumes) {
+    return left(volumes).stream()
+        .flatMap(
+            step ->
+                step instanceof ResizeStep.RenewVolume(int ordinal)
+                    ? RollbackFilesReason.of(volumes.set(), volumes.pod(ordinal)).stream()
+                    : Stream.empty())
+        .toList();
   }
 
   private Optional<InitialSync> sync(ObservedSet set) {

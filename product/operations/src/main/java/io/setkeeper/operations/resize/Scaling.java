@@ -7,6 +7,8 @@ import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.operations.RollbackFilesReason;
+import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -18,6 +20,7 @@ import io.setkeeper.status.external.ExternalWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A change of the number of a StatefulSet's members or routers. */
@@ -82,6 +85,22 @@ public record Scaling(Kube kube, Ref ref, ObjectNode current, int replicas, bool
         kube.create(name, claim);
       }
     }
+  }
+
+  /** The notes about rollback files on the volumes that Kubernetes deletes with their pods. */
+  public List<String> deletedRollbackFiles(Place place) {
+    Optional<MongoSet> set = MongoSet.of(current);
+    if (set.isEmpty()
+        || !Json.text(current, "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
+            .equals("Delete")) {
+      return List.of();
+    }
+    int end = new StatefulSetObject(current).firstOrdinal() + replicas;
+    List<JsonNode> leaving =
+        set.get().pods(kube).stream()
+            .filter(it -> StatefulSetObject.ordinal(Json.name(it), ref.name()).orElse(0) >= end)
+            .toList();
+    return RollbackFilesReason.of(leaving).stream().map(new Wording(place, set.get())::of).toList();
   }
 
   /** What the user must do so that clients reach the new pods. */

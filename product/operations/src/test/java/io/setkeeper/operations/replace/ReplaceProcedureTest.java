@@ -7,11 +7,13 @@ import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplacePlanReason;
 import io.setkeeper.core.state.DataFault;
+import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
+import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
@@ -94,6 +96,31 @@ class ReplaceProcedureTest {
               VolumeReason.RETURN_VOTE.with("db-2"));
     }
     assertThat(trial.api().requests()).allMatch(request -> request.startsWith("GET"));
+  }
+
+  @Test
+  void rollbackFilesOfAnyAgeAreNamedBeforeTheFirstStep() {
+    Json.with(set.pods.get(2), "metadata", "annotations")
+        .put(
+            RollbackAnnotation.KEY,
+            """
+            {"directory": "/data/db/rollback", "rollbacks": [{"at": "2020-01-01T00:00:00Z",
+             "lastWrite": "2020-01-01T00:00:00Z", "inserts": 5, "hasFiles": true}]}
+            """);
+
+    try (Operation operation = operation()) {
+      assertThat(operation.step())
+          .isInstanceOf(StepResult.Begun.class)
+          .asString()
+          .contains("ON_VOLUME", "/data/db/rollback", "5 inserts");
+    }
+  }
+
+  @Test
+  void aMemberThatDoesNotAnswerMayHaveRollbackFiles() {
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().notes()).contains(RollbackFilesReason.NOT_KNOWN.with("db-2"));
+    }
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.Procedure;
+import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.backup.BackupProcedure;
 import io.setkeeper.operations.restore.RestorePoint;
@@ -156,8 +157,11 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
                   InPlaceReason.PLAN_SWITCH.with(goal().word()),
                   InPlaceReason.PLAN_START.with()));
       case AWAIT_HEALTH -> steps.add(InPlaceReason.PLAN_START.with());
-      case DISCARD ->
-          steps.add(InPlaceReason.PLAN_DISCARD.with(spare(reading.state.orElseThrow()).claims()));
+      case DISCARD -> {
+        SpareVolumes spare = spare(reading.state.orElseThrow());
+        steps.add(InPlaceReason.PLAN_DISCARD.with(spare.claims()));
+        notes.addAll(spare.rollbackFiles());
+      }
       case NONE -> {}
     }
     List<StepReason> closing = task == Task.NONE ? summary(reading.state) : List.of();
@@ -175,9 +179,15 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
     Task task = check(reading.state);
     hasBegun = true;
     hidesTime = reading.state.filter(it -> InPlacePlan.hidesTime(request, it)).isPresent();
-    List<String> retained =
-        task == Task.DISCARD ? spare(reading.state.orElseThrow()).retained() : List.of();
-    return retained.isEmpty() ? List.of() : List.of(InPlaceReason.VOLUMES_STAY.with(retained));
+    if (task != Task.DISCARD) {
+      return List.of();
+    }
+    SpareVolumes spare = spare(reading.state.orElseThrow());
+    List<StepReason> notes = new ArrayList<>(spare.rollbackFiles());
+    if (!spare.retained().isEmpty()) {
+      notes.add(InPlaceReason.VOLUMES_STAY.with(spare.retained()));
+    }
+    return notes;
   }
 
   private Task check(Optional<InPlaceState> state) {
@@ -307,7 +317,9 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
     if (cleanup.isPresent()) {
       return client.perform(cleanup.get());
     }
-    List<StepReason> warnings = InPlacePlan.changedTemplates(goal(), state, seen);
+    List<StepReason> warnings = new ArrayList<>(InPlacePlan.changedTemplates(goal(), state, seen));
+    // Only a running pod can hand them out.
+    warnings.addAll(RollbackFilesReason.of(seen.podsOf(seen.sets()).toList()));
     if (request instanceof InPlaceRequest.Forward forward
         && (hidesTime || !forward.isConfirmed())) {
       RestoreTarget shown = new RestoreTarget.Before(state.target().point().limit());

@@ -1,16 +1,22 @@
 package io.setkeeper.operations.restore.inplace;
 
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.vitals.RolledBackWrites;
+import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Side;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Volume;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -74,6 +80,25 @@ record SpareVolumes(InPlaceState state, Observed seen) {
         .flatMap(it -> seen.volumeOf(it).stream())
         .filter(it -> Claims.reclaimPolicy(it).equals(Claims.RETAIN))
         .map(Json::name)
+        .toList();
+  }
+
+  /** The notes about the rollback files on those PVCs. A member's PVCs share one. */
+  List<StepReason> rollbackFiles() {
+    List<String> spare = claims();
+    Map<RolledBackWrites, List<String>> claims = new LinkedHashMap<>();
+    for (Volume volume : state.volumes()) {
+      RollbackAnnotation.parse(volume.annotations().getOrDefault(RollbackAnnotation.KEY, ""))
+          .lastWithFiles()
+          .filter(_ -> spare.contains(state.claimOf(volume)))
+          .ifPresent(
+              it -> claims.computeIfAbsent(it, _ -> new ArrayList<>()).add(volume.spareClaim()));
+    }
+    return claims.entrySet().stream()
+        .map(
+            it ->
+                RollbackFilesReason.ON_SPARE_VOLUME.with(
+                    it.getValue(), it.getKey().sentence("the member")))
         .toList();
   }
 

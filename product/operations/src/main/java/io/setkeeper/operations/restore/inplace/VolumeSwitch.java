@@ -1,6 +1,7 @@
 package io.setkeeper.operations.restore.inplace;
 
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -192,10 +193,20 @@ record VolumeSwitch(InPlaceState state, Observed seen) {
       all.add(
           isSecond
               ? Claims.describe(Side.UNEXPECTED, state.id() + all.size(), claim, volume.get())
-              : Claims.describe(state.active(), state.id(), claim, volume.get()));
+              : Claims.describe(state.active(), state.id(), withRollbacks(claim), volume.get()));
     }
     return Optional.of(Step.saving(state.withVolumes(all), InPlaceReason.RECORDED.with()))
         .filter(_ -> all.size() > state.volumes().size());
+  }
+
+  /** A spare volume has no pod, so the report of its rollbacks is recorded with its PVC. */
+  private JsonNode withRollbacks(JsonNode claim) {
+    ObjectNode copy = claim.deepCopy().asObject();
+    seen.podsOf(seen.sets())
+        .filter(pod -> new PodObject(pod).claims().contains(Json.name(claim)))
+        .flatMap(pod -> RollbackAnnotation.text(RollbackAnnotation.of(pod)).stream())
+        .forEach(it -> Json.with(copy, "metadata", "annotations").put(RollbackAnnotation.KEY, it));
+    return copy;
   }
 
   private Optional<Step> retain() {

@@ -3,6 +3,7 @@ package io.setkeeper.operations.restore.inplace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
@@ -14,6 +15,7 @@ import io.setkeeper.operations.restore.inplace.InPlaceState.Side;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class VolumeSwitchTest {
   private static final InPlaceRequest FORWARD = new InPlaceRequest.Forward(Optional.empty(), true);
@@ -98,6 +101,32 @@ class VolumeSwitchTest {
 
     assertThat(cluster.stored()).containsExactly("restored", "restored", "restored");
     assertThat(cluster.all(PVC)).containsOnlyKeys("data-db-0", "data-db-1", "data-db-2");
+  }
+
+  @Test
+  void rollbackFilesAreNamedWhileTheirVolumeIsSpare() {
+    ObjectNode pod = Objects.requireNonNull(cluster.all(Kind.POD).get("db-1"));
+    Json.list(Json.with(pod, "spec"), "volumes")
+        .addObject()
+        .putObject("persistentVolumeClaim")
+        .put("claimName", "data-db-1");
+    Json.with(pod, "metadata", "annotations")
+        .put(
+            RollbackAnnotation.KEY,
+            """
+            {"directory": "/data/db/rollback", "rollbacks": [{"at": "2020-01-01T00:00:00Z",
+             "lastWrite": "2020-01-01T00:00:00Z", "inserts": 5, "hasFiles": true}]}
+            """);
+
+    complete(FORWARD);
+    assertThat(new SpareVolumes(cluster.state.orElseThrow(), cluster.observe()).rollbackFiles())
+        .singleElement()
+        .asString()
+        .contains("[data-db-1-previous-" + ModelCluster.ID + "]", "5 inserts");
+
+    complete(BACK);
+    assertThat(new SpareVolumes(cluster.state.orElseThrow(), cluster.observe()).rollbackFiles())
+        .isEmpty();
   }
 
   @Test
