@@ -22,6 +22,7 @@ import io.setkeeper.mongodb.tls.Pem;
 import io.setkeeper.mongodb.tls.TlsContext;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.mongodb.vitals.ProgressProbe;
+import io.setkeeper.mongodb.vitals.RollbackProbe;
 import io.setkeeper.mongodb.vitals.VitalsProbe;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -193,6 +194,11 @@ public final class Mongods implements AutoCloseable {
     Connection mongod = connection(address);
     return new ProgressProbe(
         mongod, () -> new BackupLock(mongod::ask).state() != BackupLock.State.NONE);
+  }
+
+  /** The probe of a member's rollbacks. */
+  public RollbackProbe rollbacks(HostPort address) {
+    return new RollbackProbe(connection(address));
   }
 
   /** The commands about collections. */
