@@ -7,6 +7,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -29,7 +30,11 @@ class MemberConditionsIT {
 
   @RegisterExtension
   static final RecipeSandbox SANDBOX =
-      new RecipeSandbox("--mongod-option", "maxConns=" + MOST_CONNECTIONS);
+      new RecipeSandbox(
+          "-f",
+          Checkout.ROOT.resolve("deploy/manifests").toString(),
+          "--mongod-option",
+          "maxConns=" + MOST_CONNECTIONS);
 
   private final Cli setkeeper = SANDBOX.setkeeper();
 

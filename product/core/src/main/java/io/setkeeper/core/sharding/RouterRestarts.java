@@ -34,7 +34,8 @@ import java.util.Optional;
  *       attempts do not count as in use. So a restart repeats only if the member returns and fails
  *       again. The restarts of a router are limited for that case, because the kubelet would delay
  *       each start twice as long as the last.
- *   <li>Nothing restarts unless the API server has just shown that the cluster is not paused.
+ *   <li>Nothing restarts unless the API server has just shown that the cluster is not paused, and
+ *       that its stall timeout is not off.
  * </ul>
  *
  * <p>A new coordinator remembers nothing. It waits for its own evidence, and counts from zero.
@@ -138,7 +139,8 @@ public record RouterRestarts(Map<Wait, Period> waits, Map<String, Series> restar
   private static boolean isEnabled(ClusterLayout layout) {
     return layout.parts().stream()
         .filter(part -> part.role() != ClusterRole.SHARD)
-        .noneMatch(part -> part.statefulSet().paused());
+        .map(ClusterPart::statefulSet)
+        .allMatch(it -> !it.paused() && it.annotations().stallTimeout().acts());
   }
 
   private Map<Wait, Period> waitsAfter(Map<String, RouterPools> answers, Instant now) {

@@ -2,6 +2,7 @@ package io.setkeeper.core.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.stall.StallTimeout;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Placement;
@@ -30,6 +31,7 @@ class RouterRestartsTest {
   private Pod member = pod("shard", 0);
   private String paused = "";
   private boolean isReadable = true;
+  private StallTimeout timeout = StallTimeout.DEFAULT;
 
   @Test
   void aSingleRouterRestartsAfterFourSeconds() {
@@ -133,6 +135,13 @@ class RouterRestartsTest {
   }
 
   @Test
+  void nothingRestartsIfTheStallTimeoutIsOff() {
+    timeout = StallTimeout.OFF;
+
+    assertThat(poll(60, STUCK)).isEmpty();
+  }
+
+  @Test
   void nothingRestartsWithoutTheApiServer() {
     isReadable = false;
 
@@ -192,7 +201,7 @@ class RouterRestartsTest {
             0,
             false,
             true,
-            AnnotationSpec.NONE.pausing(name.equals(paused))),
+            AnnotationSpec.NONE.pausing(name.equals(paused)).with(timeout)),
         name,
         ClusterOrders.of(Map.of()),
         pods.stream().map(Pod::host).toList(),
