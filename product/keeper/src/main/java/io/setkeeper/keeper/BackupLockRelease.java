@@ -1,6 +1,7 @@
 package io.setkeeper.keeper;
 
 import io.setkeeper.core.loop.Reconciliation;
+import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.keeper.loop.ControlLoop;
 import java.time.Instant;
@@ -30,7 +31,7 @@ record BackupLockRelease(BooleanSupplier hasBackup, Predicate<Boolean> unlock)
         && !own.writable()
         && hasBackup.getAsBoolean()) {
       boolean isVacant =
-          own.primary().flatMap(it -> own.peer(it.id())).filter(it -> !it.stalled()).isEmpty();
+          own.primary().filter(it -> !StallRecovery.isToBeReplaced(step.snapshot(), it)).isEmpty();
       if (unlock.test(isVacant)) {
         log.warn(
             "Unlocked this pod's mongod, which a backup had locked: {}",

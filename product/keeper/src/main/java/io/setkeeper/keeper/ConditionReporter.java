@@ -53,7 +53,7 @@ final class ConditionReporter implements ControlLoop.Listener {
   }
 
   private void ended(String pod, MemberCondition condition) {
-    String what = "Ended: " + condition.kind().title();
+    String what = "Resolved: " + condition.kind().title();
     log.info("{}", what);
     history.accept(
         Mark.of(clock.instant(), Mark.Kind.NODE, pod, what, "it began at " + condition.since())

@@ -5,10 +5,13 @@ import static io.setkeeper.core.state.MemberState.PRIMARY;
 import static io.setkeeper.core.state.MemberState.SECONDARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BackupLockReleaseTest {
@@ -39,6 +42,20 @@ class BackupLockReleaseTest {
   void withoutAPrimaryTheMembersVoteIsNeeded() {
     pass(Sets.inSet(0, SECONDARY, DOWN, SECONDARY));
     assertThat(attempts).containsExactly(true);
+  }
+
+  @Test
+  void theMembersVoteIsNeededAgainstAStalledPrimaryButNotAgainstALockedOne() {
+    for (MemberCondition.Kind kind :
+        List.of(MemberCondition.Kind.DISK_STALLED, MemberCondition.Kind.LOCKED)) {
+      Optional<MemberCondition> condition = Optional.of(new MemberCondition(kind, Instant.EPOCH));
+      List<Pod> pods = List.of(Sets.pod(0), Sets.pod(1).withCondition(condition), Sets.pod(2));
+      release.taken(
+          Sets.rests(Sets.snapshot(pods, Sets.inSet(0, SECONDARY, PRIMARY, SECONDARY))),
+          Instant.EPOCH);
+    }
+
+    assertThat(attempts).containsExactly(true, false);
   }
 
   @Test

@@ -8,8 +8,10 @@ import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.vitals.VolumeRollbacks;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.SidecarContract;
 import java.time.Duration;
 import java.util.Map;
@@ -90,6 +92,16 @@ public final class OwnPod {
       return new Status(
           role, decision.kind(), reason.rule(), reason.what(), reason.why(), condition);
     }
+  }
+
+  /** The condition on a pod. It is out of date while the sidecar that would remove it is down. */
+  public static Optional<MemberCondition> condition(PodObject pod) {
+    return MemberCondition.parse(Meta.annotation(pod.tree(), MemberCondition.ANNOTATION))
+        .filter(
+            _ ->
+                pod.template(ConfigMaps.NONE).sidecars().stream()
+                    .flatMap(it -> pod.status(it.name()).stream())
+                    .allMatch(it -> it.path("state").has("running")));
   }
 
   /** Writes the status and the sidecar's capabilities on the pod. */

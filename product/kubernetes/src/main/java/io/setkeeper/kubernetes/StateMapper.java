@@ -3,7 +3,6 @@ package io.setkeeper.kubernetes;
 import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.core.reconcile.PreStopCheck;
 import io.setkeeper.core.sharding.ClusterRole;
-import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
@@ -95,9 +94,7 @@ final class StateMapper {
                 pod.isReady() && pod.label(OwnPod.ROLE).equals(PRIMARY),
                 Containers.mongod(pod),
                 Placements.of(pod))
-            .withCondition(
-                MemberCondition.parse(
-                    Json.text(pod.tree(), "metadata", "annotations", MemberCondition.ANNOTATION))));
+            .withCondition(OwnPod.condition(pod)));
   }
 
   /** The pod's grace period; empty while the pod is not terminating. */

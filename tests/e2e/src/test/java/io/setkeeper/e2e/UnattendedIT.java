@@ -122,6 +122,14 @@ class UnattendedIT {
     ContainerProcess mongod = ContainerProcess.of(set.pod(pod), "mongo");
     List<Pod> others =
         set.pods().stream().filter(it -> !it.getMetadata().getName().equals(pod)).toList();
+    // Otherwise its sidecar would have it restarted before it is too stale.
+    set.edit(
+        it ->
+            it.edit()
+                .editMetadata()
+                .addToAnnotations("failover.setkeeper.io/stall-timeout", "off")
+                .endMetadata()
+                .build());
     mongod.signal("STOP");
     Instant suspended = Instant.now();
     await(

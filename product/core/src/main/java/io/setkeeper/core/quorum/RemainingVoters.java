@@ -55,11 +55,16 @@ public record RemainingVoters(
 
   private static RemainingVoters of(
       Snapshot snapshot, Mongod.InSet latest, Member self, Instant stalledAt) {
+    // Heartbeats show this member's last write, also if it does not answer its sidecar.
     long newest =
         answers(snapshot)
+            .flatMap(
+                answer ->
+                    answer.peers().stream()
+                        .filter(it -> it.id() == self.id() || it.id() == answer.selfId()))
             .mapToLong(
                 it ->
-                    it.selfId() == self.id()
+                    it.id() == self.id()
                         ? Math.min(it.applied().seconds(), stalledAt.getEpochSecond())
                         : it.applied().seconds())
             .max()
@@ -80,7 +85,7 @@ public record RemainingVoters(
     return new RemainingVoters(snapshot, latest, self, voters);
   }
 
-  /** The answers of the recorded set's members. Without a record, no set is known. */
+  /** The answers of the members of the set that the state ConfigMap names. */
   private static Stream<Mongod.InSet> answers(Snapshot snapshot) {
     return snapshot.pods().stream()
         .flatMap(
@@ -123,16 +128,21 @@ public record RemainingVoters(
 
   /** Whether they can elect a primary, together with the arbiters that run. */
   public boolean isMajority() {
-    return voters.stream().anyMatch(it -> reachedBy(it.answer()) >= latest.config().majority());
+    return voters.stream()
+        .map(Voter::answer)
+        .anyMatch(it -> reachedBy(it) + arbitersOf(it) >= latest.config().majority());
   }
 
-  /** The number of these voters and of the arbiters that a voter reaches, itself included. */
+  /** The number of these voters that one of them reaches, itself included. */
   private long reachedBy(Mongod.InSet voter) {
-    return voters.stream().filter(it -> Quorum.isHealthy(it.member(), voter)).count()
-        + latest.config().voters().stream()
-            .filter(it -> it.id() != self.id() && Quorum.isRunningArbiter(it, voter))
-            .filter(it -> staying(snapshot, latest, it).isPresent())
-            .count();
+    return voters.stream().filter(it -> Quorum.isHealthy(it.member(), voter)).count();
+  }
+
+  private long arbitersOf(Mongod.InSet voter) {
+    return latest.config().voters().stream()
+        .filter(it -> it.id() != self.id() && Quorum.isRunningArbiter(it, voter))
+        .filter(it -> staying(snapshot, latest, it).isPresent())
+        .count();
   }
 
   /** The one of them that is primary in the newest term. */
@@ -145,7 +155,7 @@ public record RemainingVoters(
 
   /**
    * Whether the others still follow this sidecar's member. A stalled primary that has been replaced
-   * can't step down, and goes on reporting itself as PRIMARY.
+   * can't step down, and keeps reporting itself as PRIMARY.
    */
   public boolean seeSelfAsPrimary() {
     return selfAsSeen().anyMatch(it -> it.state() == MemberState.PRIMARY)
@@ -171,7 +181,9 @@ public record RemainingVoters(
 
   /**
    * The electable voter to ask: the most up-to-date one first, and among equals the one with the
-   * highest priority. After each request it is the next one's turn.
+   * highest priority. After each request it is the next one's turn. It must be able to win without
+   * an arbiter, which refuses its vote while the old primary answers heartbeats (source:
+   * topology_coordinator.cpp).
    */
   public Optional<Pod> successor(int requests) {
     List<Pod> ranked =

@@ -50,7 +50,8 @@ public final class ConvergedSet {
       HostPort host = wanted.member().host();
       String name = MemberNames.presumedPod(snapshot, host).orElseGet(host::toString);
       Optional<Member> member = config.member(host);
-      if (member.flatMap(it -> primary.peer(it.id())).filter(ConvergedSet::isHealthy).isEmpty()) {
+      if (member.flatMap(it -> primary.peer(it.id())).filter(ConvergedSet::isHealthy).isEmpty()
+          || snapshot.pod(host).filter(Pod::isStalled).isPresent()) {
         return Optional.of(name + " is not a healthy member yet");
       }
       if (wanted.member().votes() > 0 && member.filter(Member::voting).isEmpty()) {

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  *   its disk is slow, and it is primary        it steps down after two minutes
  * </pre>
  *
- * <p>A stalled primary can't step down or shut down: both wait for the disk. It also goes on
+ * <p>A stalled primary can't step down or shut down: both wait for the disk. It also keeps
  * answering {@code hello}, so drivers keep waiting for their operations. They retry them on the new
  * primary only once SIGKILL has silenced the process (measured).
  *
@@ -84,9 +84,9 @@ public final class StallRecovery {
 
   private StallRecovery() {}
 
-  /** The condition of this pod if the rule may act on it. The other mongods must then be asked. */
-  public static Optional<MemberCondition> fault(Optional<Pod> self) {
-    return self.flatMap(Pod::condition)
+  /** A pod's condition if the rule may act on it. Its sidecar must then ask the other mongods. */
+  public static Optional<MemberCondition> fault(Optional<Pod> pod) {
+    return pod.flatMap(Pod::condition)
         .filter(
             it ->
                 switch (it.kind()) {
@@ -97,15 +97,24 @@ public final class StallRecovery {
 
   /** The pods whose mongods must make a test write for this pass. Usually there are none. */
   public static List<Pod> podsToTest(Snapshot snapshot) {
-    boolean acts =
-        snapshot.statefulSet() instanceof StatefulSetView.Known set
-            && !set.paused()
-            && set.annotations().stallTimeout().acts();
+
     return fault(snapshot.selfPod())
-        .filter(_ -> acts)
+        .filter(_ -> acts(snapshot))
         .flatMap(
             it -> RemainingVoters.of(snapshot, it.since()).map(all -> all.podsToTest(isSlow(it))))
         .orElse(List.of());
+  }
+
+  /** Whether a member's sidecar is about to replace it, for which it needs the other voters. */
+  public static boolean isToBeReplaced(Snapshot snapshot, Member member) {
+    return acts(snapshot)
+        && fault(snapshot.pod(member.host())).filter(MemberCondition::isStall).isPresent();
+  }
+
+  private static boolean acts(Snapshot snapshot) {
+    return snapshot.statefulSet() instanceof StatefulSetView.Known set
+        && !set.paused()
+        && set.annotations().stallTimeout().acts();
   }
 
   /** The memory of stalls after this snapshot. */
@@ -175,7 +184,14 @@ public final class StallRecovery {
         .successor(snapshot.memory().stalls().elections())
         .filter(_ -> leads)
         .map(successor -> failOver(successor.name(), why))
-        .or(() -> waits("Waiting for another member to become primary", why));
+        .or(
+            () ->
+                waits(
+                    "Waiting for another member to become primary",
+                    leads
+                        ? why
+                            + "; no other member can be elected without an arbiter, which does not vote against a primary that answers"
+                        : why));
   }
 
   private static Decision failOver(String name, String why) {

@@ -12,7 +12,7 @@ public sealed interface ProgressSample {
   /** The request timed out. */
   record TimedOut() implements ProgressSample {}
 
-  /** The request failed in another way, such as a refused login. That shows no stall. */
+  /** The request failed in another way, such as rejected credentials. That shows no stall. */
   record Failed() implements ProgressSample {}
 
   /**

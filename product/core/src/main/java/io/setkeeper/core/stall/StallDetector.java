@@ -59,6 +59,9 @@ public final class StallDetector {
   private static final Duration INDEX_BUILD = Duration.ofMinutes(1);
   private static final long FULL_BELOW_BYTES = 16L << 20;
 
+  /** Less than the time after which maintenance expands a full volume a second time. */
+  private static final Duration FULL_LASTS = Duration.ofMinutes(30);
+
   /** A mongod at its limit has a free connection whenever a client leaves. */
   private static final Duration REFUSAL_LASTS = Duration.ofSeconds(10);
 
@@ -82,6 +85,7 @@ public final class StallDetector {
   private Optional<Instant> silentSince = Optional.empty();
   private Optional<Instant> slowSince = Optional.empty();
   private Optional<Instant> refusedAt = Optional.empty();
+  private Optional<Instant> fullAt = Optional.empty();
   private Optional<Instant> committedAt = Optional.empty();
   private OptionalLong commitPoint = OptionalLong.empty();
   private Activity activity = Activity.NONE;
@@ -135,6 +139,7 @@ public final class StallDetector {
         Kind.NOT_RESPONDING,
         silentSince.filter(it -> hasLasted(it, hung, now) && !isSyncing && !isLocked()),
         moment);
+    set(Kind.DISK_FULL, fullAt.filter(it -> !hasLasted(it, FULL_LASTS, now)), moment);
     set(Kind.NO_CONNECTIONS, refusedAt.filter(it -> !hasLasted(it, REFUSAL_LASTS, now)), moment);
   }
 
@@ -152,9 +157,7 @@ public final class StallDetector {
     }
     answer
         .freeBytes()
-        .ifPresent(
-            free ->
-                set(Kind.DISK_FULL, Optional.of(now).filter(_ -> free < FULL_BELOW_BYTES), moment));
+        .ifPresent(free -> fullAt = Optional.of(now).filter(_ -> free < FULL_BELOW_BYTES));
     set(Kind.LOCKED, Optional.of(now).filter(_ -> activity == Activity.USER_LOCK), moment);
     answer.io().ifPresent(io -> add(new Reading(io, now), answer, timeout, moment));
   }
@@ -228,8 +231,8 @@ public final class StallDetector {
   }
 
   /**
-   * Forgets what was known of the process. A full volume stays full, and may be why the process has
-   * exited.
+   * Forgets what was known of the process. A full volume may be why it has exited, so that is kept
+   * for a while.
    */
   private void forget() {
     conditions.keySet().removeIf(kind -> kind != Kind.DISK_FULL);

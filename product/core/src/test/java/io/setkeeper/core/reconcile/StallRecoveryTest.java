@@ -86,11 +86,22 @@ class StallRecoveryTest {
   }
 
   @Test
-  void anArbiterCompletesTheMajority() {
-    scene = Scene.wholeSetOf(2).replicas(3).arbiter(2).highestId(2);
+  void secondariesThatAllLagDoNotReplaceAPrimaryThatIsSilentToItsSidecar() {
+    OpTime old = new OpTime(1, 400, 1);
+    scene.silent(0).sees(1, MemberState.SECONDARY, old).sees(2, MemberState.SECONDARY, old);
     has(0, Kind.DISK_STALLED);
 
-    assertThat(action()).contains(new Action.FailOver("mongo-1"));
+    assertThat(action()).isEmpty();
+  }
+
+  @Test
+  void anArbiterCountsForARestartButNotForAnElectionAgainstAPrimaryThatAnswers() {
+    scene = Scene.wholeSetOf(2).replicas(3).arbiter(2).highestId(2);
+    has(0, Kind.DISK_STALLED);
+    assertThat(action()).isEmpty();
+
+    scene.sees(1, MemberState.PRIMARY, HEAD);
+    assertThat(action()).containsInstanceOf(Action.RestartMongod.class);
   }
 
   @Test

@@ -245,6 +245,15 @@ class StallDetectorTest {
   }
 
   @Test
+  void anOldMeasurementDoesNotMakeAnExpandedVolumeFullAgain() {
+    freeBytes = 4096;
+    work(1);
+    now = now.plus(Duration.ofMinutes(30));
+
+    assertThat(add(new ProgressSample.NotListening())).isEmpty();
+  }
+
+  @Test
   void aConnectionThatIsFreeForAMomentDoesNotEndTheCondition() {
     acceptsConnections = false;
     work(1);

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that samples this pod's mongod for its {@link StallDetector}. It never touches the
- * volume, and the control loop only reads its result.
+ * The thread that samples this pod's mongod for its {@link StallDetector}. The control loop only
+ * reads its result, and each command has a timeout, so neither hangs with the volume.
  */
 public final class StallMonitor implements ControlLoop.Listener {
   private static final Logger log = LoggerFactory.getLogger(StallMonitor.class);
@@ -53,7 +53,7 @@ public final class StallMonitor implements ControlLoop.Listener {
 
   /**
    * @param hasAccess whether mongod accepts the sidecar's user. Otherwise each sample would be a
-   *     failed login.
+   *     failed authentication.
    * @param onChange starts the next pass of the control loop
    * @param clock the time of day
    * @param steady a monotonic clock

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.core.state.Annotations;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.KubernetesVersion;
@@ -15,7 +17,7 @@ import tools.jackson.core.JsonPointer;
 
 /**
  * The rule that gives mongod the {@link RestartProbe}, unless it has a liveness probe of the
- * user's.
+ * user's, or the set has turned restarts off.
  *
  * <p>A stalled mongod can't shut down, so the probe has a grace period of its own. Kubernetes 1.20
  * rejects that field, and versions before 1.25 drop it by default. The pod's grace period applies
@@ -34,7 +36,8 @@ final class MongodLiveness implements Rule.OfSet {
     if (RestartProbe.isIn(mongod)) {
       return gracePeriod(set, options).stream();
     }
-    if (mongod.tree().has(PROBE) || set.keeperPort() == 0) {
+    boolean isOff = Meta.annotation(set.item().tree(), Annotations.STALL_TIMEOUT).equals("off");
+    if (mongod.tree().has(PROBE) || set.keeperPort() == 0 || isOff) {
       return Stream.empty();
     }
     String grace = options.isBefore(GRACE_ENABLED) ? "" : SHORT_GRACE.indent(2);

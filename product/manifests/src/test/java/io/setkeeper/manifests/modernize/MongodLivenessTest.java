@@ -66,6 +66,15 @@ class MongodLivenessTest {
   }
 
   @Test
+  void aSetThatHasTurnedRestartsOffGetsNoProbe() {
+    String off =
+        SET.replace(
+            "{name: db}", "{name: db, annotations: {failover.setkeeper.io/stall-timeout: 'off'}}");
+
+    assertThat(mongod(Runs.of(off)).tree().has("livenessProbe")).isFalse();
+  }
+
+  @Test
   void aProbeOfTheUsersIsKeptWithANote() {
     Result result = Runs.of(withProbe("{tcpSocket: {port: 27017}}"), Runs.target("1.30"));
 

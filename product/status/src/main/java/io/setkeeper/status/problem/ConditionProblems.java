@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** The problems that the sidecars report of their own members. Pure. */
 record ConditionProblems(SetObjects set, Commands commands) {
   Optional<Problem> of(PodObject pod) {
-    return MemberCondition.parse(Meta.annotation(pod.tree(), MemberCondition.ANNOTATION))
+    return OwnPod.condition(pod)
         .map(
             it ->
                 Problem.of(
@@ -32,7 +32,7 @@ record ConditionProblems(SetObjects set, Commands commands) {
     return switch (kind) {
       case DISK_FULL -> new MongodRemedies(set, commands).expand(pod).orElse(kind.remedy());
       case LOCKED ->
-          "%s\nOr restart the member, which also ends the lock: %s"
+          "%s\nOr restart the member, which also releases the lock: %s"
               .formatted(kind.remedy(), commands.deletePods(List.of(pod.name())));
       case DISK_STALLED, NOT_RESPONDING ->
           Stream.of(Optional.of(kind.remedy()), decision(pod), manualRestart(pod))
@@ -54,6 +54,7 @@ record ConditionProblems(SetObjects set, Commands commands) {
         .map(
             _ ->
                 "It lacks the restart probe, which setkeeper modernize adds. Once another member is primary, restart it yourself:  "
-                    + commands.deletePods(List.of(pod.name())));
+                    + commands.deletePods(List.of(pod.name()))
+                    + " --grace-period=1");
   }
 }
