@@ -307,7 +307,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
       case Action.Initiate initiate -> {}
       case Action.StepUp up -> {}
       case Action.StepDown down -> {}
-      case Action.FailOver _, Action.RestartMongod _ -> {}
+      case Action.FailOver _, Action.RestartMongod _ -> {} // see StallInvariants
       case Action.Freeze freeze -> {}
       case Action.ChangeUser user -> {} // see UserInvariants
       case Action.OnSource sent -> {}

@@ -25,6 +25,10 @@ final class ProcessFaults {
   }
 
   void freeze(PodRun pod, boolean mongod, boolean sidecar) {
+    freeze(pod, mongod, sidecar, 500, 30_000);
+  }
+
+  void freeze(PodRun pod, boolean mongod, boolean sidecar, long least, long most) {
     cluster.traceFault(
         "%s freezes%s"
             .formatted(pod.name(), mongod && sidecar ? "" : mongod ? ": mongod" : ": sidecar"));
@@ -35,8 +39,8 @@ final class ProcessFaults {
       pod.sidecar().ifPresent(Sidecar::freeze);
     }
     context.later(
-        500,
-        30_000,
+        least,
+        most,
         () -> {
           cluster.traceFault(pod.name() + " continues");
           thaw(pod);

@@ -88,6 +88,7 @@ public final class StatefulSetEdits {
           before.external(),
           before.join(),
           before.memberNames(),
+          before.stallTimeout(),
           draft.faults);
     };
   }

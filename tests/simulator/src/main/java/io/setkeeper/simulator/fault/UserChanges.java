@@ -114,6 +114,13 @@ final class UserChanges {
         StatefulSetEdits.member(ordinal, settings));
   }
 
+  /** Gives a member the highest priority. */
+  void prefer(int ordinal) {
+    MemberSpec settings = settings(OptionalDouble.of(9), Optional.empty(), Map.of());
+    cluster.annotate(
+        "mongo-%d is preferred".formatted(ordinal), StatefulSetEdits.member(ordinal, settings));
+  }
+
   private static MemberSpec settings(
       OptionalDouble priority, Optional<Boolean> hidden, Map<String, String> tags) {
     return new MemberSpec(OptionalInt.empty(), priority, hidden, OptionalLong.empty(), false, tags);

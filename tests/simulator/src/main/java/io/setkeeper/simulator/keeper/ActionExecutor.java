@@ -2,7 +2,10 @@ package io.setkeeper.simulator.keeper;
 
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.LeaseView;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
@@ -23,6 +26,7 @@ import java.util.function.Supplier;
  * The answer may be lost on the way.
  *
  * @param target the place of the mongod that gets the commands
+ * @param failProbe fails the restart probe of the sidecar's mongod
  */
 record ActionExecutor(
     SimulationContext context,
@@ -30,7 +34,8 @@ record ActionExecutor(
     String target,
     RemoteCalls calls,
     WatchCache cache,
-    Supplier<Instant> clock) {
+    Supplier<Instant> clock,
+    Runnable failProbe) {
   /** The time-out of the production adapters for the API server, in milliseconds. */
   private static final long API_TIMEOUT = 5_000;
 
@@ -40,17 +45,13 @@ record ActionExecutor(
   /** The time-out of the production adapter for a command to a mongod, in milliseconds. */
   private static final long MONGOD_TIMEOUT = 15_000;
 
+  private static final long PROBE_DELIVERY = 1_000;
+  private static final long CATCH_UP_FROM_STALLED = 2_000;
+
   void perform(Snapshot snapshot, Action action, Consumer<Outcome> then) {
     switch (action) {
       case Action.OnSource(var primary, Action sent) ->
-          new ActionExecutor(
-                  context,
-                  self,
-                  context.mongods().resolve(primary).orElseThrow(),
-                  calls,
-                  cache,
-                  clock)
-              .perform(snapshot, sent, then);
+          at(context.mongods().resolve(primary).orElseThrow()).perform(snapshot, sent, then);
       case Action.TakeLease take -> takeLease(then);
       case Action.WriteRecord(SetRecord from, SetRecord to) -> write(from, to, then);
       case Action.Initiate initiate -> initiate(initiate, then);
@@ -68,13 +69,58 @@ record ActionExecutor(
               then);
       case Action.StepUp stepUp -> command(SimulatedMongod::stepUp, then);
       case Action.StepDown stepDown -> stepDown(snapshot, then);
-      case Action.FailOver _, Action.RestartMongod _ ->
-          throw new IllegalStateException("no member has stalled");
+      case Action.FailOver(String successor) -> at(successor).takeOver(then);
+      case Action.RestartMongod _ -> {
+        failProbe.run();
+        calls.after(PROBE_DELIVERY, () -> then.accept(new Outcome.Done()));
+      }
       case Action.Freeze(var period, var until) ->
           command((m, answer) -> m.freeze(period.toMillis(), answer), then);
       case Action.RaiseCompatibility(var to) ->
           command((m, answer) -> m.raiseFeatures(to, answer), then);
     }
+  }
+
+  private ActionExecutor at(String place) {
+    return new ActionExecutor(context, self, place, calls, cache, clock, failProbe);
+  }
+
+  /** The winner's catch-up is aborted after a moment (module mongodb, ReplSetCommands). */
+  private void takeOver(Consumer<Outcome> then) {
+    command(
+        SimulatedMongod::stepUp,
+        outcome -> {
+          if (outcome instanceof Outcome.Done) {
+            calls.after(
+                CATCH_UP_FROM_STALLED,
+                () -> {
+                  send(SimulatedMongod::abortCatchUp);
+                  then.accept(outcome);
+                });
+          } else {
+            then.accept(outcome);
+          }
+        });
+  }
+
+  /** Redirects the secondaries that sync from a stalled member (module keeper, ExitPreparation). */
+  void bypassIfStalled(Snapshot snapshot) {
+    if (snapshot.selfPod().filter(Pod::isStalled).isPresent()
+        && !StallRecovery.podsToTest(snapshot).isEmpty()
+        && snapshot.ownMongod() instanceof Mongod.InSet own
+        && own.state().readable()
+        && own.primary().filter(it -> it.id() != own.selfId()).isPresent()) {
+      for (Pod pod : snapshot.pods()) {
+        if (snapshot.mongod(pod.name()) instanceof Mongod.InSet in
+            && in.state() == MemberState.SECONDARY) {
+          at(pod.name()).send(mongod -> mongod.bypass(self));
+        }
+      }
+    }
+  }
+
+  private void send(Consumer<SimulatedMongod> order) {
+    context.network().send(self, target, () -> context.mongods().at(target).ifPresent(order));
   }
 
   /** A migration lets the former primary run for election again (module keeper, Switchover). */

@@ -20,6 +20,11 @@ public interface KeeperMutation {
     return false;
   }
 
+  /** Returns whether the sidecar's samples never show {@code fsyncLock}. */
+  default boolean ignoresLocks() {
+    return false;
+  }
+
   /** Returns the fault of the commands that follow a plan. */
   default PlanMutation plans() {
     return PlanMutation.NONE;

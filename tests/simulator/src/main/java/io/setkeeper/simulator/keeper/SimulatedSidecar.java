@@ -8,7 +8,9 @@ import io.setkeeper.core.loop.Readiness;
 import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.loop.RequeuePolicy;
 import io.setkeeper.core.loop.TerminationHold;
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -39,6 +41,7 @@ public final class SimulatedSidecar implements Sidecar {
   private final SnapshotReader reader;
   private final ActionExecutor executor;
   private final PreStopHook hook;
+  private final ProgressSampler sampler;
   private final RequeuePolicy requeue = new RequeuePolicy(LONGEST_WAIT);
   private SidecarMemory memory = SidecarMemory.NONE;
   private boolean waits;
@@ -47,12 +50,13 @@ public final class SimulatedSidecar implements Sidecar {
   private String lastReason = "";
   private Readiness readiness = Readiness.waitingFor("the loop has not begun");
   private boolean isPrimary;
+  private Optional<MemberCondition> published = Optional.empty();
   private Optional<Snapshot> latest = Optional.empty();
 
   /**
    * @param skew the error of its clock in milliseconds
    */
-  SimulatedSidecar(SimulationContext context, String self, long skew) {
+  SimulatedSidecar(SimulationContext context, String self, long skew, Runnable failProbe) {
     this.context = context;
     this.self = self;
     this.skew = skew;
@@ -67,8 +71,13 @@ public final class SimulatedSidecar implements Sidecar {
             this::wake);
     this.hello = new HelloConnection(context, self);
     this.hook = new PreStopHook(context, self);
-    this.reader = new SnapshotReader(context, self, calls, cache, hello, hook::in, this::clock);
-    this.executor = new ActionExecutor(context, self, self, calls, cache, this::clock);
+    this.sampler = new ProgressSampler(context, self, calls, this::clock, this::wake);
+    this.reader =
+        new SnapshotReader(context, self, calls, cache, hello, sampler, hook::in, this::clock);
+    this.executor = new ActionExecutor(context, self, self, calls, cache, this::clock, failProbe);
+    if (context.mongods().hasStalls()) {
+      sampler.run();
+    }
     calls.after(0, () -> startPass(ClusterAccess.Freshness.CACHED));
   }
 
@@ -161,6 +170,16 @@ public final class SimulatedSidecar implements Sidecar {
     return isPrimary;
   }
 
+  @Override
+  public Optional<MemberCondition> condition() {
+    return published;
+  }
+
+  /** Returns whether its watches have missed no change since a moment. */
+  public boolean hasWatchedSince(long moment) {
+    return cache.hasWatchedSince(moment);
+  }
+
   private Instant clock() {
     return context.timeline().instant().plusMillis(skew);
   }
@@ -189,7 +208,7 @@ public final class SimulatedSidecar implements Sidecar {
 
   private void act(Reconciliation.Plan thought, Action action, long began) {
     StatefulSetView decidedOn = thought.snapshot().statefulSet();
-    if (action instanceof Action.Reconfig
+    if ((action instanceof Action.Reconfig || action instanceof Action.RestartMongod)
         && cache.mustReadStatefulSet(decidedOn)
         && !context.mutation().trustsOldViews()) {
       reader.readStatefulSetAgain(
@@ -219,12 +238,15 @@ public final class SimulatedSidecar implements Sidecar {
   private void end(Reconciliation step, long began) {
     memory = step.memory();
     latest = Optional.of(step.snapshot());
+    sampler.taken(step.snapshot());
+    executor.bypassIfStalled(step.snapshot());
     hook.taken(step, VirtualTime.BEGINNING.plusMillis(began));
     readiness =
         readiness.after(
             step.snapshot(), context.policy().promotionLag(), context.timeline().instant());
     if (context.reachesApi(self)) {
       isPrimary = step.snapshot().ownMongod() instanceof Mongod.InSet in && in.writable();
+      published = step.snapshot().selfPod().flatMap(Pod::condition);
     }
     long longest = requeue.after(step, context.timeline().instant()).toMillis();
     if (woken || longest == 0) {

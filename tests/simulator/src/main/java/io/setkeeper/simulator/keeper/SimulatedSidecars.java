@@ -34,9 +34,10 @@ public final class SimulatedSidecars implements Observer, Sidecar.Starter {
   }
 
   @Override
-  public Sidecar start(PodRun pod) {
+  public Sidecar start(PodRun pod, Runnable failProbe) {
     SimulatedSidecar sidecar =
-        new SimulatedSidecar(context, pod.name(), context.random().between(-mostSkew, mostSkew));
+        new SimulatedSidecar(
+            context, pod.name(), context.random().between(-mostSkew, mostSkew), failProbe);
     running.removeIf(SimulatedSidecar::dead);
     running.add(sidecar);
     return sidecar;

@@ -5,6 +5,7 @@ import io.setkeeper.core.loop.PrimaryConnection;
 import io.setkeeper.core.loop.ProbeTargets;
 import io.setkeeper.core.loop.SourceTargets;
 import io.setkeeper.core.reconcile.Horizons;
+import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
@@ -19,11 +20,14 @@ import io.setkeeper.simulator.kubernetes.Names;
 import io.setkeeper.simulator.kubernetes.WatchCache;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.time.Network;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,6 +45,8 @@ final class SnapshotReader {
    */
   private static final long TIMEOUT = 2_000;
 
+  private static final long LONGEST_TEST = 1_500;
+  private static final long JOURNAL_INTERVAL = 100;
   private static final Mongod SILENT = new Mongod.Unknown("no answer in time", false);
 
   private final SimulationContext context;
@@ -48,6 +54,7 @@ final class SnapshotReader {
   private final RemoteCalls calls;
   private final WatchCache cache;
   private final HelloConnection hello;
+  private final ProgressSampler sampler;
   private final PrimaryConnection primary;
   private final UnaryOperator<List<Pod>> ending;
   private final Supplier<Instant> clock;
@@ -61,6 +68,7 @@ final class SnapshotReader {
       RemoteCalls calls,
       WatchCache cache,
       HelloConnection hello,
+      ProgressSampler sampler,
       UnaryOperator<List<Pod>> ending,
       Supplier<Instant> clock) {
     this.context = context;
@@ -68,6 +76,7 @@ final class SnapshotReader {
     this.calls = calls;
     this.cache = cache;
     this.hello = hello;
+    this.sampler = sampler;
     this.primary = new PrimaryConnection(hello::isOpen);
     this.ending = ending;
     this.clock = clock;
@@ -168,7 +177,7 @@ final class SnapshotReader {
   }
 
   private void askMongods(Seen shown, Consumer<Snapshot> then) {
-    Seen seen = shown.with(ending.apply(shown.pods()));
+    Seen seen = shown.with(sampler.in(ending.apply(shown.pods())));
     askAt(
         self,
         own ->
@@ -209,7 +218,7 @@ final class SnapshotReader {
     whom.primary(read.ownMongod()).flatMap(SnapshotReader::address).ifPresent(hello::keepTo);
     List<Pod> others = whom.others(read.ownMongod(), read);
     if (others.isEmpty()) {
-      then.accept(completed(read));
+      testWrites(read, then);
       return;
     }
     Map<String, Mongod> answers = new HashMap<>(read.mongods());
@@ -219,7 +228,46 @@ final class SnapshotReader {
           answer -> {
             answers.put(pod.name(), answer);
             if (answers.size() > others.size()) {
-              then.accept(completed(read.withMongods(answers)));
+              testWrites(read.withMongods(answers), then);
+            }
+          });
+    }
+  }
+
+  /** Tests the other members' disks, and then its own again: it may have returned with them. */
+  private void testWrites(Snapshot read, Consumer<Snapshot> then) {
+    List<Pod> tested =
+        sampler.condition().isEmpty()
+            ? List.of()
+            : StallRecovery.podsToTest(context.mutation().sees(read));
+    if (tested.isEmpty()) {
+      then.accept(completed(read));
+      return;
+    }
+    Map<String, Duration> passed = new HashMap<>();
+    Set<Pod> pending = new HashSet<>(tested);
+    Runnable confirmed =
+        () ->
+            then.accept(completed(read.withPods(sampler.in(read.pods())).withJournalSyncs(passed)));
+    for (Pod pod : tested) {
+      calls.<Duration>call(
+          pod.name(),
+          LONGEST_TEST,
+          answer ->
+              context
+                  .mongods()
+                  .at(pod.name())
+                  .flatMap(SimulatedMongod::testWrite)
+                  .ifPresent(
+                      it ->
+                          context
+                              .timeline()
+                              .after(JOURNAL_INTERVAL + it.toMillis(), () -> answer.accept(it))),
+          got -> {
+            got.ifPresent(it -> passed.put(pod.name(), it));
+            pending.remove(pod);
+            if (pending.isEmpty()) {
+              sampler.confirm(confirmed);
             }
           });
     }

@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.kubernetes;
 
 import io.setkeeper.core.plan.StuckPod;
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Pod;
@@ -71,6 +72,7 @@ public final class Nodes {
   private int addresses;
   private int uids;
   private boolean namesNodes;
+  private boolean hasRestartProbe;
 
   public Nodes(
       ApiServer api,
@@ -92,6 +94,11 @@ public final class Nodes {
   /** Lets the pods show their nodes. Without that, the sidecars leave MongoDB's timeouts alone. */
   public void showNames() {
     namesNodes = true;
+  }
+
+  /** Gives mongod's container the probe through which its sidecar has it restarted. */
+  public void useRestartProbe() {
+    hasRestartProbe = true;
   }
 
   /** Starts the StatefulSet controller. */
@@ -151,6 +158,7 @@ public final class Nodes {
   void create(int ordinal) {
     Volume volume = volumes.containsKey(ordinal) ? volumes.get(ordinal) : claim(ordinal);
     PodRun pod = new PodRun(ordinal, "pod-" + uids++, volume, template, release);
+    pod.hasRestartProbe = hasRestartProbe;
     pods.put(ordinal, pod);
     // This pod was missing, so the lower pods had to be ready until now.
     pods.headMap(ordinal).values().forEach(lower -> lower.uselessSince = -1);
@@ -235,6 +243,21 @@ public final class Nodes {
     trace(pod, "'s mongod is killed");
     publish(pod);
     restartMongod(pod);
+  }
+
+  /** The kubelet kills mongod about 2 s after the sidecar's request. */
+  private void failProbe(PodRun pod) {
+    pod.mongod()
+        .ifPresent(
+            mongod ->
+                timeline.after(
+                    random.between(1_500, 2_500),
+                    () -> {
+                      if (mongod.alive()) {
+                        trace(pod, " fails its restart probe");
+                        mongod.killAndThen(() -> crashMongod(pod));
+                      }
+                    }));
   }
 
   private void restartMongod(PodRun pod) {
@@ -403,7 +426,10 @@ public final class Nodes {
     if (ready != pod.ready) {
       trace(pod, ready ? " is Ready" : " is not Ready");
     }
-    if (ready != pod.ready || isPrimary != pod.isPrimary) {
+    Optional<MemberCondition> condition =
+        pod.sidecar().map(Sidecar::condition).orElse(pod.condition);
+    if (ready != pod.ready || isPrimary != pod.isPrimary || !condition.equals(pod.condition)) {
+      pod.condition = condition;
       pod.ready = ready;
       pod.isPrimary = isPrimary;
       timeline.after(random.between(10, 100), () -> api.whenUp(() -> show(pod)));
@@ -450,7 +476,7 @@ public final class Nodes {
 
   private void startSidecar(PodRun pod) {
     if (mayStart(pod) && pod.sidecar.isEmpty()) {
-      pod.sidecar = Optional.of(sidecars.start(pod));
+      pod.sidecar = Optional.of(sidecars.start(pod, () -> failProbe(pod)));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.kubernetes;
 
+import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Placement;
@@ -22,6 +23,8 @@ public final class PodRun {
   Optional<Duration> grace = Optional.empty();
   Optional<SimulatedMongod> mongod = Optional.empty();
   Optional<Sidecar> sidecar = Optional.empty();
+  Optional<MemberCondition> condition = Optional.empty();
+  boolean hasRestartProbe;
   int restarts;
 
   /** The number of readiness probes that failed in a row. */
@@ -113,16 +116,18 @@ public final class PodRun {
   /** Returns the pod as the API server shows it, with the name of its node or without. */
   Pod asObject(boolean namesNode) {
     return new Pod(
-        name(),
-        ordinal,
-        uid,
-        Names.host(ordinal),
-        ip,
-        mongod().isPresent(),
-        grace,
-        Optional.empty(),
-        ready && isPrimary,
-        mongod().map(running -> new MongodContainer("mongo:" + release, since)),
-        namesNode ? Placement.on("node-" + ordinal) : Placement.UNKNOWN);
+            name(),
+            ordinal,
+            uid,
+            Names.host(ordinal),
+            ip,
+            mongod().isPresent(),
+            grace,
+            Optional.empty(),
+            ready && isPrimary,
+            mongod()
+                .map(running -> new MongodContainer("mongo:" + release, since, hasRestartProbe)),
+            namesNode ? Placement.on("node-" + ordinal) : Placement.UNKNOWN)
+        .withCondition(condition);
   }
 }

@@ -1,5 +1,8 @@
 package io.setkeeper.simulator.kubernetes;
 
+import io.setkeeper.core.stall.MemberCondition;
+import java.util.Optional;
+
 /** The sidecar process of a pod, as its node sees it. */
 public interface Sidecar {
   /** Ends the process at once, whatever it is doing. */
@@ -29,9 +32,15 @@ public interface Sidecar {
   /** Returns whether it has labelled its pod as the primary. */
   boolean isPrimary();
 
+  /** Returns the condition that it has published on its pod. */
+  Optional<MemberCondition> condition();
+
   /** The factory for the sidecars of pods. */
   interface Starter {
-    Sidecar start(PodRun pod);
+    /**
+     * @param failProbe fails the restart probe of the pod's mongod
+     */
+    Sidecar start(PodRun pod, Runnable failProbe);
 
     /** Reports that the mongod process of a pod has ended. Connections to it break. */
     void mongodEnded(String pod);

@@ -46,6 +46,7 @@ public final class WatchCache {
   private final StatefulSetCache statefulSetCache = new StatefulSetCache();
   private boolean closed;
   private boolean broken;
+  private long listedAt;
   private long stalledUntil;
   private long heardAt;
   private long connectedAt;
@@ -71,6 +72,7 @@ public final class WatchCache {
     this.random = random;
     this.place = place;
     this.onChange = onChange;
+    listedAt = timeline.now();
     api.watch(watcher);
     changed();
   }
@@ -188,6 +190,7 @@ public final class WatchCache {
   }
 
   private void relist() {
+    listedAt = timeline.now();
     broken = false;
     changed();
   }
@@ -220,5 +223,10 @@ public final class WatchCache {
 
   private long lag() {
     return random.happens(0.02) ? random.between(100, 1_500) : random.between(1, 20);
+  }
+
+  /** Returns whether it has missed no change since a moment. */
+  public boolean hasWatchedSince(long moment) {
+    return !broken && listedAt <= moment;
   }
 }

@@ -1,7 +1,10 @@
 package io.setkeeper.simulator.mark;
 
+import io.setkeeper.core.decision.Reason;
+import io.setkeeper.core.reconcile.StallRecovery;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The list of the marks that a campaign of 1,000 seeds or more must reach. */
 public final class ExpectedMarks {
@@ -17,6 +20,7 @@ public final class ExpectedMarks {
           "initiate-once",
           "lasting-names",
           "newcomers-without-vote",
+          "no-takeover-after-stall",
           "no-vote-without-data",
           "one-config-at-a-time",
           "one-departure-at-a-time",
@@ -27,6 +31,7 @@ public final class ExpectedMarks {
           "quick-failover",
           "record-first",
           "recover-by-order",
+          "recover-from-stall",
           "remove-what-was-scaled-away",
           "stand-where-waiting-is-needless",
           "statefulset-known",
@@ -98,7 +103,37 @@ public final class ExpectedMarks {
   /** Its Secret declares another user now, and an order names it. */
   public static final String USER_DROPPED = "a former user is dropped by order";
 
+  /** The primary's disk has stalled, and nothing else is wrong. */
+  public static final String WRITES_RESUME = "writes resume while the former primary is stalled";
+
+  /** The actions and waits of the two rules for stalls, by a part of their text. */
+  private static final List<String> STALL_STEPS =
+      List.of(
+          "Failing over",
+          "Restarting the mongod",
+          "Stepping down from a slow disk",
+          "Only reporting the stall",
+          "Waiting for a working majority",
+          "still answers heartbeats",
+          "Waiting for another member to become primary",
+          "to exit",
+          "without the restart probe",
+          "is restarted",
+          "from taking over",
+          "run for election again");
+
   private ExpectedMarks() {}
+
+  /** Returns the mark of a decision about a stall; empty for any other. */
+  public static Optional<String> ofStall(Reason reason) {
+    return reason.rule().equals(StallRecovery.RULE) || reason.rule().equals(StallRecovery.PROBATION)
+        ? STALL_STEPS.stream().filter(reason.what()::contains).findFirst().map(ExpectedMarks::stall)
+        : Optional.empty();
+  }
+
+  private static String stall(String step) {
+    return "stall: " + step;
+  }
 
   /** Returns the mark of a run in which a rule made a decision. */
   static String rule(String name) {
@@ -117,6 +152,8 @@ public final class ExpectedMarks {
     marks.addAll(List.of(LOGIN_REQUIRED, LOGIN_TAKEN_BACK));
     marks.addAll(List.of(ADDED_WITH_HORIZONS, HORIZONS_REFUSED, HORIZONS_REMOVED));
     marks.addAll(List.of(USER_UPDATED, USER_DROPPED));
+    STALL_STEPS.forEach(step -> marks.add(stall(step)));
+    marks.add(WRITES_RESUME);
     marks.addAll(ShardingMarks.all());
     marks.addAll(MigrationMarks.all());
     LegacyFailure.ofDecisions().forEach(failure -> marks.add(failure.mark()));

@@ -28,8 +28,11 @@ final class Ballot {
         self.send(
             there,
             voter -> {
-              Elections.Vote vote = voter.elections.asked(request);
-              voter.reply(self, () -> answered(vote));
+              if (request.dryRun()) {
+                ask(voter);
+              } else {
+                voter.write(() -> ask(voter));
+              }
             });
       }
     }
@@ -42,6 +45,11 @@ final class Ballot {
             check();
           });
     }
+  }
+
+  private void ask(MongodContext voter) {
+    Elections.Vote vote = voter.elections.asked(request);
+    voter.reply(self, () -> answered(vote));
   }
 
   private void answered(Elections.Vote vote) {

@@ -74,7 +74,7 @@ final class CommitPoint {
   /** Moves the commit point to the last entry that a majority has. */
   void advance() {
     OpTime first = firstOfTerm;
-    if (first == null) {
+    if (first == null || !self.disk.now().works()) {
       return;
     }
     OpTime reached = majorityHas();

@@ -85,10 +85,11 @@ record Configs(MongodContext self) {
         own == null
             || (config.version().isNewerThan(own.version())
                 && config.replicaSetId().equals(own.replicaSetId()));
-    if (installs) {
-      install(config);
+    if (!installs || !self.disk.write()) {
+      return false;
     }
-    return installs;
+    install(config);
+    return true;
   }
 
   /**

@@ -119,7 +119,7 @@ final class Elections {
    * @param then receives whether this member won
    */
   void runForElection(boolean handedOver, Consumer<Boolean> then) {
-    if (candidate || self.quiesces || !electable()) {
+    if (candidate || self.quiesces || !electable() || !self.disk.write()) {
       then.accept(false);
       return;
     }
@@ -133,7 +133,7 @@ final class Elections {
   }
 
   private void afterDryRun(boolean won, Consumer<Boolean> then) {
-    if (won && candidate && electable()) {
+    if (won && candidate && electable() && self.disk.write()) {
       runInNextTerm(then);
     } else {
       lose("loses the dry run", then);
@@ -215,7 +215,9 @@ final class Elections {
 
   /** Takes over a higher term, which ends everything that was going on in the lower one. */
   void learnTerm(long term) {
-    if (term > self.term) {
+    if (term > self.term && self.isPrimary() && !self.disk.write()) {
+      self.primacy.end("it has learned of a higher term"); // it keeps its term until it can
+    } else if (term > self.term) {
       self.term = term;
       candidate = false;
       cancelTakeover();
@@ -261,7 +263,14 @@ final class Elections {
         && own != null
         && own.priority() > primary.member.priority()
         && self.volume.oplog.at().secondsBehind(primary.applied) <= 2) {
-      runForElection(false, won -> {});
+      String from = String.valueOf(self.all.placeOf(primary.member.host()));
+      runForElection(
+          false,
+          won -> {
+            if (won) {
+              self.all.observers.forEach(o -> o.tookOver(self.mongod, from));
+            }
+          });
     }
   }
 }

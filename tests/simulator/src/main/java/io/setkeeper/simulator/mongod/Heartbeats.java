@@ -181,7 +181,7 @@ final class Heartbeats {
 
   /** Sends a heartbeat back, to learn the sender's config or that the sender is primary. */
   private void askBack(Request request) {
-    if (request.host() == null) {
+    if (request.host() == null || !self.disk.now().works()) {
       return;
     }
     String there = self.reachable(request.host());

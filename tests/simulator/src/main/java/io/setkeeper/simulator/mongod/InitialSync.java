@@ -55,7 +55,7 @@ final class InitialSync {
         takes,
         () -> {
           if (source != null && serves(source.self)) {
-            finish(mine, source.self);
+            self.write(() -> finish(mine, source.self));
           } else {
             seek(mine);
           }

@@ -22,6 +22,7 @@ final class MongodContext {
   final SimulatedMongod mongod;
   final String place;
   final Volume volume;
+  final Disk disk;
   final MongoVersion release;
   final List<Call> calls = new ArrayList<>();
   final Configs configs;
@@ -71,6 +72,7 @@ final class MongodContext {
     this.mongod = mongod;
     this.place = place;
     this.volume = volume;
+    this.disk = all.disk(place);
     this.release = release;
     this.lane = "mongod/" + place;
     this.runsSince = all.timeline.now();
@@ -121,6 +123,11 @@ final class MongodContext {
    */
   void later(long millis, Runnable what) {
     all.timeline.after(millis, () -> run(what));
+  }
+
+  /** Runs something that writes: now, or when the disk works again. */
+  void write(Runnable what) {
+    disk.whenWritten(() -> run(what));
   }
 
   private void run(Runnable what) {

@@ -41,6 +41,8 @@ public final class Mongods {
   private final Map<HostPort, String> names = new HashMap<>();
   private final Map<String, SimulatedMongod> processes = new LinkedHashMap<>();
   private final Set<String> off = new HashSet<>();
+  private final Map<String, Disk> disks = new HashMap<>();
+  private boolean hasStalls;
   private boolean writeConcernSet;
   private boolean isShard;
   private int initiated;
@@ -211,5 +213,19 @@ public final class Mongods {
   /** Returns how the mongod at a place protects itself, or empty if it does not answer. */
   public Optional<Protection> protection(String place) {
     return at(place).filter(mongod -> !mongod.frozen()).map(_ -> protections.apply(place));
+  }
+
+  /** Returns the disk at a place. */
+  public Disk disk(String place) {
+    return disks.computeIfAbsent(place, _ -> new Disk(timeline));
+  }
+
+  /** Makes this a run with stalls. Only then do the sidecars take samples, which slows a run. */
+  public void enableStalls() {
+    hasStalls = true;
+  }
+
+  public boolean hasStalls() {
+    return hasStalls;
   }
 }

@@ -31,6 +31,9 @@ public interface Observer {
   /** A member won an election. */
   default void becamePrimary(SimulatedMongod mongod, long term) {}
 
+  /** A member won an election by its priority, against the primary at this place. */
+  default void tookOver(SimulatedMongod mongod, String from) {}
+
   /** A new primary ends its catch-up, although this member answers and has newer entries. */
   default void leftBehind(SimulatedMongod primary, Member newer) {}
 

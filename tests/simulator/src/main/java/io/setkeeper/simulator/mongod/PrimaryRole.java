@@ -111,11 +111,13 @@ final class PrimaryRole {
     boolean alone = self.peers.length == 0;
     self.later(
         alone ? self.all.random.between(20, 80) : self.all.random.between(100, 900),
-        () -> {
-          if (self.isPrimary() && self.term == term) {
-            drained();
-          }
-        });
+        () ->
+            self.write(
+                () -> {
+                  if (self.isPrimary() && self.term == term) {
+                    drained();
+                  }
+                }));
   }
 
   private void drained() {
@@ -134,6 +136,13 @@ final class PrimaryRole {
   /** Steps down, if this mongod is primary. */
   void end(String why) {
     if (!self.isPrimary()) {
+      return;
+    }
+    if (!self.disk.write()) {
+      // Measured: it accepts no more writes, but stays PRIMARY.
+      writable = false;
+      catchingUp = false;
+      self.write(() -> end(why));
       return;
     }
     if (self.isTracing()) {
@@ -159,7 +168,7 @@ final class PrimaryRole {
     catchUp();
     self.commitment.check();
     self.stepDown.check();
-    if (peer.up && peer.member.newlyAdded()) {
+    if (peer.up && peer.member.newlyAdded() && self.disk.write()) {
       self.reconfiguration.promoteNewlyAdded(peer);
     }
   }

@@ -41,6 +41,9 @@ final class Replication {
   private long askedAt;
   private long reportHangsUntil;
 
+  /** The last entry that other members can fetch, while later ones wait for the disk. */
+  private @Nullable Entry visible;
+
   /**
    * Whether the member is looking for the last entry that it shares with its source (recorded: up
    * to 0.8 s).
@@ -75,10 +78,23 @@ final class Replication {
   }
 
   private Entry append(Entry entry) {
+    if (visible == null && !self.disk.write()) {
+      visible = self.volume.oplog;
+      self.write(
+          () -> {
+            visible = null;
+            passOn();
+            commitPoint.advance();
+          });
+    }
     self.volume.oplog = entry;
     passOn();
     commitPoint.advance();
     return entry;
+  }
+
+  private Entry served() {
+    return visible == null ? self.volume.oplog : visible;
   }
 
   private OpTime nextOpTime() {
@@ -204,7 +220,7 @@ final class Replication {
     } else {
       self.elections.learnTerm(request.term());
     }
-    if (self.volume.oplog == request.has()) {
+    if (served() == request.has()) {
       waiting.add(request);
     } else {
       send(request);
@@ -219,6 +235,14 @@ final class Replication {
   private void refused(int from) {
     if (from == source) {
       source = NONE;
+    }
+  }
+
+  void bypass(String place) {
+    Peer primary = self.primary();
+    if (primary != null && syncsFrom(place)) {
+      source = primary.member.id();
+      ask(primary);
     }
   }
 
@@ -262,7 +286,7 @@ final class Replication {
 
   private void send(Request request) {
     int me = self.member == null ? NONE : self.member.id();
-    Batch batch = new Batch(self.volume.oplog, self.volume.committed, self.term, self.isPrimary());
+    Batch batch = new Batch(served(), self.volume.committed, self.term, self.isPrimary());
     self.reply(request.from(), () -> request.from().replication.received(me, batch));
   }
 
@@ -275,7 +299,7 @@ final class Replication {
       self.elections.resetTimer();
     }
     Entry own = self.volume.oplog;
-    if (!self.opens(batch.oplog())) {
+    if (!self.disk.write() || !self.opens(batch.oplog())) {
       return;
     }
     if (batch.oplog().holds(own)) {
@@ -293,7 +317,7 @@ final class Replication {
   }
 
   private void passOn() {
-    if (!waiting.isEmpty()) {
+    if (!waiting.isEmpty() && visible == null) {
       List<Request> asked = List.copyOf(waiting);
       waiting.clear();
       asked.forEach(this::send);

@@ -1,13 +1,17 @@
 package io.setkeeper.simulator.mongod;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.stall.ProgressSample;
+import io.setkeeper.core.stall.ProgressSample.Activity;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -25,8 +29,12 @@ public final class SimulatedMongod {
   private static final long SHUTDOWN_CATCH_UP_MILLIS = 10_000;
   private static final long LOADING_MILLIS = 100;
 
+  /** How long a primary still applies writes after its disk has stalled. */
+  private static final long APPLIES_MILLIS = 500;
+
   final MongodContext self;
   private boolean terminating;
+  private boolean killed;
 
   @SuppressWarnings("this-escape")
   SimulatedMongod(Mongods all, String place, Volume volume, MongoVersion release) {
@@ -36,17 +44,19 @@ public final class SimulatedMongod {
   void begin() {
     self.later(
         self.all.random.between(self.all.timing.startup() / 2, self.all.timing.startup()),
-        () -> {
-          if (!self.opens(self.volume.oplog)) {
-            return;
-          }
-          self.listening = true;
-          if (self.volume.config().isEmpty()) {
-            self.loaded = true;
-          } else {
-            self.later(self.all.random.between(1, LOADING_MILLIS), this::load);
-          }
-        });
+        () -> self.write(this::listen));
+  }
+
+  private void listen() {
+    if (!self.opens(self.volume.oplog)) {
+      return;
+    }
+    self.listening = true;
+    if (self.volume.config().isEmpty()) {
+      self.loaded = true;
+    } else {
+      self.later(self.all.random.between(1, LOADING_MILLIS), this::load);
+    }
   }
 
   private void load() {
@@ -117,6 +127,9 @@ public final class SimulatedMongod {
       return;
     }
     self.alive = false;
+    if (self.disk.now().locked()) {
+      self.disk.lock(false);
+    }
     self.all.ended(this);
     List.copyOf(self.calls).forEach(call -> call.answer(Reply.CLOSED));
     self.replication.commitPoint().end(Ack.INTERRUPTED);
@@ -152,7 +165,60 @@ public final class SimulatedMongod {
 
   /** Lets the process continue. It first does what was due in the meantime. */
   public void thaw() {
-    self.thaw();
+    if (!killed) {
+      self.thaw();
+    }
+  }
+
+  /** Sends SIGKILL. A process that waits for its disk goes silent, and exits when that returns. */
+  public void killAndThen(Runnable exit) {
+    killed = true;
+    freeze();
+    if (self.disk.now().locked()) {
+      self.disk.lock(false);
+    }
+    self.disk.whenWritten(
+        () -> {
+          if (self.alive) {
+            exit.run();
+          }
+        });
+  }
+
+  /** Returns what the production adapter would sample now (module mongodb, ProgressProbe). */
+  public ProgressSample progress(boolean withActivity, boolean withLock) {
+    Disk.Period disk = self.disk.now();
+    if (!self.listening) {
+      return new ProgressSample.NotListening();
+    }
+    if (self.frozen || disk.state() == Disk.State.UNSAMPLED) {
+      return new ProgressSample.TimedOut();
+    }
+    return new ProgressSample.Answered(
+        writable() || self.state == MemberState.SECONDARY,
+        Optional.of(self.disk.counters()),
+        true,
+        OptionalLong.empty(),
+        Optional.of(withLock && disk.locked() ? Activity.USER_LOCK : Activity.NONE)
+            .filter(_ -> withActivity),
+        OptionalLong.empty());
+  }
+
+  /** Makes a test write, and returns the time of its journal sync; empty if none completes. */
+  public Optional<Duration> testWrite() {
+    return self.answers() && self.disk.write()
+        ? Optional.of(self.disk.latency())
+        : Optional.empty();
+  }
+
+  /** Runs {@code replSetSyncFrom} with the primary, if this mongod syncs from that place. */
+  public void bypass(String place) {
+    self.later(0, () -> self.replication.bypass(place));
+  }
+
+  /** Runs {@code replSetAbortPrimaryCatchUp}. */
+  public void abortCatchUp() {
+    self.later(0, self.primacy::abortCatchUp);
   }
 
   public MemberState state() {
@@ -276,8 +342,8 @@ public final class SimulatedMongod {
    * does that (module mongodb, ReplSetCommands).
    */
   public void freeze(long millis, Consumer<Outcome> then) {
-    call(
-        then,
+    receive(
+        reply -> then.accept(reply.outcome()),
         call -> {
           if (self.config == null) {
             call.answer(Reply.NOT_YET_INITIALIZED, "no replset config has been received");
@@ -319,6 +385,9 @@ public final class SimulatedMongod {
       self.later(0, () -> write(number, then));
     } else if (!self.alive || !self.primacy.writable()) {
       then.accept(Ack.NOT_PRIMARY);
+    } else if (!self.disk.write()
+        && (self.disk.now().locked() || self.now() > self.disk.now().since() + APPLIES_MILLIS)) {
+      self.disk.whenWritten(() -> then.accept(Ack.INTERRUPTED));
     } else {
       self.replication.commitPoint().await(self.replication.append(number), then);
     }
@@ -328,8 +397,13 @@ public final class SimulatedMongod {
     handle(reply -> then.accept(reply.outcome()), command);
   }
 
-  /** Handles a command now, or when the process continues: until then it waits in the socket. */
+  /** Handles a command that needs the disk. */
   private void handle(Consumer<Reply> then, Consumer<Call> command) {
+    receive(then, call -> self.write(() -> command.accept(call)));
+  }
+
+  /** Handles a command now, or when the process continues: until then it waits in the socket. */
+  private void receive(Consumer<Reply> then, Consumer<Call> command) {
     if (!self.alive || !self.listening) {
       then.accept(new Reply(Reply.HOST_UNREACHABLE, "connection refused"));
       return;

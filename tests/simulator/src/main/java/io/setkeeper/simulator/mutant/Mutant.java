@@ -2,6 +2,7 @@ package io.setkeeper.simulator.mutant;
 
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
+import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.plan.CertificateStep;
 import io.setkeeper.core.plan.KeyStep;
 import io.setkeeper.core.plan.LoginMode;
@@ -11,6 +12,9 @@ import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.core.plan.storage.ResizeStep;
+import io.setkeeper.core.reconcile.Reconciler;
+import io.setkeeper.core.reconcile.StallRecovery;
+import io.setkeeper.core.stall.StallMemory;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.ExternalAccess;
 import io.setkeeper.core.state.FailoverSettings;
@@ -29,6 +33,7 @@ import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.CoordinatorFlaw;
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.keeper.PlanMutation;
+import io.setkeeper.simulator.kubernetes.Names;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -454,7 +459,58 @@ public enum Mutant implements KeeperMutation {
       CoordinatorFlaw.STRAYS),
 
   LEAVES_THE_BALANCER_OFF(
-      "drains a shard without the balancer", "shards-in-the-end", CoordinatorFlaw.BALANCER);
+      "drains a shard without the balancer", "shards-in-the-end", CoordinatorFlaw.BALANCER),
+
+  RESTARTS_WITHOUT_MAJORITY(
+      "restarts a stalled mongod without checking for a working majority",
+      "working-majority-remains",
+      (s, d) ->
+          d.reason().what().startsWith("Waiting for a working majority")
+              ? new Decision.Act(
+                  new Action.RestartMongod(StallRecovery.fault(s.selfPod()).orElseThrow()),
+                  d.reason())
+              : d),
+
+  SKIPS_THE_TEST_WRITE(
+      "assumes that the disk of a member without a reported stall works",
+      "working-majority-remains",
+      s ->
+          s.withJournalSyncs(
+              s.pods().stream().collect(Collectors.toMap(Pod::name, _ -> Duration.ZERO)))),
+
+  FORGETS_A_SHARED_STALL(
+      "acts as soon as the other disks have returned",
+      "shared-stalls-are-reported",
+      Mutant::withoutSharedStall),
+
+  IGNORES_THE_LOCK(
+      "takes a frozen file system after fsyncLock for a stall", "only-stalled-members", s -> s),
+
+  RECOVERS_WHILE_PAUSED(
+      "ignores the pause while its member is stalled",
+      "paused-touches-nothing",
+      s ->
+          s.selfPod()
+                  .filter(Pod::isStalled)
+                  .flatMap(it -> StallRecovery.fault(Optional.of(it)))
+                  .isPresent()
+              ? ACTS_WHILE_PAUSED.sees(s)
+              : s),
+
+  SKIPS_THE_PROBATION(
+      "lets a member take over by its priority right after its stall",
+      "no-flapping",
+      (s, d) -> SnapshotChanges.suppress(d, StallRecovery.PROBATION)),
+
+  COUNTS_STALLED_VOTERS(
+      "counts a stalled member as a healthy voter",
+      "healthy-majority",
+      SnapshotChanges::withoutStalls),
+
+  NEVER_FAILS_OVER(
+      "only reports a stalled primary",
+      "writes-resume",
+      (s, d) -> SnapshotChanges.suppress(d, StallRecovery.RULE));
 
   private final String does;
   private final String caughtBy;
@@ -541,6 +597,11 @@ public enum Mutant implements KeeperMutation {
   }
 
   @Override
+  public boolean ignoresLocks() {
+    return this == IGNORES_THE_LOCK;
+  }
+
+  @Override
   public PlanMutation plans() {
     return plans;
   }
@@ -561,6 +622,19 @@ public enum Mutant implements KeeperMutation {
       changed = other.equals(self) ? changed : changed.returned(other);
     }
     return changed;
+  }
+
+  /** Decides again, at the time of the last pass with a working majority, on no earlier memory. */
+  private static Decision withoutSharedStall(Snapshot s, Decision decision) {
+    return s.memory()
+        .stalls()
+        .replaceableAt()
+        .filter(_ -> decision.reason().what().startsWith("Waiting for a working majority"))
+        .map(
+            now ->
+                Reconciler.decide(
+                    s.remembering(s.memory().with(StallMemory.NONE)), Policy.of(Names.SET), now))
+        .orElse(decision);
   }
 
   private static FailoverSettings withoutCatchUp(FailoverSettings of) {

@@ -4,6 +4,7 @@ import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
@@ -30,6 +31,36 @@ final class SnapshotChanges {
     Map<String, Mongod> changed = new HashMap<>(s.mongods());
     changed.replaceAll((pod, mongod) -> change.apply(mongod));
     return s.withMongods(changed);
+  }
+
+  /** Returns the snapshot as if no pod had a condition. */
+  static Snapshot withoutStalls(Snapshot s) {
+    return mongods(
+        pods(s, pod -> pod.withCondition(Optional.empty())),
+        m ->
+            m instanceof Mongod.InSet in
+                ? new Mongod.InSet(
+                    in.selfId(),
+                    in.state(),
+                    in.writable(),
+                    in.term(),
+                    in.config(),
+                    in.committed(),
+                    in.peers().stream()
+                        .map(
+                            p ->
+                                new PeerView(
+                                    p.id(),
+                                    p.state(),
+                                    p.healthy(),
+                                    p.applied(),
+                                    p.silence(),
+                                    p.unheard()))
+                        .toList(),
+                    in.heartbeatInterval(),
+                    in.defaultWriteConcern(),
+                    in.compatibility())
+                : m);
   }
 
   /** Returns the sidecar's own mongod if it is the writable primary. */

@@ -8,6 +8,7 @@ import io.setkeeper.simulator.cluster.SimulationSettings;
 import io.setkeeper.simulator.fault.Adoption;
 import io.setkeeper.simulator.fault.ExternalChanges;
 import io.setkeeper.simulator.fault.Faults;
+import io.setkeeper.simulator.fault.StallFaults;
 import io.setkeeper.simulator.fault.StatefulSetEdits;
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.mark.Marks;
@@ -70,6 +71,14 @@ public final class Simulation {
 
   /** In one seed of so many, the pods join a source instead of forming a set. */
   private static final long MIGRATION_EVERY = 7;
+
+  /** One seed in so many has stalls. It takes more than twice as long. */
+  private static final long STALLS_EVERY = 19;
+
+  private static final long STALLS_REMAINDER = 3;
+
+  /** The time in which a member would take over again after its stall. */
+  private static final long AFTER_STALLS = 30_000;
 
   private Simulation() {}
 
@@ -148,13 +157,22 @@ public final class Simulation {
                 new ExternalChanges(
                     cluster, new SeededRandom(-seed).split(), adopted ? Adoption.QUIET : 0))
             : Optional.empty();
+    Optional<StallFaults> stalls =
+        seed % STALLS_EVERY == STALLS_REMAINDER
+            ? Optional.of(
+                new StallFaults(cluster, faultRandom.split(), adopted ? Adoption.QUIET : 0))
+            : Optional.empty();
     long wholeAfter = -1;
     if (cluster.runUntil(FAULTS_END)) {
+      stalls.ifPresent(StallFaults::end);
       faults.end();
       command.ifPresent(Command::end);
       external.ifPresent(ExternalChanges::end);
       wholeAfter = untilWhole(cluster, cluster::lacks, CALM, CALM + MORE);
       external.ifPresent(ExternalChanges::checkEnd);
+      if (wholeAfter >= 0 && stalls.filter(StallFaults::runAlone).isPresent()) {
+        untilWhole(cluster, cluster::lacks, AFTER_STALLS, CALM);
+      }
     }
     Optional<Violation> violation = cluster.violation();
     if (violation.isEmpty() && seed % SHARDING_EVERY == 0) {
