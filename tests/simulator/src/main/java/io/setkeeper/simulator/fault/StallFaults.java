@@ -120,7 +120,7 @@ public final class StallFaults {
       if (random.happens(0.7)) {
         set(pod, State.STALLED, millis);
       }
-      context.later(millis, millis + 1_000, () -> disk.lock(false));
+      after(millis, () -> disk.lock(false));
     }
   }
 
@@ -160,7 +160,7 @@ public final class StallFaults {
       after(timeout() + 10_000, () -> cluster.nodes().crashMongod(first));
       pass(60_000);
     }
-    primary().ifPresent(it -> set(it, State.UNSAMPLED, 36_000));
+    primary().ifPresent(this::forbidActions);
     pass(40_000);
     long spread = Math.max(0, timeout() - PASS);
     invariants.sharedStall(true);
@@ -170,6 +170,24 @@ public final class StallFaults {
     pass(10_000);
     primary().ifPresent(this::stallPrimary);
     return pass(0);
+  }
+
+  /** Starts a fault that looks like a reason to act, but is none. */
+  private void forbidActions(PodRun primary) {
+    switch ((int) random.between(1, 5)) {
+      case 1 -> lock(primary, 30_000);
+      case 2 -> {
+        cluster.annotate("paused", StatefulSetEdits.paused(true));
+        set(primary, State.STALLED, 30_000);
+        after(35_000, () -> cluster.annotate("unpaused", StatefulSetEdits.paused(false)));
+      }
+      case 3 -> {
+        stall(
+            cluster.nodes().pods().stream().filter(it -> !it.equals(primary)).toList(), 0, 30_000);
+        after(20_000, () -> changes.annotateMember(primary.ordinal()));
+      }
+      default -> set(primary, State.UNSAMPLED, 36_000);
+    }
   }
 
   private void stallPrimary(PodRun pod) {

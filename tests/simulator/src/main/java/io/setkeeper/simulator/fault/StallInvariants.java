@@ -2,7 +2,6 @@ package io.setkeeper.simulator.fault;
 
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
-import io.setkeeper.core.invariant.HealthyMajority;
 import io.setkeeper.core.invariant.Violation;
 import io.setkeeper.core.reconcile.StallRecovery;
 import io.setkeeper.core.state.Member;
@@ -80,10 +79,16 @@ final class StallInvariants implements SidecarObserver, Observer {
       replacedAt.put(snapshot.self(), readStart);
       checkRecovery(snapshot, action, readStart);
     } else if (action instanceof Action.Reconfig(var _, var to)
-        && snapshot.ownMongod() instanceof Mongod.InSet own
         && knows(snapshot.self(), readStart)) {
-      HealthyMajority.asked(to, own.withStalled(it -> isShownStalled(snapshot, it, readStart)))
-          .ifPresent(cluster::violates);
+      long working =
+          to.voters().stream()
+              .filter(it -> !it.arbiterOnly() && !isShownStalled(snapshot, it, readStart))
+              .count();
+      require(
+          working >= to.majority(),
+          "healthy-majority",
+          "the sidecar of %s reconfigures, but too many voters are stalled"
+              .formatted(snapshot.self()));
     }
   }
 
