@@ -33,10 +33,10 @@ final class SnapshotChanges {
     return s.withMongods(changed);
   }
 
-  /** Returns the snapshot as if no pod had a condition. */
+  /** Returns the snapshot as if no other pod had a condition. */
   static Snapshot withoutStalls(Snapshot s) {
     return mongods(
-        pods(s, pod -> pod.withCondition(Optional.empty())),
+        pods(s, pod -> pod.name().equals(s.self()) ? pod : pod.withCondition(Optional.empty())),
         m ->
             m instanceof Mongod.InSet in
                 ? new Mongod.InSet(
