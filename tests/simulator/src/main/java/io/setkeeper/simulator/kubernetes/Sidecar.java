@@ -38,6 +38,8 @@ public interface Sidecar {
   /** The factory for the sidecars of pods. */
   interface Starter {
     /**
+     * Starts a sidecar.
+     *
      * @param failProbe fails the restart probe of the pod's mongod
      */
     Sidecar start(PodRun pod, Runnable failProbe);
