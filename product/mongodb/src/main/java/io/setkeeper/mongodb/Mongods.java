@@ -434,7 +434,10 @@ public final class Mongods implements AutoCloseable {
     return RotateCertificatesCommand.rotate(connection(address));
   }
 
-  /** Closes the connections to all other mongods. */
+  /**
+   * Closes the connections to all other mongods, without waiting. The driver first ends its
+   * sessions, which takes its whole read timeout if the mongod has just fallen silent.
+   */
   public void keepOnly(Set<HostPort> addresses) {
     connections
         .values()
@@ -442,7 +445,7 @@ public final class Mongods implements AutoCloseable {
             connection -> {
               boolean unused = !addresses.contains(connection.address());
               if (unused) {
-                connection.close();
+                Thread.ofVirtual().name("disconnect").start(connection::close);
               }
               return unused;
             });
@@ -450,7 +453,8 @@ public final class Mongods implements AutoCloseable {
 
   @Override
   public void close() {
-    keepOnly(Set.of());
+    connections.values().forEach(Connection::close);
+    connections.clear();
   }
 
   private Stream<Connection> open(HostPort address) {

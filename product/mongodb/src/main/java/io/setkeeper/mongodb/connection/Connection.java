@@ -102,11 +102,15 @@ public final class Connection implements Commands, AutoCloseable {
     if (!connected) {
       checkPort();
     }
+    // The driver adds its own time limit, and mongod rejects a command that has two.
+    BsonDocument unlimited = new BsonDocument();
+    unlimited.putAll(command);
+    unlimited.remove("maxTimeMS");
     return run(
         to ->
             to.getDatabase(database)
                 .withTimeout(timeouts.answer().toMillis(), TimeUnit.MILLISECONDS)
-                .runCommand(command, reply));
+                .runCommand(unlimited, reply));
   }
 
   /** Reads small batches, because each entry has its collection's options, such as a schema. */
