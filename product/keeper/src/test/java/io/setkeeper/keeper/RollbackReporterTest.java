@@ -39,12 +39,13 @@ class RollbackReporterTest {
   void aRollbackIsReportedOnceAlsoAfterARestartOfTheSidecar() {
     mongod.rollBack(1);
 
-    sidecar().check(CAUGHT_UP);
-    sidecar().check(CAUGHT_UP);
+    assertThat(sidecar().check(CAUGHT_UP)).isTrue();
+    assertThat(sidecar().check(CAUGHT_UP)).isTrue();
 
     assertThat(events).singleElement().asString().contains("500 inserts", "/srv/db/rollback");
     assertThat(marks).singleElement().matches(Mark::warning);
     assertThat(patches).isOne();
+    assertThat(mongod.commands).containsOnlyOnce("update", "fsync");
   }
 
   @Test
@@ -150,6 +151,7 @@ class RollbackReporterTest {
       return switch (command.getFirstKey()) {
         case "serverStatus" -> BsonDocument.parse("{repl: {rbid: " + id + "}}");
         case "getCmdLineOpts" -> BsonDocument.parse("{parsed: {storage: {dbPath: '/srv/db/'}}}");
+        case "fsync" -> new BsonDocument();
         case "getLog" -> new BsonDocument("log", log);
         case "find" ->
             new BsonDocument("cursor", BsonDocument.parse("{id: 0}").append("firstBatch", saved));

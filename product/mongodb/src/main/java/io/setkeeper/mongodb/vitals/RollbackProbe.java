@@ -148,10 +148,13 @@ public record RollbackProbe(Commands mongod) {
             new BsonDocument("update", new BsonString(COLLECTION))
                 .append("updates", new BsonArray(List.of(update)))
                 .append("writeConcern", new BsonDocument("w", new BsonInt32(1))));
-    Optional<BsonDocument> error = Replies.documents(reply, "writeErrors").findFirst();
-    if (error.isPresent()) {
-      throw new MongoException(Replies.text(error.get(), "errmsg").orElse("the write has failed"));
+    if (reply.containsKey("writeErrors")) {
+      BsonDocument error = Replies.documents(reply, "writeErrors").findFirst().orElseThrow();
+      throw new MongoException(Replies.text(error, "errmsg").orElse("the write has failed"));
     }
+    // The journal does not cover a new collection in local: a crash before the next checkpoint
+    // would drop it (measured).
+    var _ = mongod.ask("fsync");
   }
 
   private static BsonDocument document(RolledBackWrites writes) {
