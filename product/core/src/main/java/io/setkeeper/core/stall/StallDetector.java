@@ -226,7 +226,8 @@ public final class StallDetector {
             && bytes < SLOW_BYTES_PER_SECOND * seconds
             && replicates
             && activity == Activity.NONE;
-    slowSince = Optional.of(slowSince.orElse(start.at())).filter(_ -> isSlow);
+    // A window that a stall has stretched counts no more than any other.
+    slowSince = Optional.of(slowSince.orElse(reading.at().minus(WINDOW))).filter(_ -> isSlow);
     windowStart = Optional.of(reading);
   }
 

@@ -224,6 +224,16 @@ class StallDetectorTest {
   }
 
   @Test
+  void aDiskThatReturnsFromALongStallIsNotSlow() {
+    stall();
+    pass(120);
+    activeWrites = 0;
+
+    assertThat(pass(1, () -> sync(125_000))).isEmpty();
+    assertThat(work(120)).isEmpty();
+  }
+
+  @Test
   void slowSyncsOfABusyDiskAreOverload() {
     Runnable saturated =
         () -> {
