@@ -1,7 +1,6 @@
 package io.setkeeper.core.sharding;
 
 import io.setkeeper.core.decision.Reason;
-import io.setkeeper.core.reconcile.ConvergedSet;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;

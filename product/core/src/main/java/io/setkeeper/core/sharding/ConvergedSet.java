@@ -1,7 +1,8 @@
-package io.setkeeper.core.reconcile;
+package io.setkeeper.core.sharding;
 
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.quorum.MemberNames;
+import io.setkeeper.core.reconcile.DesiredMembers;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
