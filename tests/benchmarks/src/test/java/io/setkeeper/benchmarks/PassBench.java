@@ -7,11 +7,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.loop.Reconciliation;
+import io.setkeeper.core.stall.ProgressSample;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.access.MemberHostnames;
 import io.setkeeper.keeper.access.SidecarClusterAccess;
+import io.setkeeper.keeper.stall.RestartRequests;
+import io.setkeeper.keeper.stall.StallMonitor;
 import io.setkeeper.keeper.users.SidecarUserAccess;
 import io.setkeeper.keeper.users.UserTask;
 import io.setkeeper.keeper.users.UserWorker;
@@ -120,6 +123,13 @@ public class PassBench {
                 () -> {},
                 () -> {}),
             new MemberHostnames(own, pod),
+            new StallMonitor(
+                (_, _) -> new ProgressSample.Failed(),
+                () -> false,
+                () -> {},
+                InstantSource.system(),
+                InstantSource.system()),
+            new RestartRequests(),
             pods -> pods,
             outcome -> outcome,
             _ -> {});
