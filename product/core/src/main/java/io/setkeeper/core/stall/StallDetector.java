@@ -51,6 +51,9 @@ public final class StallDetector {
 
   private static final Duration INTERVAL_WHILE_WAITING = Duration.ofMillis(250);
 
+  /** Longer than the 15 s for which mongod rejects commands after SIGTERM. */
+  private static final Duration QUIESCING = Duration.ofSeconds(20);
+
   /** Longer than the pause between two no-ops. Only a lock keeps an idle member from syncing. */
   private static final Duration QUIET = Duration.ofSeconds(12);
 
@@ -83,6 +86,7 @@ public final class StallDetector {
   private Optional<Instant> blockedSince = Optional.empty();
   private Optional<Instant> unsyncedSince = Optional.empty();
   private Optional<Instant> silentSince = Optional.empty();
+  private Optional<Instant> failingSince = Optional.empty();
   private Optional<Instant> slowSince = Optional.empty();
   private Optional<Instant> refusedAt = Optional.empty();
   private Optional<Instant> fullAt = Optional.empty();
@@ -128,8 +132,11 @@ public final class StallDetector {
    */
   public void add(ProgressSample sample, Duration timeout, Instant now, Instant timeOfDay) {
     Moment moment = new Moment(now, timeOfDay);
+    failingSince =
+        Optional.of(failingSince.orElse(now)).filter(_ -> sample instanceof ProgressSample.Failed);
     switch (sample) {
-      case ProgressSample.NotListening _, ProgressSample.Failed _ -> forget();
+      case ProgressSample.NotListening _ -> forget();
+      case ProgressSample.Failed _ -> fail(now);
       case ProgressSample.TimedOut _ -> silentSince = silentSince.or(() -> Optional.of(now));
       case Answered answer -> add(answer, timeout, moment);
     }
@@ -229,6 +236,14 @@ public final class StallDetector {
     // A window that a stall has stretched counts no more than any other.
     slowSince = Optional.of(slowSince.orElse(reading.at().minus(WINDOW))).filter(_ -> isSlow);
     windowStart = Optional.of(reading);
+  }
+
+  /** A stalled mongod that is being restarted rejects commands, and is still stalled. */
+  private void fail(Instant now) {
+    if (!conditions.containsKey(Kind.DISK_STALLED)
+        || hasLasted(failingSince.orElseThrow(), QUIESCING, now)) {
+      forget();
+    }
   }
 
   /**

@@ -190,6 +190,18 @@ class StallDetectorTest {
   }
 
   @Test
+  void aStallLastsWhileMongodQuiescesButNotThroughAnyLongerFailure() {
+    MemberCondition stall = stall();
+    add(new ProgressSample.Failed());
+    silence(60);
+    add(new ProgressSample.Failed());
+    assertThat(detector.condition()).contains(stall);
+
+    now = now.plusSeconds(20);
+    assertThat(add(new ProgressSample.Failed())).isEmpty();
+  }
+
+  @Test
   void aPauseOfTheSidecarIsNoStall() {
     activeFsyncs = 1;
     work(3);
