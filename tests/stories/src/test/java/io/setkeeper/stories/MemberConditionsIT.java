@@ -31,8 +31,9 @@ class MemberConditionsIT {
   @RegisterExtension
   static final RecipeSandbox SANDBOX =
       new RecipeSandbox(
-          "-f",
-          Checkout.ROOT.resolve("deploy/manifests").toString(),
+          manifest("access"),
+          manifest("services"),
+          manifest("statefulset"),
           "--mongod-option",
           "maxConns=" + MOST_CONNECTIONS);
 
@@ -91,6 +92,11 @@ class MemberConditionsIT {
         setkeeper,
         it -> Status.process(it, primary, "mongo").filter(now -> now != pid).isPresent());
     awaitRecords("Not responding", "NotResponding");
+  }
+
+  /** Unlike the recipe, Setkeeper's own manifests have the restart probe. */
+  private static String manifest(String name) {
+    return "--filename=" + Checkout.ROOT.resolve("deploy/manifests/" + name + ".yaml");
   }
 
   private String primaryAddress() {

@@ -159,6 +159,7 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
   private Optional<ExitReason> killingProbe(JsonNode pod, String container, JsonNode ended) {
     return ProbeProblems.failure(set, pod, container, Json.text(ended, "startedAt"))
         .filter(failure -> !failure.kind().equals("readiness"))
+        .filter(failure -> !diedWithItsContainer(pod, container, failure))
         .filter(_ -> wasKilled(pod, container, ended))
         .map(
             failure ->
@@ -172,6 +173,16 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, Commands co
                         ExitReason.Kind.KILLED,
                         "because its " + failure,
                         "Correct the probe, or the endpoint that it checks, in " + set.name()));
+  }
+
+  /** The restart probe is always running, so it fails whenever its container exits. */
+  private static boolean diedWithItsContainer(
+      JsonNode pod, String container, ProbeProblems.Failure failure) {
+    return failure.kind().equals("liveness")
+        && !failure.why().contains(RestartProbe.MESSAGE)
+        && new PodObject(pod)
+            .template(ConfigMaps.NONE).containers().stream()
+                .anyMatch(it -> it.name().equals(container) && RestartProbe.isIn(it));
   }
 
   /** A container that crashes while it starts fails its probes too, but they are not the cause. */
