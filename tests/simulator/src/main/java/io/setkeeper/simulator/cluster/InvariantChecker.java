@@ -397,7 +397,7 @@ public final class InvariantChecker implements Observer, SidecarObserver {
         StatefulSetKnown.asked(
             snapshot.self(), snapshot.statefulSet(), Duration.ofMillis(api.awayFor(readStart))));
     found(OneVotingChange.asked(from, to, committed.contains(Config.of(from))));
-    if (!isOvertakenOnSource(primary, from)) {
+    if (!isOvertaken(primary, from)) {
       found(ids.asked(from, to));
     }
     List<StatefulSetView.Known> wanted = api.wantedSince(readStart);
@@ -414,14 +414,14 @@ public final class InvariantChecker implements Observer, SidecarObserver {
   }
 
   /**
-   * Whether a source's primary already has a later config, and so refuses a change of this one. Two
-   * sidecars may ask it for the same reserved {@code _id}s.
+   * Whether the primary already has a later config, and so refuses a change of this one. The same
+   * reserved {@code _id}s may be requested twice: by two sidecars of a migration, or while the
+   * first reconfig waits for a stalled disk.
    */
-  private boolean isOvertakenOnSource(Mongod primary, ReplicaSetConfig from) {
+  private boolean isOvertaken(Mongod primary, ReplicaSetConfig from) {
     return primary instanceof Mongod.InSet answer
         && answer
             .self()
-            .filter(source::includes)
             .flatMap(it -> mongods.at(pod(it.host())))
             .flatMap(SimulatedMongod::config)
             .filter(it -> it.version().version() > from.version().version())
