@@ -51,6 +51,8 @@ record MemberCertificates(ReferenceSet shop) {
     terminal.type("kubectl create job renewal --from=cronjob/shop-maintain -n shop");
     TestSet set = shop.members();
     var job = set.client().batch().v1().jobs().inNamespace(set.namespace()).withName("renewal");
+    // The CronJob keeps only its latest Job, so a scheduled run would delete this one.
+    job.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"ownerReferences\": null}}");
     var status =
         TestSet.patiently("the end of the Job")
             .until(

@@ -20,6 +20,7 @@ class SeedsOnceViolatingTest {
     "400017834, no-vote-without-data",
     "200009519, whole-in-the-end",
     "58694213, ids-used-once",
+    "1417220662916169, ids-used-once",
     "100009416, ids-used-once",
     "400011114, ids-used-once",
     "700000132, overlapping-majorities",
