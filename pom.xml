@@ -44,6 +44,7 @@
     <module>deploy/image</module>
     <module>deploy/release</module>
     <module>deploy/chart-test</module>
+    <module>tests/fixture</module>
     <module>tests/stories</module>
     <module>tests/clients</module>
     <module>tests/e2e</module>
@@ -114,6 +115,11 @@
       <dependency>
         <groupId>io.setkeeper</groupId>
         <artifactId>setkeeper-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-fixture</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

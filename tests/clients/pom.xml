@@ -16,23 +16,13 @@
   <!-- No dependency on the product's modules: these tests use the launcher, as a user does. -->
   <dependencies>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.marcnuri.helm-java</groupId>
       <artifactId>helm-java</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-testkit</artifactId>
+      <artifactId>setkeeper-fixture</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -25,13 +25,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-testkit</artifactId>
+      <artifactId>setkeeper-fixture</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

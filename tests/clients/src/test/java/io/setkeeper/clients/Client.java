@@ -2,6 +2,8 @@ package io.setkeeper.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Writer;
 import java.io.IOException;
@@ -36,34 +38,31 @@ enum Client {
   abstract List<String> command(Path script, String uri);
 
   /** Starts a script that inserts numbers with {@code w: majority}, and waits until it writes. */
-  Writer startWriting(Setkeeper setkeeper) {
-    List<String> command = command(script(setkeeper, "writer"), setkeeper.uri());
-    return Writer.start(Run.builder(setkeeper.folder(), setkeeper.environment(), command));
+  Writer startWriting(TestSet set) {
+    List<String> command = command(script(set, "writer"), set.cli().ok("uri"));
+    return Writer.start(Run.builder(set.folder(), set.environment(), command));
   }
 
   /** The numbers that this client reads through the primary. */
-  List<Long> numbersFound(Setkeeper setkeeper) {
-    return lines(setkeeper, "reader").map(Long::valueOf).toList();
+  List<Long> numbersFound(TestSet set) {
+    return lines(set, "reader").map(Long::valueOf).toList();
   }
 
   /** The addresses of the members that this client has discovered from the connection string. */
-  List<String> membersSeen(Setkeeper setkeeper) {
-    return lines(setkeeper, "members").toList();
+  List<String> membersSeen(TestSet set) {
+    return lines(set, "members").toList();
   }
 
-  private Stream<String> lines(Setkeeper setkeeper, String name) {
-    return setkeeper
-        .client(command(script(setkeeper, name), setkeeper.uri()))
-        .succeeded()
-        .out()
-        .lines();
+  private Stream<String> lines(TestSet set, String name) {
+    List<String> command = command(script(set, name), set.cli().ok("uri"));
+    return Run.of(Checkout.ROOT, set.environment(), command).succeeded().out().lines();
   }
 
-  private Path script(Setkeeper setkeeper, String name) {
+  private Path script(TestSet set, String name) {
     String file = name + "." + extension;
     try (InputStream content = Client.class.getResourceAsStream(file)) {
       assertThat(content).as(file).isNotNull();
-      Path script = setkeeper.folder().resolve(file);
+      Path script = set.folder().resolve(file);
       Files.write(script, content.readAllBytes());
       return script;
     } catch (IOException e) {

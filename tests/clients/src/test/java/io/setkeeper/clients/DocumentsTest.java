@@ -3,6 +3,7 @@ package io.setkeeper.clients;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.testkit.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -39,7 +40,7 @@ class DocumentsTest {
   @Test
   void theReadmesTestCommandIsTheOneThatTheBuildRuns() throws IOException {
     assertThat(Readme.named("README.md").commands()).contains("mvn verify");
-    assertThat(Files.readAllLines(Setkeeper.checkout().resolve(".ci/run")))
+    assertThat(Files.readAllLines(Checkout.ROOT.resolve(".ci/run")))
         .contains("stage mvn -B verify", "start checks when_idle .ci/check");
   }
 
@@ -72,7 +73,7 @@ class DocumentsTest {
         .anyMatch(mention -> "SetkeeperNoPrimary".equals(mention.group(2)))
         .allSatisfy(
             mention -> {
-              Path page = Setkeeper.checkout().resolve(mention.group(1));
+              Path page = Checkout.ROOT.resolve(mention.group(1));
               assertThat(page).exists();
               if (mention.group(3) != null) {
                 assertThat(anchors(page)).as(mention.group()).contains(mention.group(3));
@@ -88,7 +89,7 @@ class DocumentsTest {
 
   @Test
   void theIndexListsEveryPage() throws IOException {
-    Path docs = Setkeeper.checkout().resolve("docs");
+    Path docs = Checkout.ROOT.resolve("docs");
     Path index = docs.resolve("README.md");
 
     assertThat(text(index))
@@ -127,7 +128,7 @@ class DocumentsTest {
   private static List<Path> sources() throws IOException {
     List<Path> found = new ArrayList<>();
     for (String folder : List.of("product", "sandbox", "cli", "tests", "deploy")) {
-      addSources(Setkeeper.checkout().resolve(folder), found);
+      addSources(Checkout.ROOT.resolve(folder), found);
     }
     return found;
   }
@@ -145,7 +146,7 @@ class DocumentsTest {
   }
 
   static List<Path> pages() throws IOException {
-    Path checkout = Setkeeper.checkout();
+    Path checkout = Checkout.ROOT;
     try (Stream<Path> top = Files.list(checkout);
         Stream<Path> docs = Files.walk(checkout.resolve("docs"));
         Stream<Path> benchmarks = Files.list(checkout.resolve("tests/benchmarks"))) {

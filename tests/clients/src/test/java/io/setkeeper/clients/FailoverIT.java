@@ -2,62 +2,48 @@ package io.setkeeper.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** Failover and scaling as seen by clients that connect with the printed connection string. */
-@TestInstance(Lifecycle.PER_CLASS)
 @Tag("long")
 class FailoverIT {
 
-  private final Setkeeper setkeeper = Setkeeper.inANewFolder();
-
-  @BeforeAll
-  void up() {
-    setkeeper.run("up", "--detach").succeeded();
-  }
-
-  @AfterAll
-  void down() {
-    setkeeper.close();
-  }
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().launcher().build();
 
   @ParameterizedTest
   @EnumSource
   void aWriterContinuesAfterThePrimarysPodIsDeletedAndLosesNoAcknowledgedWrite(Client client) {
     List<Long> acknowledged;
-    try (var writer = client.startWriting(setkeeper)) {
+    try (var writer = client.startWriting(set)) {
       writer.awaitMore(20);
-      String primary =
-          setkeeper.awaitHealthy("a healthy set", status -> true).path("primary").asString();
+      String primary = Status.awaitHealthy(set.cli(), status -> true).path("primary").asString();
 
-      setkeeper.run("delete", "pod/" + primary).succeeded();
+      set.cli().ok("delete", "pod/" + primary);
 
-      setkeeper.awaitHealthy(
-          "another primary, and " + primary + " back", status -> isBack(status, primary));
+      Status.awaitHealthy(set.cli(), status -> isBack(status, primary));
       writer.awaitMore(20);
       acknowledged = writer.acknowledged();
     }
-    assertThat(other(client).numbersFound(setkeeper)).containsAll(acknowledged);
+    assertThat(other(client).numbersFound(set)).containsAll(acknowledged);
   }
 
   @ParameterizedTest
   @EnumSource
   void aClientFollowsTheMembersAsTheyComeAndGo(Client client) {
-    setkeeper.run("scale", "statefulset/mongo", "--replicas=5").succeeded();
-    setkeeper.awaitHealthy("five voters", status -> voters(status) == 5);
-    assertThat(client.membersSeen(setkeeper)).hasSize(5);
+    set.cli().ok("scale", "statefulset/mongo", "--replicas=5");
+    Status.awaitHealthy(set.cli(), status -> voters(status) == 5);
+    assertThat(client.membersSeen(set)).hasSize(5);
 
-    setkeeper.run("scale", "statefulset/mongo", "--replicas=3").succeeded();
-    setkeeper.awaitHealthy("three voters", status -> voters(status) == 3);
-    assertThat(client.membersSeen(setkeeper)).hasSize(3);
+    set.cli().ok("scale", "statefulset/mongo", "--replicas=3");
+    Status.awaitHealthy(set.cli(), status -> voters(status) == 3);
+    assertThat(client.membersSeen(set)).hasSize(3);
   }
 
   private static boolean isBack(JsonNode status, String pod) {

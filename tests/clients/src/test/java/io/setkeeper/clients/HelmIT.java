@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.Release;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Checkout;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,9 +19,9 @@ class HelmIT {
 
   @Test
   void aReleaseIsInstalledScaledAndUninstalledButKeepsItsVolumes() {
-    try (var setkeeper = Setkeeper.inANewFolder()) {
-      setkeeper.run("up", "--detach", "--replicas=1").succeeded();
-      Path kubeconfig = Path.of(setkeeper.run("kubeconfig").succeeded().out().strip());
+    try (var set = TestSet.inSandbox().launcher().options("--replicas=1").start()) {
+
+      Path kubeconfig = Path.of(set.cli().ok("kubeconfig"));
       Release installed =
           new Helm(CHART)
               .install()
@@ -31,7 +32,7 @@ class HelmIT {
               .set("replicas", 1)
               .call();
       assertThat(installed.getStatus()).isEqualTo("deployed");
-      awaitMembers(setkeeper, 1);
+      awaitMembers(set, 1);
 
       new Helm(CHART)
           .upgrade()
@@ -40,21 +41,20 @@ class HelmIT {
           .withNamespace("shop")
           .set("replicas", 3)
           .call();
-      awaitMembers(setkeeper, 3);
+      awaitMembers(set, 3);
 
       Helm.uninstall("orders").withKubeConfig(kubeconfig).withNamespace("shop").call();
       await("the pods gone")
           .atMost(Duration.ofMinutes(2))
           .pollInterval(Duration.ofSeconds(1))
-          .until(() -> names(setkeeper, "pods").isEmpty());
-      assertThat(names(setkeeper, "persistentvolumeclaims").lines()).hasSize(3);
-      assertThat(names(setkeeper, "configmaps")).contains("orders-setkeeper");
+          .until(() -> names(set, "pods").isEmpty());
+      assertThat(names(set, "persistentvolumeclaims").lines()).hasSize(3);
+      assertThat(names(set, "configmaps")).contains("orders-setkeeper");
     }
   }
 
-  private static void awaitMembers(Setkeeper setkeeper, int members) {
-    setkeeper
-        .cli()
+  private static void awaitMembers(TestSet set, int members) {
+    set.cli()
         .awaitStatus(line -> isHealthy(JsonMapper.shared().readTree(line), members), "-n", "shop");
   }
 
@@ -62,7 +62,7 @@ class HelmIT {
     return status.path("healthy").asBoolean() && status.path("members").size() == members;
   }
 
-  private static String names(Setkeeper setkeeper, String resource) {
-    return setkeeper.kubectl("get", resource, "-n", "shop", "-o", "name").succeeded().out();
+  private static String names(TestSet set, String resource) {
+    return set.kubectl().run("get", resource, "-n", "shop", "-o", "name").succeeded().out();
   }
 }

@@ -3,53 +3,48 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.setkeeper.testkit.Checkout;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Printed;
-import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Shell;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A drain of the sandbox's node with kubectl, while a client writes. */
 @Tag("long")
 class KubectlDrainIT {
-  private final Setkeeper setkeeper = Setkeeper.inANewFolder();
+  @RegisterExtension
+  private final TestSet set = TestSet.inSandbox().launcher().modernized().build();
 
   @Test
   void theBudgetLetsOnePodGoAndItComesBackWhenTheNodeIsUncordoned() {
-    try (setkeeper) {
-      String manifests = setkeeper.folder().resolve("manifests").toString();
-      var modernize = List.of("./setkeeper", "modernize", "examples/mongo", "-o", manifests);
-      Run.of(Checkout.ROOT, Map.of(), modernize).succeeded();
-      setkeeper.run("up", "--detach", "-f", manifests).succeeded();
-      String node = get("nodes", "{.items[0].metadata.name}");
 
-      List<Long> acknowledged;
-      try (var writer = Client.PYMONGO.startWriting(setkeeper)) {
-        writer.awaitMore(20);
-        awaitAllowedDisruptions("1");
-        var drain = setkeeper.kubectl("drain", node, "--delete-emptydir-data", "--timeout=10s");
-        assertThat(drain.exitCode()).as(drain.toString()).isEqualTo(1);
-        assertThat(drain.err()).contains("would violate the pod's disruption budget");
-        await("a new pod that no node takes")
-            .atMost(Duration.ofMinutes(2))
-            .until(() -> get("pods", "{..message}").contains("were unschedulable"));
-        assertThat(get("pods", "{.items[*].status.phase}").split(" ", -1))
-            .containsExactlyInAnyOrder("Running", "Running", "Pending");
-        String remedy = Printed.command(setkeeper.run("status").all(), "kubectl uncordon");
-        awaitAllowedDisruptions("0");
-        writer.awaitMore(20);
+    String node = get("nodes", "{.items[0].metadata.name}");
 
-        Shell.of(setkeeper.cli()).ok(remedy.replace("NODE", node));
+    List<Long> acknowledged;
+    try (var writer = Client.PYMONGO.startWriting(set)) {
+      writer.awaitMore(20);
+      awaitAllowedDisruptions("1");
+      var drain = set.kubectl().run("drain", node, "--delete-emptydir-data", "--timeout=10s");
+      assertThat(drain.exitCode()).as(drain.toString()).isEqualTo(1);
+      assertThat(drain.err()).contains("would violate the pod's disruption budget");
+      await("a new pod that no node takes")
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> get("pods", "{..message}").contains("were unschedulable"));
+      assertThat(get("pods", "{.items[*].status.phase}").split(" ", -1))
+          .containsExactlyInAnyOrder("Running", "Running", "Pending");
+      String remedy = Printed.command(set.cli().run("status").all(), "kubectl uncordon");
+      awaitAllowedDisruptions("0");
+      writer.awaitMore(20);
 
-        awaitAllowedDisruptions("1");
-        acknowledged = writer.acknowledged();
-      }
-      assertThat(Client.PYMONGO.numbersFound(setkeeper)).containsAll(acknowledged);
+      Shell.of(set.cli()).ok(remedy.replace("NODE", node));
+
+      awaitAllowedDisruptions("1");
+      acknowledged = writer.acknowledged();
     }
+    assertThat(Client.PYMONGO.numbersFound(set)).containsAll(acknowledged);
   }
 
   private void awaitAllowedDisruptions(String wanted) {
@@ -59,6 +54,6 @@ class KubectlDrainIT {
   }
 
   private String get(String kind, String path) {
-    return setkeeper.kubectl("get", kind, "-o", "jsonpath=" + path).succeeded().out();
+    return set.kubectl().run("get", kind, "-o", "jsonpath=" + path).succeeded().out();
   }
 }

@@ -3,6 +3,8 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Run;
@@ -15,32 +17,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sandbox's API server as kubectl sees it: verbs, tables, messages and exit codes. */
-@TestInstance(Lifecycle.PER_CLASS)
 class KubectlIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  private final Setkeeper setkeeper = Setkeeper.inANewFolder();
-
-  @BeforeAll
-  void up() {
-    setkeeper.run("up", "--detach").succeeded();
-  }
-
-  @AfterAll
-  void down() {
-    setkeeper.close();
-  }
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().launcher().build();
 
   @ParameterizedTest
   @CsvSource(
@@ -56,17 +44,17 @@ class KubectlIT {
           configmaps             | NAME DATA AGE
           """)
   void getPrintsTheUsualColumns(String kind, String columns) {
-    var header = setkeeper.kubectl("get", kind).succeeded().out().lines().findFirst().orElseThrow();
+    var header = set.kubectl().run("get", kind).succeeded().out().lines().findFirst().orElseThrow();
 
     assertThat(header.strip().replaceAll(" +", " ")).startsWith(columns);
   }
 
   @Test
   void getPrintsThePodsAsKubernetesDoes() {
-    setkeeper.awaitHealthy("a healthy set", status -> true);
+    Status.awaitHealthy(set.cli(), status -> true);
 
     var rows =
-        setkeeper.kubectl("get", "pods", "-l", "role=mongo", "--no-headers").succeeded().out();
+        set.kubectl().run("get", "pods", "-l", "role=mongo", "--no-headers").succeeded().out();
 
     assertThat(rows.lines())
         .hasSize(3)
@@ -85,7 +73,7 @@ class KubectlIT {
   void describeNamesTheObjectAndItsEvents(String object) {
     var name = object.substring(object.indexOf('/') + 1);
 
-    var description = setkeeper.kubectl("describe", object).succeeded().out();
+    var description = set.kubectl().run("describe", object).succeeded().out();
 
     assertThat(description)
         .containsPattern("(?m)^Name: +" + name + "$")
@@ -95,12 +83,12 @@ class KubectlIT {
   @Test
   @Tag("long")
   void scaleChangesTheReplicasAndTheMembersFollow() {
-    var scaled = setkeeper.kubectl("scale", "statefulset/mongo", "--replicas=4").succeeded();
+    var scaled = set.kubectl().run("scale", "statefulset/mongo", "--replicas=4").succeeded();
     assertThat(scaled.out()).isEqualTo("statefulset.apps/mongo scaled\n");
-    setkeeper.awaitHealthy("four members", status -> status.path("members").size() == 4);
+    Status.awaitMembers(set.cli(), 4);
 
-    setkeeper.kubectl("scale", "statefulset/mongo", "--replicas=3").succeeded();
-    setkeeper.awaitHealthy("three members", status -> status.path("members").size() == 3);
+    set.kubectl().ok("scale", "statefulset/mongo", "--replicas=3");
+    Status.awaitMembers(set.cli(), 3);
   }
 
   @Test
@@ -108,68 +96,63 @@ class KubectlIT {
   void aDeletedPodComesBackWithItsNameAndClaim() {
     var deleted = uid();
 
-    assertThat(setkeeper.kubectl("delete", "pod", "mongo-2").succeeded().out())
+    assertThat(set.kubectl().run("delete", "pod", "mongo-2").succeeded().out())
         .startsWith("pod \"mongo-2\" deleted");
 
     await("a new mongo-2")
         .atMost(TIMEOUT)
         .until(this::uid, uid -> !uid.isEmpty() && !uid.equals(deleted));
-    setkeeper.awaitHealthy("mongo-2 back in the set", status -> status.path("members").size() == 3);
+    Status.awaitMembers(set.cli(), 3);
   }
 
   private String uid() {
-    return setkeeper
-        .kubectl("get", "pod", "mongo-2", "--ignore-not-found", "-o", "jsonpath={.metadata.uid}")
+    return set.kubectl()
+        .run("get", "pod", "mongo-2", "--ignore-not-found", "-o", "jsonpath={.metadata.uid}")
         .out();
   }
 
   @Test
   void logsPrintTheOutputOfAContainer() {
-    var log = setkeeper.kubectl("logs", "mongo-0", "-c", "mongo-sidecar").succeeded();
+    var log = set.kubectl().run("logs", "mongo-0", "-c", "mongo-sidecar").succeeded();
     assertThat(log.out()).isNotBlank();
 
-    var last = setkeeper.kubectl("logs", "mongo-0", "-c", "mongo-sidecar", "--tail=1").succeeded();
+    var last = set.kubectl().run("logs", "mongo-0", "-c", "mongo-sidecar", "--tail=1").succeeded();
     assertThat(last.out().lines()).hasSize(1);
   }
 
   @Test
   void watchPrintsChanges() {
     var command = List.of("kubectl", "get", "configmaps", "-w");
-    try (var watch =
-        Background.start(Run.builder(Checkout.ROOT, setkeeper.environment(), command))) {
+    try (var watch = Background.start(Run.builder(Checkout.ROOT, set.environment(), command))) {
       await("the first rows").atMost(TIMEOUT).until(() -> watch.out().contains("mongo-setkeeper"));
 
-      setkeeper.kubectl("create", "configmap", "watched", "--from-literal=a=b").succeeded();
+      set.kubectl().ok("create", "configmap", "watched", "--from-literal=a=b");
 
       await("the new row")
           .atMost(TIMEOUT)
           .until(() -> watch.out().lines().anyMatch(row -> row.matches("watched +1 +\\S+")));
     } finally {
-      setkeeper.kubectl("delete", "configmap", "watched", "--ignore-not-found").succeeded();
+      set.kubectl().ok("delete", "configmap", "watched", "--ignore-not-found");
     }
   }
 
   @Test
   void applyUpdatesAnObjectFromAChangedFile() throws IOException {
-    var file = Files.writeString(setkeeper.folder().resolve("applied.yaml"), configMap("one"));
+    var file = Files.writeString(set.folder().resolve("applied.yaml"), configMap("one"));
     try {
       assertThat(apply(file)).isEqualTo("configmap/applied created\n");
       assertThat(apply(file)).isEqualTo("configmap/applied unchanged\n");
       Files.writeString(file, configMap("two"));
       assertThat(apply(file)).isEqualTo("configmap/applied configured\n");
-      assertThat(
-              setkeeper
-                  .kubectl("get", "configmap", "applied", "-o", "jsonpath={.data.value}")
-                  .succeeded()
-                  .out())
+      assertThat(set.kubectl().ok("get", "configmap", "applied", "-o", "jsonpath={.data.value}"))
           .isEqualTo("two");
     } finally {
-      setkeeper.kubectl("delete", "configmap", "applied", "--ignore-not-found").succeeded();
+      set.kubectl().ok("delete", "configmap", "applied", "--ignore-not-found");
     }
   }
 
   private String apply(Path file) {
-    return setkeeper.kubectl("apply", "-f", file.toString()).succeeded().out();
+    return set.kubectl().run("apply", "-f", file.toString()).succeeded().out();
   }
 
   private static String configMap(String value) {
@@ -198,7 +181,7 @@ class KubectlIT {
           logs mongo-0 -c nosuch                    | container nosuch is not valid for pod mongo-0
           """)
   void aMistakeGivesTheSameMessageAsKubernetes(String command, String message) {
-    var run = setkeeper.kubectl(command.split(" "));
+    var run = set.kubectl().run(command.split(" "));
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains(message);
@@ -206,7 +189,7 @@ class KubectlIT {
 
   @Test
   void theKubectlPluginUsesKubectlsContextInAnyFolder() throws IOException {
-    Path bin = Files.createDirectory(setkeeper.folder().resolve("bin"));
+    Path bin = Files.createDirectory(set.folder().resolve("bin"));
     Files.createSymbolicLink(bin.resolve("kubectl-setkeeper"), Checkout.ROOT.resolve("setkeeper"));
 
     Run status = plugin(bin, "status").succeeded();
@@ -223,10 +206,10 @@ class KubectlIT {
   }
 
   private Run plugin(Path bin, String... arguments) {
-    Map<String, String> environment = new HashMap<>(setkeeper.environment());
+    Map<String, String> environment = new HashMap<>(set.environment());
     environment.put("PATH", bin + File.pathSeparator + System.getenv("PATH"));
     List<String> command = new ArrayList<>(List.of("kubectl", "setkeeper"));
     command.addAll(List.of(arguments));
-    return Run.of(setkeeper.folder(), environment, command);
+    return Run.of(set.folder(), environment, command);
   }
 }

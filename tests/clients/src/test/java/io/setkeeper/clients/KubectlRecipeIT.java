@@ -3,6 +3,10 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Run;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -14,36 +18,27 @@ class KubectlRecipeIT {
 
   @Test
   void theDataIsKeptWhenTheManifestsAreDeletedAndCreatedAgain() {
-    try (var setkeeper = Setkeeper.up()) {
-      setkeeper
-          .client(
-              mongosh(setkeeper, "db.kept.insertOne({_id: 1}, {writeConcern: {w: 'majority'}})"))
-          .succeeded();
-      setkeeper.kubectl("delete", "-f", "examples/mongo").succeeded();
+    try (var set = TestSet.inSandbox().launcher().start()) {
+      mongosh(set, "db.kept.insertOne({_id: 1}, {writeConcern: {w: 'majority'}})");
+      set.kubectl().ok("delete", "-f", "examples/mongo");
       await("the pods gone")
           .atMost(Duration.ofMinutes(2))
-          .until(() -> setkeeper.kubectl("get", "pods", "-o", "name").succeeded().out().isEmpty());
+          .until(() -> set.kubectl().run("get", "pods", "-o", "name").succeeded().out().isEmpty());
 
-      var created = setkeeper.kubectl("create", "-f", "examples/mongo").succeeded();
+      var created = set.kubectl().run("create", "-f", "examples/mongo").succeeded();
 
       assertThat(created.out().lines())
           .containsExactlyInAnyOrder(
               "service/mongo created",
               "statefulset.apps/mongo created",
               "storageclass.storage.k8s.io/fast created");
-      setkeeper.awaitHealthy(
-          "the set on its old volumes", status -> status.path("members").size() == 3);
-      assertThat(
-              setkeeper
-                  .client(mongosh(setkeeper, "db.kept.countDocuments()"))
-                  .succeeded()
-                  .out()
-                  .strip())
-          .isEqualTo("1");
+      Status.awaitMembers(set.cli(), 3);
+      assertThat(mongosh(set, "db.kept.countDocuments()")).isEqualTo("1");
     }
   }
 
-  private static List<String> mongosh(Setkeeper setkeeper, String script) {
-    return List.of("mongosh", "--quiet", setkeeper.uri(), "--eval", script);
+  private static String mongosh(TestSet set, String script) {
+    List<String> command = List.of("mongosh", "--quiet", set.cli().ok("uri"), "--eval", script);
+    return Run.of(Checkout.ROOT, set.environment(), command).succeeded().out().strip();
   }
 }

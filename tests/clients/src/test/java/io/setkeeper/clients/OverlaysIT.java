@@ -3,6 +3,7 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Kustomize;
 import io.setkeeper.testkit.Need;
@@ -58,24 +59,20 @@ class OverlaysIT {
   @Test
   @Tag("long")
   void overlaysAreAcceptedAndNativeSidecarsFormASet() throws IOException {
-    try (var setkeeper = Setkeeper.up()) {
-      setkeeper.kubectl("create", "namespace", "shop").succeeded();
+    try (var set = TestSet.inSandbox().launcher().start()) {
+      set.kubectl().ok("create", "namespace", "shop");
       for (String overlay : List.of("manifests", "overlays/parallel", "overlays/zones")) {
-        setkeeper
-            .kubectl("apply", "-n", "shop", "--dry-run=server", "-k", "deploy/" + overlay)
-            .succeeded();
+        set.kubectl().ok("apply", "-n", "shop", "--dry-run=server", "-k", "deploy/" + overlay);
       }
-      setkeeper
-          .kubectl("apply", "-k", inNamespace("shop", "native-sidecar", setkeeper.folder()))
-          .succeeded();
-      assertThat(setkeeper.kubectl("get", "rolebindings", "-A", "-o", "yaml").succeeded().out())
+      set.kubectl().ok("apply", "-k", inNamespace("shop", "native-sidecar", set.folder()));
+      assertThat(set.kubectl().run("get", "rolebindings", "-A", "-o", "yaml").succeeded().out())
           .contains("namespace: shop")
           .doesNotContain("namespace: default");
       await("three healthy members with native sidecars")
           .atMost(Duration.ofMinutes(4))
           .pollInterval(Duration.ofSeconds(1))
-          .until(() -> healthy(setkeeper.run("status", "-o", "json", "-n", "shop")));
-      checkSidecarContainer(setkeeper);
+          .until(() -> healthy(set.cli().run("status", "-o", "json", "-n", "shop")));
+      checkSidecarContainer(set);
     }
   }
 
@@ -105,20 +102,20 @@ class OverlaysIT {
   }
 
   /** Checks that the overlay's copy of the sidecar container equals the base's container. */
-  private static void checkSidecarContainer(Setkeeper setkeeper) {
-    JsonNode plain = container(setkeeper, "manifests", "/spec/template/spec/containers/1");
+  private static void checkSidecarContainer(TestSet set) {
+    JsonNode plain = container(set, "manifests", "/spec/template/spec/containers/1");
     JsonNode sidecar =
-        container(setkeeper, "overlays/native-sidecar", "/spec/template/spec/initContainers/0");
+        container(set, "overlays/native-sidecar", "/spec/template/spec/initContainers/0");
     assertThat(sidecar.path("restartPolicy").asString()).isEqualTo("Always");
     assertThat(((tools.jackson.databind.node.ObjectNode) sidecar).remove("restartPolicy"))
         .isNotNull();
     assertThat(sidecar).isEqualTo(plain);
   }
 
-  private static JsonNode container(Setkeeper setkeeper, String folder, String pointer) {
+  private static JsonNode container(TestSet set, String folder, String pointer) {
     String json =
-        setkeeper
-            .kubectl(
+        set.kubectl()
+            .run(
                 "create", "--dry-run=client", "-n", "other", "-o", "json", "-k", "deploy/" + folder)
             .succeeded()
             .out();

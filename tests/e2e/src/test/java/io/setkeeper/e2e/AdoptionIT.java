@@ -3,15 +3,17 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.Seen;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Writer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The adoption of a set that the old sidecar formed. Setkeeper's container takes the place of the
@@ -25,9 +27,9 @@ class AdoptionIT {
   @Test
   @Tag("cluster")
   @ClusterNeeds(ClusterNeeds.Thing.ADDRESSES)
-  void aSetNamedByItsPodsNamesIsKeptAsItIs(@TempDir Path folder) throws Exception {
+  void aSetNamedByItsPodsNamesIsKeptAsItIs() throws Exception {
     try (TestSet set = TestSet.in(Target.fromProperties(), "adoption", "mongo")) {
-      Legacy legacy = Legacy.start(set, 3, folder);
+      Legacy legacy = Legacy.start(set, 3);
       OldSidecar.byNames(set).form(List.of(0, 3, 4));
       Seen before = set.awaitWhole(3, 3);
       Map<String, Integer> ids = set.ids();
@@ -47,9 +49,9 @@ class AdoptionIT {
   @Test
   @Tag("cluster")
   @ClusterNeeds(ClusterNeeds.Thing.ADDRESSES)
-  void aSetNamedByItsPodsAddressesIsRenamedFirst(@TempDir Path folder) throws Exception {
+  void aSetNamedByItsPodsAddressesIsRenamedFirst() throws Exception {
     try (TestSet set = TestSet.in(Target.fromProperties(), "adoption-ip", "mongo")) {
-      Legacy legacy = Legacy.start(set, 3, folder);
+      Legacy legacy = Legacy.start(set, 3);
       OldSidecar old = OldSidecar.byAddresses(set);
       old.form(List.of(0, 1, 2));
       Seen before = set.awaitWhole(3, 3);
@@ -70,9 +72,9 @@ class AdoptionIT {
    * not answer.
    */
   @Test
-  void faultsAreCorrectedAndAnUnknownMemberIsKept(@TempDir Path folder) throws Exception {
+  void faultsAreCorrectedAndAnUnknownMemberIsKept() throws Exception {
     try (TestSet set = TestSet.in(Target.fromProperties(), "adoption-wrong", "mongo")) {
-      Legacy legacy = Legacy.start(set, 8, folder);
+      Legacy legacy = Legacy.start(set, 8);
       OldSidecar old = OldSidecar.byNames(set);
       old.form(List.of(0, 1, 3, 4, 5, 6, 8));
       set.awaitWhole(7, 7);
@@ -97,8 +99,8 @@ class AdoptionIT {
 
   /** The steps are those of docs/deploy/adopt.md, under "Remove Setkeeper". */
   @Test
-  void aSetKeepsRunningWithoutItsSidecars(@TempDir Path folder) throws Exception {
-    try (TestSet set = Recipe.applied("uninstalled", folder)) {
+  void aSetKeepsRunningWithoutItsSidecars() throws Exception {
+    try (TestSet set = TestSet.inNamespace("uninstalled").start()) {
       Seen before = set.awaitWhole(3, 3);
       try (Writer writer = set.startWriter("uninstalled")) {
         set.edit(Legacy::withoutSidecar);

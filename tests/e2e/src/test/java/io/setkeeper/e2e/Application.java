@@ -3,6 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoDatabase;
+import io.setkeeper.fixture.TestSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

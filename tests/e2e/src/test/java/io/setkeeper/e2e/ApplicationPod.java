@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Run;

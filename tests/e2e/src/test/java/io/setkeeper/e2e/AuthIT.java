@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Cli;
-import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Writer;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.bson.Document;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The tests of {@code setkeeper auth}, under clients that would notice a write that counts twice.
@@ -27,15 +27,13 @@ class AuthIT {
   private static final String REPLACING = "Replacing the pods";
 
   @Test
-  void aSingleMemberGetsALoginOnceTheRiskForWritesIsAccepted(@TempDir Path folder)
-      throws IOException {
-    try (TestSet set = Recipe.applied("auth-single", folder, it -> it.getSpec().setReplicas(1))) {
-      Cli setkeeper = Setkeeper.direct(set);
+  void aSingleMemberGetsALoginOnceTheRiskForWritesIsAccepted() {
+    try (TestSet set = TestSet.inNamespace("auth-single").replicas(1).start()) {
+      Cli setkeeper = set.cli();
       set.awaitReady(1);
 
-      Run refused = setkeeper.run("auth", "on", "--require");
-      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
-      assertThat(refused.err()).contains("no other member can take over", "--accept-double-writes");
+      assertThat(set.refused("auth", "on", "--require").err())
+          .contains("no other member can take over", "--accept-double-writes");
 
       assertThat(setkeeper.ok("auth", "on", "--require", "--accept-double-writes"))
           .containsSubsequence(
@@ -46,9 +44,8 @@ class AuthIT {
 
   @Test
   @Tag("long")
-  void aRunningSetGetsALoginInSpiteOfKillsAndEachWriteCountsOnce(@TempDir Path folder)
-      throws IOException {
-    try (TestSet set = Recipe.applied("auth", folder)) {
+  void aRunningSetGetsALoginInSpiteOfKillsAndEachWriteCountsOnce() {
+    try (TestSet set = TestSet.inNamespace("auth").start()) {
       Cli setkeeper = withAUser(set);
       assertThat(setkeeper.ok("status"))
           .contains("Warning: authentication is disabled (setkeeper auth on ");
@@ -58,9 +55,7 @@ class AuthIT {
         setkeeper.killAt(REPLACING, "auth", "on");
         assertThat(setkeeper.ok("auth", "on")).contains("auth on --require");
 
-        Run refused = setkeeper.run("auth", "on", "--require");
-        assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
-        assertThat(refused.err())
+        assertThat(set.refused("auth", "on", "--require").err())
             .contains("without authentication", "(old-shop)", "--ignore-clients");
         eachWriteCountedOnce("auth on", old);
       }
@@ -77,8 +72,8 @@ class AuthIT {
 
   @Test
   @Tag("long")
-  void backupsGoOnWhileTheLoginComesAndGoes(@TempDir Path folder) throws IOException {
-    try (TestSet set = BackedUp.applied("auth-backups", folder)) {
+  void backupsGoOnWhileTheLoginComesAndGoes() {
+    try (TestSet set = TestSet.inNamespace("auth-backups").backups().start()) {
       Cli setkeeper = withAUser(set);
       PodTemplateSpec before = set.statefulSet().get().getSpec().getTemplate();
 
@@ -107,14 +102,12 @@ class AuthIT {
   /** Creates the application's user, and ends the test's own connections, which have no login. */
   private static Cli withAUser(TestSet set) {
     set.awaitWhole(3, 3);
-    set.mongods()
-        .run(
-            set.pod(set.primary()),
-            Document.parse(
-                "{createUser: 'shop', pwd: 'secret', roles: [{role: 'readWrite', db: 'story'}]}"));
+    set.runOnPrimary(
+        Document.parse(
+            "{createUser: 'shop', pwd: 'secret', roles: [{role: 'readWrite', db: 'story'}]}"));
     set.mongods().close();
-    Cli setkeeper = Setkeeper.direct(set);
-    Setkeeper.awaitHealthy(setkeeper);
+    Cli setkeeper = set.cli();
+    Status.pollUntilHealthy(setkeeper);
     return setkeeper;
   }
 
@@ -140,7 +133,7 @@ class AuthIT {
     long now = Instant.now().getEpochSecond();
     return TestSet.patiently("the present in the backups")
         .until(
-            () -> Setkeeper.status(setkeeper).at("/backup/restorable"),
+            () -> Status.of(setkeeper).at("/backup/restorable"),
             window -> window.path("to").asLong(0) >= now)
         .path("from")
         .asLong();
@@ -149,12 +142,12 @@ class AuthIT {
   private static void eachWriteCountedOnce(String story, Writer writer) {
     writer.awaitMore(20);
     Writer.Result result = writer.finish();
-    Figures.print(story, result);
+    Writes.printFigures(story, result);
     assertThat(result.failedExceptForUnsignedClusterTimes()).isEmpty();
   }
 
   private static void requiresALogin(TestSet set) {
-    assertThat(Setkeeper.direct(set).ok("status")).contains("Warning: TLS is disabled");
+    assertThat(set.cli().ok("status")).contains("Warning: TLS is disabled");
     assertThatThrownBy(() -> set.mongods().run(set.pod("mongo-0"), new Document("usersInfo", 1)))
         .hasMessageContaining("requires authentication");
   }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.IndexOptions;
+import io.setkeeper.fixture.Backups;
+import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
-import io.setkeeper.testkit.Run;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import org.bson.BsonDateTime;
 import org.bson.BsonTimestamp;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -44,19 +43,21 @@ class BackupIT {
   private static final long WRITING_SECONDS = Long.getLong("e2e.backupSeconds", 30);
 
   private final Set<JsonNode> proofs = ConcurrentHashMap.newKeySet();
-  private TestSet set;
-  private Cli setkeeper;
+
+  @RegisterExtension
+  private static final TestSet set = TestSet.inNamespace("backup").backups().build();
+
+  private final Cli setkeeper = set.clusterCli();
   private Shop shop;
   private Instant failover;
   private Instant beforeTheAccident;
 
   @BeforeAll
-  void aShopHasAnAccident(@TempDir Path folder) throws IOException {
-    set = BackedUp.applied("backup", folder);
-    setkeeper = Setkeeper.of(set);
+  void aShopHasAnAccident() {
+
     set.awaitWhole(3, 3);
     TestSet.patiently("a copy").until(this::report, it -> !it.path("windows").isEmpty());
-    try (ProxiedClient live = ProxiedClient.of(setkeeper, "connect");
+    try (Connected live = Connected.of(setkeeper, "connect");
         Shop open = Shop.open(live.client())) {
       shop = open;
       writeFor(WRITING_SECONDS / 2);
@@ -94,25 +95,18 @@ class BackupIT {
   }
 
   private JsonNode report() {
-    JsonNode report = BackedUp.report(set);
+    JsonNode report = set.backups().report();
     report.optional("proof").ifPresent(proofs::add);
     return report;
   }
 
-  @AfterAll
-  void end() {
-    if (set != null) {
-      set.close();
-    }
-  }
-
   @Test
   @Order(3)
-  void theSecondBeforeTheAccidentIsRestoredIntoANewSet() throws IOException {
+  void theSecondBeforeTheAccidentIsRestoredIntoANewSet() {
     String said = setkeeper.ok("restore", "--to", beforeTheAccident.toString());
 
     try (TestSet restored = TestSet.existing(set.target(), namespace(said), set.name());
-        ProxiedClient copy = ProxiedClient.of(Setkeeper.of(restored), "connect")) {
+        Connected copy = Connected.of(restored.clusterCli(), "connect")) {
       assertThat(restored.awaitWhole(3, 3).setId()).isNotEqualTo(set.seen().setId());
       assertThat(shop.differences(copy.client(), beforeTheAccident)).isEmpty();
       assertThat(said.strip().lines().toList().getLast()).startsWith("mongodb://");
@@ -122,10 +116,10 @@ class BackupIT {
   /** This comes first, while the offer has not expired. */
   @Test
   @Order(1)
-  void noTtlIndexChangesThatSecond() throws IOException {
+  void noTtlIndexChangesThatSecond() {
     String namespace;
-    try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString());
-        ProxiedClient live = ProxiedClient.of(setkeeper, "connect")) {
+    try (Connected past = Connected.of(setkeeper, "at", beforeTheAccident.toString());
+        Connected live = Connected.of(setkeeper, "connect")) {
       namespace = namespace(past.said());
       TestSet.patiently("the end of the offer")
           .until(() -> offers(live.client()).countDocuments() == 0);
@@ -138,10 +132,10 @@ class BackupIT {
 
   @Test
   @Order(2)
-  void thatSecondCanBeReadButNoClientChangesIt() throws IOException {
+  void thatSecondCanBeReadButNoClientChangesIt() {
     String namespace;
-    try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString());
-        ProxiedClient live = ProxiedClient.of(setkeeper, "connect")) {
+    try (Connected past = Connected.of(setkeeper, "at", beforeTheAccident.toString());
+        Connected live = Connected.of(setkeeper, "connect")) {
       namespace = namespace(past.said());
 
       assertThatThrownBy(() -> offers(past.client()).deleteMany(new Document()))
@@ -157,10 +151,7 @@ class BackupIT {
   @Test
   @Order(4)
   void aSecondThatIsNotAvailableIsRefusedWithThoseThatCan() {
-    Run refused = Setkeeper.direct(set).run("restore", "--to", "2001-02-03 04:05:06");
-
-    assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
-    assertThat(refused.err())
+    assertThat(set.refused("restore", "--to", "2001-02-03 04:05:06").err())
         .contains("rs0 can't be restored to 3 February 2001 04:05:06")
         .contains("It can be restored to any point in time from");
   }
@@ -184,18 +175,13 @@ class BackupIT {
   /** No pod is left that could say which seconds the repository has. */
   @Test
   @Order(6)
-  void aSetWithoutAnyPodIsRestoredToo() throws IOException {
+  void aSetWithoutAnyPodIsRestoredToo() {
     TestSet.patiently("the archive")
-        .until(
-            () ->
-                report()
-                    .path("windows")
-                    .valueStream()
-                    .anyMatch(it -> it.path("to").asLong() > beforeTheAccident.getEpochSecond()));
+        .until(() -> Backups.reaches(report(), beforeTheAccident.getEpochSecond() + 1));
     set.scale(0);
     TestSet.patiently("the end of the pods").until(() -> set.pods().isEmpty());
 
-    try (ProxiedClient past = ProxiedClient.of(setkeeper, "at", beforeTheAccident.toString())) {
+    try (Connected past = Connected.of(setkeeper, "at", beforeTheAccident.toString())) {
       assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
     }
     assertThat(setkeeper.run("restore", "--to", "2001-02-03 04:05:06").err())

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Writer;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +23,6 @@ record BadRollout(TestSet set) {
    */
   void stopsAtItsFirstPod(Runnable mistake, String why, Runnable correction) throws Exception {
     List<String> before = uids();
-    Writer.Result result;
     try (Writer writer = set.startWriter("rollout-" + before.getLast())) {
       mistake.run();
       TestSet.patiently("an Event on %s that says '%s'".formatted(FIRST, why))
@@ -33,16 +34,13 @@ record BadRollout(TestSet set) {
       TestSet.patiently("the rolling update to be through").until(this::isThrough);
       set.awaitWhole(3, 3);
       writer.awaitMore(20);
-      result = writer.finish();
+      Writes.assertFlawless("a rolling update that was corrected", writer);
     }
-    Figures.print("a rolling update that was corrected", result);
-    assertThat(result.missing()).isEmpty();
-    assertThat(result.failed()).isEmpty();
   }
 
   /** Returns whether an Event with this text exists for the successor of the old pod. */
   private boolean isSaid(String before, String why) {
-    return set.client().v1().events().inNamespace(set.namespace()).list().getItems().stream()
+    return set.events().stream()
         .filter(event -> isOf(event.getInvolvedObject(), before))
         .anyMatch(event -> event.getMessage() != null && event.getMessage().contains(why));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Sorts;
+import io.setkeeper.fixture.TestSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.fixture.Node;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.S3Server;
 import java.io.IOException;

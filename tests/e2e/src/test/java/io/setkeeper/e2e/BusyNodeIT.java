@@ -3,8 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.setkeeper.fixture.TestSet;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -36,24 +34,21 @@ class BusyNodeIT {
   private TestSet set;
 
   @BeforeAll
-  void apply(@TempDir Path folder) throws IOException {
+  void apply() {
     nodes = Nodes.up();
-    set = Recipe.applied("busy-node", folder, Nodes::place);
+    set = TestSet.inNamespace("busy-node").changing(Nodes::place).start();
   }
 
   @BeforeEach
   void isWholeOnThreeNodes() {
-    set.awaitWhole(3, 3);
-    set.awaitReady(3);
+    set.awaitConverged();
     assertThat(set.pods().stream().map(nodes::nodeOf)).doesNotHaveDuplicates();
   }
 
   @AfterAll
   void end() {
-    try {
+    try (Nodes _ = nodes) {
       set.close();
-    } finally {
-      nodes.close();
     }
   }
 

@@ -6,6 +6,7 @@ import com.mongodb.MongoException;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoDatabase;
+import io.setkeeper.fixture.TestSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.setkeeper.e2e;
 
 import static org.junit.platform.commons.support.AnnotationSupport.findAnnotation;
 
+import io.setkeeper.fixture.Target;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Skips;
 import java.lang.annotation.ElementType;

@@ -9,6 +9,8 @@ import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.fixture.Mongods;
+import io.setkeeper.fixture.TestSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.fixture.Containers;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;

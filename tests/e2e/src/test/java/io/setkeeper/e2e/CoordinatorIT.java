@@ -9,6 +9,9 @@ import com.mongodb.client.MongoDatabase;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.LocalPortForward;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -18,8 +21,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,8 @@ class CoordinatorIT {
 
   private final Target target = Target.fromProperties();
   private final Authority authority = Authority.rsa();
-  private final TestSet config = TestSet.in(target, NAMESPACE, "shop-config", "keeper:first");
+  private final TestSet config =
+      TestSet.inNamespace(NAMESPACE).emptyFor("shop-config").login("keeper:first").start();
   @TempDir private Path folder = Path.of("");
 
   @Test
@@ -73,19 +75,20 @@ class CoordinatorIT {
       TestSet.patiently("the router's certificate")
           .until(() -> sidecarLogs().contains("Router shop-router-0 has read its renewed"));
       assertThat(sidecarLogs()).contains("wait for the move of shop.plain");
-      assertThat(config.client().v1().events().inNamespace(NAMESPACE).list().getItems())
+      assertThat(config.events())
           .extracting(Event::getReason)
           .contains("AddShard", "DrainShard", "StartBalancer", "MovePrimary", "RemoveShard");
-      kubectl("annotate", "statefulset/" + LEAVING, "setkeeper.io/drain-");
-      assertThat(Setkeeper.awaitHealthy(Setkeeper.of(config)).path("shards").toString())
+      config.kubectl().ok("annotate", "statefulset/" + LEAVING, "setkeeper.io/drain-");
+      assertThat(Status.pollUntilHealthy(config.clusterCli()).path("shards").toString())
           .contains("removed");
       TestSet.patiently("the history")
-          .until(() -> Setkeeper.of(config).ok("history").contains("Remove shard " + LEAVING));
+          .until(() -> config.clusterCli().ok("history").contains("Remove shard " + LEAVING));
     }
   }
 
   private void createWithTheConfigServersLast() throws IOException {
-    Setkeeper.of(config)
+    config
+        .clusterCli()
         .ok(
             "create",
             "shop",
@@ -94,14 +97,14 @@ class CoordinatorIT {
             "--routers=1",
             "--image=" + target.keeperImage(),
             "--output=" + folder);
-    kubectl("create", "-f", folder.resolve("private/secrets.yaml").toString());
+    config.kubectl().ok("create", "-f", folder.resolve("private/secrets.yaml").toString());
     change("shop-auth", Map.of("username", "keeper", "password", "first"));
     issueCertificate();
     for (String part : PARTS) {
       Path file = folder.resolve(part + ".yaml");
       // The test's own connections have no TLS.
       Files.writeString(file, Files.readString(file).replace("requireTLS", "preferTLS"));
-      kubectl("apply", "-f", file.toString());
+      config.kubectl().ok("apply", "-f", file.toString());
     }
     config.scale(2);
   }
@@ -111,11 +114,7 @@ class CoordinatorIT {
     String uri =
         TestSet.patiently("the new password")
             .until(
-                () ->
-                    new String(
-                        Base64.getDecoder().decode(connection().getData().getOrDefault("uri", "")),
-                        UTF_8),
-                it -> it.contains(":second@"));
+                () -> config.secret("shop-app-connection", "uri"), it -> it.contains(":second@"));
     assertThat(uri)
         .contains("@shop-router-0.shop-router.coordinator.")
         .doesNotContain("replicaSet");
@@ -123,7 +122,7 @@ class CoordinatorIT {
 
   private void drainThroughAFailover() {
     String primary = config.awaitWhole(2, 2).self();
-    kubectl("annotate", "statefulset/" + LEAVING, "setkeeper.io/drain=true");
+    config.kubectl().ok("annotate", "statefulset/" + LEAVING, "setkeeper.io/drain=true");
     TestSet.patiently("the move")
         .until(() -> router("{currentOp: 1}").toJson().contains("RecipientService"));
     config.mongods().run(config.pod(primary), new Document("replSetStepDown", 60));
@@ -145,22 +144,12 @@ class CoordinatorIT {
     TestSet.patiently(shard + " " + state)
         .until(
             () ->
-                Optional.ofNullable(
-                        config
-                            .client()
-                            .leases()
-                            .inNamespace(NAMESPACE)
-                            .withName("shop-config-setkeeper")
-                            .get())
-                    .map(lease -> lease.getMetadata().getAnnotations().get("setkeeper.io/shards"))
-                    .map(
-                        report ->
-                            JsonMapper.shared()
-                                .readTree(report)
-                                .path(shard)
-                                .path("state")
-                                .asString("")),
-            Optional.of(state)::equals);
+                JsonMapper.shared()
+                    .readTree(config.shardsReport())
+                    .path(shard)
+                    .path("state")
+                    .asString(""),
+            state::equals);
   }
 
   private void change(String name, Map<String, String> values) {
@@ -180,18 +169,11 @@ class CoordinatorIT {
   }
 
   private String sidecarLogs() {
-    return kubectl("logs", "shop-config-0", "-c", "setkeeper")
-        + kubectl("logs", "shop-config-1", "-c", "setkeeper");
+    return config.kubectl().ok("logs", "shop-config-0", "-c", "setkeeper")
+        + config.kubectl().ok("logs", "shop-config-1", "-c", "setkeeper");
   }
 
   private Document router(String command) {
     return config.mongods().run(config.pod("shop-router-0"), Document.parse(command));
-  }
-
-  private String kubectl(String... words) {
-    return Kubectl.ok(
-        target,
-        Map.of(),
-        Stream.concat(Stream.of("-n", NAMESPACE), Stream.of(words)).toArray(String[]::new));
   }
 }

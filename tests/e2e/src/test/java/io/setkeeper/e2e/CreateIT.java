@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -11,7 +15,6 @@ import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +39,7 @@ class CreateIT {
   void theVerbsOfDayTwoNeedNoVariablesAndAnotherApplyUndoesNoRotation() throws IOException {
     try (TestSet set = TestSet.in(target, "created-day-two", "shop")) {
       followTheReadme(set, " --kubernetes 1.32");
-      Cli setkeeper = Setkeeper.of(set);
+      Cli setkeeper = set.clusterCli();
       List<String> pods = set.uids();
       setkeeper.ok("explain");
       setkeeper.ok("tls", "on", "--require");
@@ -46,7 +49,7 @@ class CreateIT {
       setkeeper.ok("rotate", "password");
       assertThat(type(set, "kubectl apply -f shop"))
           .doesNotContain("secret/shop-auth", "secret/shop-tls");
-      Setkeeper.awaitHealthy(setkeeper);
+      Status.pollUntilHealthy(setkeeper);
 
       assertThat(type(set, "setkeeper connect -n shop --login -- " + APPLICATION))
           .contains("transaction: committed in shop");
@@ -63,8 +66,8 @@ class CreateIT {
       type(set, commands.substring(0, second));
       bucket.addKeysTo(folder.resolve("shop/private/secrets.yaml"));
       type(set, commands.substring(second));
-      Cli setkeeper = Setkeeper.of(set);
-      Setkeeper.awaitHealthy(setkeeper);
+      Cli setkeeper = set.clusterCli();
+      Status.pollUntilHealthy(setkeeper);
       assertThat(type(set, "setkeeper connect -n shop --login -- " + APPLICATION))
           .contains("orders: 1");
 
@@ -74,13 +77,11 @@ class CreateIT {
         setkeeper.ok("restore", "--to", "latest", "--replicas=1", "--into", copy.namespace());
         // The restored set accepts the original's credentials.
         String login = setkeeper.ok("uri", "--login").replaceFirst("mongodb://(.*?)@.*", "$1");
-        Connected connected = Connected.open(copy);
-        try (MongoClient client =
-            MongoClients.create(
-                connected.uri().replace("://", "://" + login + "@") + "&authSource=shop")) {
+        try (Connected connected = Connected.to(copy);
+            MongoClient client =
+                MongoClients.create(
+                    connected.uri().replace("://", "://" + login + "@") + "&authSource=shop")) {
           assertThat(client.getDatabase("shop").getCollection("orders").countDocuments()).isOne();
-        } finally {
-          connected.process().destroy();
         }
       }
     }
@@ -102,17 +103,7 @@ class CreateIT {
       assertThat(type(set, "setkeeper check shop\nkubectl apply -f shop"))
           .contains("No faults found");
       TestSet.patiently("two shards")
-          .until(
-              () ->
-                  Optional.ofNullable(
-                          set.client()
-                              .leases()
-                              .inNamespace(set.namespace())
-                              .withName("shop-config-setkeeper")
-                              .get())
-                      .map(lease -> lease.getMetadata().getAnnotations().get("setkeeper.io/shards"))
-                      .orElse(""),
-              report -> report.matches("(.*\"active\"){2}.*"));
+          .until(set::shardsReport, report -> report.matches("(.*\"active\"){2}.*"));
 
       assertThat(application.run("app", ApplicationPod.documented()))
           .containsExactly(
@@ -136,7 +127,7 @@ class CreateIT {
   private String followTheReadme(TestSet set, String options) throws IOException {
     String said = type(set, readme(set, options));
     assertThat(said).contains("PRIMARY").doesNotContain("has no credentials");
-    Setkeeper.awaitHealthy(Setkeeper.of(set));
+    Status.pollUntilHealthy(set.clusterCli());
     return said;
   }
 

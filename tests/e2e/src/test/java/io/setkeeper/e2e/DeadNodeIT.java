@@ -2,6 +2,10 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -33,15 +37,8 @@ class DeadNodeIT {
       throws Exception {
     try (Nodes nodes = Nodes.up();
         StoragePool pool = StoragePool.start(Target.fromProperties(), folder);
-        TestSet set =
-            Recipe.onGlusterfs(
-                "dead-storage",
-                folder,
-                pool.url().orElseThrow(),
-                StoragePool.PLUGIN,
-                Nodes::place)) {
-      set.awaitWhole(3, 3);
-      set.awaitReady(3);
+        TestSet set = pool.set("dead-storage", StoragePool.PLUGIN).changing(Nodes::place).start()) {
+      set.awaitConverged();
       NodeFailure.awaitQuickFailover(nodes, set);
       GlusterIT.cutOffThePrimarysStorage(pool, set, "three nodes");
     }
@@ -52,11 +49,10 @@ class DeadNodeIT {
   void onGlusterfsTheMemberStartsOnAnotherNodeWithItsData(@TempDir Path folder) throws Exception {
     try (Nodes nodes = Nodes.up();
         StoragePool pool = StoragePool.start(Target.fromProperties(), folder)) {
-      String url = pool.url().orElseThrow();
+
       try (TestSet set =
-          Recipe.onGlusterfs("dead-gluster", folder, url, StoragePool.PLUGIN, Nodes::place)) {
-        set.awaitWhole(3, 3);
-        set.awaitReady(3);
+          pool.set("dead-gluster", StoragePool.PLUGIN).changing(Nodes::place).start()) {
+        set.awaitConverged();
         try (Writer writer = withShortTimeouts(Route.inside(set)).startWriter("dead-node")) {
           NodeFailure failure = NodeFailure.ofThePrimary(nodes, set);
           writer.awaitMore(20);
@@ -70,9 +66,7 @@ class DeadNodeIT {
 
           assertThat(failure.isSurvived()).doesNotContain(NodeFailure.INITIAL_SYNC);
           writer.awaitMore(50);
-          Writer.Result result = writer.finish();
-          Figures.print("the primary's node is switched off, on GlusterFS", result);
-          assertThat(result.missing()).isEmpty();
+          Writes.assertNoneLost("the primary's node is switched off, on GlusterFS", writer);
         }
         GlusterIT.haveMachinesOfTheirOwn(pool, set);
       }

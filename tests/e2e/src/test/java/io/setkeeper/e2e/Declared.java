@@ -1,16 +1,15 @@
 package io.setkeeper.e2e;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.Manifests;
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,23 +22,9 @@ record Declared(TestSet set, Path folder) {
 
   /** Writes the Secret of a user in the writers' database. */
   void user(String secret, String username, String password, String roles) {
-    secret(
+    set.putSecret(
         secret,
         Map.of("username", username, "password", password, "database", "story", "roles", roles));
-  }
-
-  void secret(String name, Map<String, String> data) {
-    set.apply(
-        new SecretBuilder()
-            .withNewMetadata()
-            .withName(name)
-            .endMetadata()
-            .withStringData(data)
-            .build());
-  }
-
-  void annotate(String key, String value) {
-    set.edit(it -> it.edit().editMetadata().addToAnnotations(key, value).endMetadata().build());
   }
 
   /**
@@ -66,9 +51,7 @@ record Declared(TestSet set, Path folder) {
 
   /** An entry of a user's connection Secret; empty if it has none. */
   String connection(String secret, String key) {
-    Secret found =
-        set.client().secrets().inNamespace(set.namespace()).withName(secret + "-connection").get();
-    return new String(Base64.getDecoder().decode(found.getData().getOrDefault(key, "")), UTF_8);
+    return set.secret(secret + "-connection", key);
   }
 
   /** Waits until the connection Secret has this user, and returns the route by its string. */
@@ -82,15 +65,12 @@ record Declared(TestSet set, Path folder) {
 
   /** The documents in a collection of admin, such as {@code system.users}, by their id. */
   Map<String, Document> stored(String collection) {
-    return run(new Document("find", collection))
+    return set
+        .runOnPrimary(new Document("find", collection))
         .get("cursor", Document.class)
         .getList("firstBatch", Document.class)
         .stream()
         .collect(Collectors.toMap(it -> it.getString("_id"), it -> it));
-  }
-
-  Document run(Document command) {
-    return set.mongods().run(set.pod(set.primary()), command);
   }
 
   String published() {
@@ -100,7 +80,7 @@ record Declared(TestSet set, Path folder) {
   /** What people can read without permissions for Secrets: pods, Events and the sidecars' logs. */
   static String published(TestSet set, List<Pod> pods) {
     StringBuilder all = new StringBuilder(pods.toString());
-    all.append(set.client().v1().events().inNamespace(set.namespace()).list().getItems());
+    all.append(set.events());
     for (Pod pod : pods) {
       Containers.statuses(pod)
           .map(ContainerStatus::getName)

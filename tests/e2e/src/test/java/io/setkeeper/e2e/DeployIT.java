@@ -3,12 +3,14 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Endpoints;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +29,7 @@ class DeployIT {
     try (TestSet set = TestSet.in(target, "deployed", "mongo")) {
       Path own = kustomization(target, folder);
 
-      String ignored = Kubectl.ok(target, Map.of(), "apply", "-k", own.toString());
+      target.kubectl().ok("apply", "-k", own.toString());
 
       formsAndItsServiceFollowsThePrimary(set);
     }
@@ -49,7 +51,7 @@ class DeployIT {
               "--filename=" + folder,
               "--state=" + target.sandbox().orElseThrow());
 
-      assertThat(Setkeeper.status(Setkeeper.direct(set)).path("members")).hasSize(3);
+      assertThat(Status.of(set.cli()).path("members")).hasSize(3);
       formsAndItsServiceFollowsThePrimary(set);
     }
   }
@@ -62,12 +64,7 @@ class DeployIT {
 
     String uid = set.pod("mongo-0").getMetadata().getUid();
     set.statefulSet().rolling().restart();
-    TestSet.patiently("mongo-0, the last one, anew")
-        .until(
-            () ->
-                set.findPod("mongo-0")
-                    .filter(pod -> !pod.getMetadata().getUid().equals(uid))
-                    .isPresent());
+    set.awaitSuccessor("mongo-0", uid); // It is replaced last.
     set.awaitWhole(3, 3);
     TestSet.patiently("the Service follows the primary")
         .untilAsserted(

@@ -1,5 +1,6 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Run;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,14 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.setkeeper.fixture.Access;
+import io.setkeeper.fixture.Manifests;
+import io.setkeeper.fixture.Mongods;
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
@@ -39,8 +44,8 @@ class ExternalIT {
     try (TestSet set = twoMembers("external");
         NodePorts _ = new NodePorts(set.target().node().orElseThrow(), folder, PORT, 3)) {
       Cli setkeeper =
-          Setkeeper.of(set)
-              .with(Map.of("MONGODB_USERNAME", Secured.USER, "MONGODB_PASSWORD", Secured.PASSWORD));
+          set.clusterCli()
+              .with(Map.of("MONGODB_USERNAME", Access.USER, "MONGODB_PASSWORD", Access.PASSWORD));
       open(set);
       set.awaitWhole(2, 2);
       String uri =
@@ -62,17 +67,14 @@ class ExternalIT {
         open(set);
 
         // The connection string does not name this member.
-        annotate(set, "member-2", "{\"priority\": 2}");
+        set.annotate("setkeeper.io/member-2", "{\"priority\": 2}");
         TestSet.patiently("the new member as primary").until(set::primary, "mongo-2"::equals);
         writer.awaitMore(20);
 
         set.delete("mongo-2");
         TestSet.patiently("another primary").until(() -> !set.primary().equals("mongo-2"));
         writer.awaitMore(20);
-        Writer.Result result = writer.finish();
-        Figures.print("outside", result);
-        assertThat(result.failed()).isEmpty();
-        assertThat(result.missing()).isEmpty();
+        Writes.assertFlawless("outside", writer);
       }
     }
   }
@@ -81,9 +83,9 @@ class ExternalIT {
   @Tag("long")
   void aSetWithTwoHorizonsOfItsOwnGrowsByThePrintedAnnotation() throws Exception {
     try (TestSet set = twoMembers("horizons")) {
-      Cli setkeeper = Setkeeper.of(set);
+      Cli setkeeper = set.clusterCli();
       set.awaitWhole(2, 2);
-      Setkeeper.awaitHealthy(setkeeper);
+      Status.pollUntilHealthy(setkeeper);
       Document config = config(set);
       for (Document member : config.getList("members", Document.class)) {
         int id = member.getInteger("_id");
@@ -93,45 +95,33 @@ class ExternalIT {
                 .append("vpn", "db%d.vpn.test".formatted(id + 1)));
       }
       config.put("version", Mongods.number(config, "version") + 1);
-      set.mongods().run(set.pod(set.primary()), new Document("replSetReconfig", config));
+      set.runOnPrimary(new Document("replSetReconfig", config));
 
       set.scale(3);
       String value = "office=" + PATTERN + ";vpn=db{1+ordinal}.vpn.test:27017";
       assertThat(awaitStatus(setkeeper, "Can't add mongo-2"))
           .contains("setkeeper.io/external='" + value + "'");
-      annotate(set, "external", value);
+      set.annotate("setkeeper.io/external", value);
       set.awaitWhole(3, 3);
       assertThat(config(set).toJson()).contains("localhost:30042", "db3.vpn.test:27017");
 
-      annotate(set, "external", "vpn=db{ordinal}.other.test");
-      assertThat(Setkeeper.awaitHealthy(setkeeper).at("/risks/external").toString())
+      set.annotate("setkeeper.io/external", "vpn=db{ordinal}.other.test");
+      assertThat(Status.pollUntilHealthy(setkeeper).at("/risks/external").toString())
           .containsPattern("not set: the certificate of mongo-. lacks the name db..other.test")
           .contains("No Service exposes mongo-0");
       assertThat(setkeeper.run("tls", "off").all()).contains("setkeeper.io/external=none");
 
-      annotate(set, "external", "none");
+      set.annotate("setkeeper.io/external", "none");
       TestSet.patiently("no horizons").until(() -> !config(set).toJson().contains("\"office\""));
       assertThat(setkeeper.run("uri", "--external").err()).contains("has no external addresses");
     }
   }
 
-  private TestSet twoMembers(String namespace) throws IOException {
-    Secret secret =
-        new SecretBuilder(Secured.secret(authority, namespace))
-            .addToStringData(
-                "tls.pem",
-                authority.memberPem(
-                    "*.mongo.%s.svc.cluster.local".formatted(namespace), "localhost", "*.vpn.test"))
-            .build();
-    return Recipe.applied(
-        namespace,
-        folder,
-        Secured.USER + ":" + Secured.PASSWORD,
-        List.of(secret),
-        it -> {
-          Secured.demandAccess(it);
-          it.getSpec().setReplicas(2);
-        });
+  private TestSet twoMembers(String namespace) {
+    return TestSet.inNamespace(namespace)
+        .secured(authority, "localhost", "*.vpn.test")
+        .replicas(2)
+        .start();
   }
 
   /**
@@ -141,21 +131,12 @@ class ExternalIT {
     Path files = Files.createTempDirectory(folder, "live");
     Files.writeString(
         files.resolve("mongo.yaml"),
-        Kubectl.ok(
-            set.target(),
-            Map.of(),
-            "get",
-            "statefulsets,services,networkpolicies",
-            "-o",
-            "yaml",
-            "-n",
-            set.namespace()));
+        set.kubectl().ok("get", "statefulsets,services,networkpolicies", "-o", "yaml"));
     Cli.launcher().ok("modernize", "--in-place", "--external", PATTERN, files.toString());
     for (HasMetadata object : Manifests.read(set.client(), files)) {
       if (object instanceof StatefulSet) {
-        annotate(
-            set,
-            "external",
+        set.annotate(
+            "setkeeper.io/external",
             object.getMetadata().getAnnotations().getOrDefault("setkeeper.io/external", ""));
       } else if (object.getMetadata().getName().endsWith("-external")
           && set.client().resource(object).inNamespace(set.namespace()).get() == null) {
@@ -164,20 +145,8 @@ class ExternalIT {
     }
   }
 
-  private static void annotate(TestSet set, String name, String value) {
-    set.edit(
-        it ->
-            it.edit()
-                .editMetadata()
-                .addToAnnotations("setkeeper.io/" + name, value)
-                .endMetadata()
-                .build());
-  }
-
   private static Document config(TestSet set) {
-    return set.mongods()
-        .run(set.pod(set.primary()), new Document("replSetGetConfig", 1))
-        .get("config", Document.class);
+    return set.runOnPrimary(new Document("replSetGetConfig", 1)).get("config", Document.class);
   }
 
   private static String awaitStatus(Cli setkeeper, String text) {

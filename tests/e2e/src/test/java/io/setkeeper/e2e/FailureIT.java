@@ -7,20 +7,19 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Authority;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The tests of what {@code status} and an Event say about a mongod that fails. */
 @Tag("cluster")
@@ -28,10 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FailureIT {
   private static final String FOLDER = "/trial";
 
-  @TempDir private Path folder = Path.of("");
-
   @Test
-  void anUnknownOptionIsNamed() throws IOException {
+  void anUnknownOptionIsNamed() {
     try (TestSet set = setOfOne("bad-option", pod -> add(pod, "--no-such-option"))) {
       isDown(set, "does not accept its options", "--no-such-option");
     }
@@ -39,17 +36,15 @@ class FailureIT {
 
   @Test
   @Tag("long")
-  void anExpiredCertificateIsNamedWithItsSecret() throws IOException {
+  void anExpiredCertificateIsNamedWithItsSecret() {
     Authority authority = Authority.rsa();
     Instant expiry = Instant.now().minus(Duration.ofDays(275));
-    Secret secret =
-        new SecretBuilder()
-            .withNewMetadata()
-            .withName("tls")
-            .endMetadata()
-            .addToStringData("ca", authority.pem())
-            .addToStringData("own", authority.issue("member", "mongo-0", expiry).combinedPem())
-            .build();
+    Map<String, String> secret =
+        Map.of(
+            "ca",
+            authority.pem(),
+            "own",
+            authority.issue("member", "mongo-0", expiry).combinedPem());
     Consumer<PodSpec> withTls =
         pod -> {
           mount(pod, new VolumeBuilder().withNewSecret().withSecretName("tls").endSecret());
@@ -60,9 +55,9 @@ class FailureIT {
               "--tlsCertificateKeyFile=" + FOLDER + "/own");
         };
     try (TestSet set = setOfOne("expired", withTls)) {
-      set.apply(secret);
+      set.putSecret("tls", secret);
       awaitEnd(set);
-      assertThat(Setkeeper.of(set).run("status").out())
+      assertThat(set.clusterCli().run("status").out())
           .contains("secret/tls: its certificate expired at", "Write a renewed certificate");
     }
   }
@@ -70,7 +65,7 @@ class FailureIT {
   @Test
   @Tag("long")
   @ClusterNeeds(ClusterNeeds.Thing.SMALL_VOLUMES)
-  void aFullVolumeIsNamed() throws IOException {
+  void aFullVolumeIsNamed() {
     Consumer<PodSpec> onATinyVolume =
         pod -> {
           mount(
@@ -89,7 +84,7 @@ class FailureIT {
 
   @Test
   @Tag("long")
-  void aLackOfMemoryIsNamedWithTheLimit() throws IOException {
+  void aLackOfMemoryIsNamedWithTheLimit() {
     var little =
         new ResourceRequirementsBuilder().addToLimits("memory", new Quantity("24Mi")).build();
     try (TestSet set = setOfOne("no-memory", pod -> mongod(pod).setResources(little))) {
@@ -100,7 +95,7 @@ class FailureIT {
   @Test
   @Tag("long")
   @ClusterNeeds(ClusterNeeds.Thing.RELEASES)
-  void dataOfAnotherReleaseIsNamed() throws IOException {
+  void dataOfAnotherReleaseIsNamed() {
     List<String> newestFirst = Target.fromProperties().releaseImages().reversed();
     try (TestSet set =
         setOfOne("other-release", pod -> mongod(pod).setImage(newestFirst.getFirst()))) {
@@ -114,14 +109,8 @@ class FailureIT {
     }
   }
 
-  private TestSet setOfOne(String namespace, Consumer<PodSpec> change) throws IOException {
-    return Recipe.applied(
-        namespace,
-        folder,
-        it -> {
-          it.getSpec().setReplicas(1);
-          change.accept(it.getSpec().getTemplate().getSpec());
-        });
+  private static TestSet setOfOne(String namespace, Consumer<PodSpec> change) {
+    return TestSet.inNamespace(namespace).replicas(1).changingPod(change).start();
   }
 
   private static Container mongod(PodSpec pod) {
@@ -142,11 +131,7 @@ class FailureIT {
   private static void awaitEnd(TestSet set) {
     TestSet.patiently("an Event about the end of mongod")
         .untilAsserted(
-            () ->
-                assertThat(
-                        set.client().v1().events().inNamespace(set.namespace()).list().getItems())
-                    .extracting(Event::getReason)
-                    .contains("MongodEnded"));
+            () -> assertThat(set.events()).extracting(Event::getReason).contains("MongodEnded"));
   }
 
   /** The Event may say less than {@code status}, because it has only the end of the log. */
@@ -156,7 +141,7 @@ class FailureIT {
         TestSet.patiently("a status with the reason")
             .pollInterval(Duration.ofSeconds(5))
             .until(
-                () -> Setkeeper.of(set).run("status").out(),
+                () -> set.clusterCli().run("status").out(),
                 said -> said.contains("keeps crashing"));
     String problem = status.substring(status.lastIndexOf("pod/mongo-0: "));
     System.out.println("Status: " + problem.strip());

@@ -3,6 +3,7 @@ package io.setkeeper.e2e;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.setkeeper.e2e.history.Schedule.Outage;
 import io.setkeeper.e2e.history.Schedule.Round;
+import io.setkeeper.fixture.TestSet;
 import java.util.List;
 
 /** The faults of a schedule, done to a set of three on the {@link Nodes}. */

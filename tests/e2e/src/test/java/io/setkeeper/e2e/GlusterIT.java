@@ -11,6 +11,10 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.fixture.Images;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Writer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,13 +49,12 @@ class GlusterIT {
   @BeforeAll
   void apply(@TempDir Path folder) throws IOException {
     pool = StoragePool.start(Target.fromProperties(), folder);
-    set = Recipe.onGlusterfs("gluster", folder, pool.url().orElseThrow(), PLUGIN);
+    set = pool.set("gluster", PLUGIN).start();
   }
 
   @BeforeEach
   void isWhole() {
-    set.awaitWhole(3, 3);
-    set.awaitReady(3);
+    set.awaitConverged();
   }
 
   /** Deletes the claims with their namespace. Their volumes and files go, too. */
@@ -101,9 +104,7 @@ class GlusterIT {
         pool.join(machine);
       }
       set.awaitWhole(3, 3);
-      Writer.Result result = writer.finish();
-      Figures.print("the storage machine of the primary cut off, " + placement, result);
-      assertThat(result.missing()).isEmpty();
+      Writes.assertNoneLost("the storage machine of the primary cut off, " + placement, writer);
     }
   }
 
@@ -123,12 +124,9 @@ class GlusterIT {
   }
 
   @Test
-  void withoutThePluginTheProvisionerAndTheNodeDriverServeTheClass(@TempDir Path folder)
-      throws Exception {
-    try (TestSet other =
-        Recipe.onGlusterfs("gluster-csi", folder, pool.url().orElseThrow(), NO_PLUGIN)) {
-      other.awaitWhole(3, 3);
-      other.awaitReady(3);
+  void withoutThePluginTheProvisionerAndTheNodeDriverServeTheClass() throws Exception {
+    try (TestSet other = pool.set("gluster-csi", NO_PLUGIN).start()) {
+      other.awaitConverged();
       haveMachinesOfTheirOwn(pool, other);
       try (Writer writer = other.startWriter("driver")) {
         replaceDriver();

@@ -1,10 +1,10 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Run;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** The release {@code mongo} in the namespace of a set. */
@@ -26,6 +26,6 @@ record HelmRelease(TestSet set, Need program) {
   }
 
   void kubectl(String words) {
-    var _ = Kubectl.ok(set.target(), Map.of(), (words + " -n " + set.namespace()).split(" ", -1));
+    set.kubectl().ok(words.split(" ", -1));
   }
 }

@@ -3,6 +3,8 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -54,7 +56,7 @@ class HelmReleaseIT {
     assertThat(release.upgrade("commonLabels.team=shop").succeeded().out())
         .contains("REVISION: 2", "The set was scaled to 4 and stays so");
 
-    Cli setkeeper = Setkeeper.direct(set);
+    Cli setkeeper = set.cli();
     setkeeper.ok("upgrade", "--to", image.replaceFirst(".*:", ""), "--finish");
     setkeeper.ok("resize", "--storage", "2Gi");
     List<String> pods = set.uids();

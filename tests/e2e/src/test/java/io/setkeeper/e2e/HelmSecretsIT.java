@@ -8,6 +8,9 @@ import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.fabric8.kubernetes.client.LocalPortForward;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -15,9 +18,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -49,10 +50,10 @@ class HelmSecretsIT {
     };
     try (TestSet set = TestSet.in(target, program.program().getFileName() + "-secrets", "mongo")) {
       HelmRelease release = new HelmRelease(set, program);
-      Cli setkeeper = Setkeeper.direct(set);
+      Cli setkeeper = set.cli();
       release.chart("install", values).succeeded();
       awaitApplication(set, "readWrite");
-      Setkeeper.awaitHealthy(setkeeper);
+      Status.pollUntilHealthy(setkeeper);
       List<String> first = keys(set);
 
       setkeeper.ok("rotate", "password", "--user", "app");
@@ -79,21 +80,10 @@ class HelmSecretsIT {
 
   private static List<String> keys(TestSet set) {
     return List.of(
-        entry(set, "auth", "password"),
-        entry(set, "tls", "tls.key"),
-        entry(set, "app", "username"),
-        entry(set, "app", "password"));
-  }
-
-  private static String entry(TestSet set, String secret, String key) {
-    Map<String, String> data =
-        set.client()
-            .secrets()
-            .inNamespace(set.namespace())
-            .withName("mongo-" + secret)
-            .require()
-            .getData();
-    return new String(Base64.getDecoder().decode(data.getOrDefault(key, "")), UTF_8);
+        set.secret("mongo-auth", "password"),
+        set.secret("mongo-tls", "tls.key"),
+        set.secret("mongo-app", "username"),
+        set.secret("mongo-app", "password"));
   }
 
   private static void awaitApplication(TestSet set, String role) {
@@ -105,7 +95,7 @@ class HelmSecretsIT {
 
   /** Logs in over TLS, with nothing but the connection Secret. */
   private static Document logIn(TestSet set) throws Exception {
-    UnaryOperator<String> binding = key -> entry(set, "app-connection", key);
+    UnaryOperator<String> binding = key -> set.secret("mongo-app-connection", key);
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     store.setCertificateEntry(

@@ -1,13 +1,13 @@
 package io.setkeeper.e2e;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
 import java.time.Duration;
-import java.util.Base64;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +35,9 @@ class HelmShardsIT {
       release.upgrade("sharding.shards=2").succeeded();
       assertThat(release.helm().ok("test", "mongo", "--logs")).contains("all shards have joined");
       TestSet.patiently("the routers in the connection Secret")
-          .until(() -> uri(set).contains("@mongo-router-0.mongo-router."));
+          .until(
+              () -> set.secret("mongo-app-connection", "uri"),
+              uri -> uri.contains("@mongo-router-0.mongo-router."));
 
       assertRefused(release.upgrade("sharding.shards=1"), "whose state is active");
       assertRefused(
@@ -65,12 +67,5 @@ class HelmShardsIT {
   private static void assertRefused(Run run, String reason) {
     assertThat(run.exitCode()).as("%s", run).isNotZero();
     assertThat(run.all()).contains(reason);
-  }
-
-  private static String uri(TestSet set) {
-    var secret =
-        set.client().secrets().inNamespace(set.namespace()).withName("mongo-app-connection");
-    return new String(
-        Base64.getDecoder().decode(secret.require().getData().getOrDefault("uri", "")), UTF_8);
   }
 }

@@ -7,6 +7,7 @@ import io.setkeeper.e2e.history.Checker;
 import io.setkeeper.e2e.history.Event.Write;
 import io.setkeeper.e2e.history.History;
 import io.setkeeper.e2e.history.Schedule;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Checkout;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The tests of what clients see while nodes die, links break, pods go and the set scales. */
@@ -27,8 +27,6 @@ class HistoryIT {
   private static final Duration LENGTH =
       Duration.ofMinutes(Long.parseLong(System.getProperty("e2e.historyMinutes", "3")));
   private static final int MOST_CUTS = 5;
-
-  @TempDir private Path folder = Path.of("");
 
   /** What happens to a set, and what must be true of the history. */
   @FunctionalInterface
@@ -119,9 +117,8 @@ class HistoryIT {
     Path file =
         Checkout.ROOT.resolve("tests/e2e/target/histories/w-%s-seed-%d.jsonl".formatted(w, SEED));
     try (Nodes nodes = Nodes.up();
-        TestSet set = Recipe.applied("history-" + w, folder, Nodes::place)) {
-      set.awaitWhole(3, 3);
-      set.awaitReady(3);
+        TestSet set = TestSet.inNamespace("history-" + w).changing(Nodes::place).start()) {
+      set.awaitConverged();
       try (Recording recording = Recording.start(set, w, SEED, file)) {
         recording.awaitWrites();
         trial.play(nodes, set, recording);

@@ -2,6 +2,8 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Printed;

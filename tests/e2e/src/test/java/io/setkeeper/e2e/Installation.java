@@ -2,6 +2,7 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Target;
 import io.setkeeper.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.LimitRange;
 import io.fabric8.kubernetes.api.model.LimitRangeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
@@ -31,7 +32,7 @@ record Interruptions(TestSet set, Cli setkeeper) {
           .build();
 
   Interruptions(TestSet set) {
-    this(set, Setkeeper.direct(set));
+    this(set, set.cli());
   }
 
   /**

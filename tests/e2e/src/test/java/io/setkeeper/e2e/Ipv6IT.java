@@ -2,10 +2,16 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoCollection;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.setkeeper.fixture.Backups;
+import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.Seen;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
@@ -13,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
@@ -34,11 +39,16 @@ class Ipv6IT {
   @Test
   void withOnlyIpv6ASetFormsScalesFailsOverAndIsRestored() throws Exception {
     try (OwnCluster cluster = OwnCluster.start("IPv6", folder);
-        TestSet set = BackedUp.applied(cluster.target(), "shop", folder, Ipv6IT::withoutIpv6)) {
+        TestSet set =
+            TestSet.inNamespace("shop")
+                .on(cluster.target())
+                .backups()
+                .changing(Ipv6IT::withoutIpv6)
+                .start()) {
       statusNamesTheOptionAndItsRemedyHelps(set);
       assertThat(addresses(set)).singleElement().asString().startsWith("fd00:");
-      try (ProxiedClient client = ProxiedClient.of(Setkeeper.of(set), "connect")) {
-        orders(client.client()).insertOne(new Document("_id", 1));
+      try (Connected client = Connected.of(set.clusterCli(), "connect")) {
+        Orders.of(client.client()).insertOne(new Document("_id", 1));
       }
       Instant written = Instant.now();
 
@@ -63,8 +73,7 @@ class Ipv6IT {
     try (OwnCluster cluster = OwnCluster.start("IPv6,IPv4", folder);
         TestSet set = TestSet.in(cluster.target(), "shop", "mongo")) {
       applyOverlay(cluster.target());
-      set.awaitWhole(3, 3);
-      set.awaitReady(3);
+      set.awaitConverged();
       assertThat(addresses(set)).hasSize(2).first().asString().startsWith("fd00:");
 
       Story.underAWriter(
@@ -76,7 +85,7 @@ class Ipv6IT {
                   "ipv6",
                   () -> set.deleteAndAwaitAnew(set.primary())));
 
-      Setkeeper.awaitHealthy(Setkeeper.of(set));
+      Status.pollUntilHealthy(set.clusterCli());
     }
   }
 
@@ -88,7 +97,7 @@ class Ipv6IT {
   private static void statusNamesTheOptionAndItsRemedyHelps(TestSet set) {
     TestSet.patiently("the cause in status")
         .until(
-            () -> Setkeeper.status(Setkeeper.of(set)).path("problems").toString(),
+            () -> Status.of(set.clusterCli()).path("problems").toString(),
             problems -> problems.contains("Start mongod with --ipv6"));
     set.edit(
         statefulSet -> {
@@ -107,24 +116,19 @@ class Ipv6IT {
     set.awaitWhole(3, 3);
   }
 
-  private static void isRestored(TestSet set, Instant written) throws IOException {
+  private static void isRestored(TestSet set, Instant written) {
     TestSet.patiently("a backup with the order")
-        .until(
-            () ->
-                BackedUp.report(set)
-                    .path("windows")
-                    .valueStream()
-                    .anyMatch(it -> it.path("to").asLong() > written.getEpochSecond()));
-    Setkeeper.of(set).ok("restore", "--to", "latest", "--replicas", "1", "--into", "restored");
-    Cli restored = Setkeeper.of(set.target().kubeconfig(), "restored");
-    try (ProxiedClient copy = ProxiedClient.of(restored, "connect")) {
-      assertThat(orders(copy.client()).countDocuments()).isOne();
+        .until(() -> Backups.reaches(set.backups().report(), written.getEpochSecond() + 1));
+    set.clusterCli().ok("restore", "--to", "latest", "--replicas", "1", "--into", "restored");
+    Cli restored = Target.cli(set.target().kubeconfig(), "restored");
+    try (Connected copy = Connected.of(restored, "connect")) {
+      assertThat(Orders.of(copy.client()).countDocuments()).isOne();
     }
   }
 
   /** Runs the command in the cluster's network, where the API server has an IPv6 address. */
   private static String inside(OwnCluster cluster, String verb) {
-    List<String> command = Setkeeper.of(cluster.kubeconfigInside(), "shop").builder(verb).command();
+    List<String> command = Target.cli(cluster.kubeconfigInside(), "shop").builder(verb).command();
     return Run.ok(cluster.target().node().orElseThrow().inside(command));
   }
 
@@ -142,7 +146,7 @@ class Ipv6IT {
                 own.relativize(overlay),
                 target.mongodImage().replaceFirst(":[^:]*$", ""),
                 target.mongodImage().replaceFirst(".*:", "")));
-    String ignored = Kubectl.ok(target, Map.of(), "apply", "-k", own.toString());
+    target.kubectl().ok("apply", "-k", own.toString());
   }
 
   private static Route with(TestSet set, String option) {
@@ -156,9 +160,5 @@ class Ipv6IT {
 
   private static List<String> command(StatefulSet statefulSet) {
     return statefulSet.getSpec().getTemplate().getSpec().getContainers().getFirst().getCommand();
-  }
-
-  private static MongoCollection<Document> orders(MongoClient client) {
-    return client.getDatabase("shop").getCollection("orders");
   }
 }

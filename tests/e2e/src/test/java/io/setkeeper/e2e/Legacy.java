@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.setkeeper.fixture.Manifests;
+import io.setkeeper.fixture.Seen;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,9 +44,9 @@ final class Legacy {
    * Starts mongods that are not in a set yet. A mongod may answer before the status of its pod has
    * the pod's IP.
    */
-  static Legacy start(TestSet set, int replicas, Path folder) throws Exception {
+  static Legacy start(TestSet set, int replicas) {
     List<HasMetadata> modern = new ArrayList<>();
-    Path files = Recipe.modernized(set.target(), set.namespace(), folder);
+    Path files = Manifests.modernized(set.target(), set.namespace(), set.folder());
     for (HasMetadata object : Manifests.read(set.client(), files)) {
       modern.add(object instanceof StatefulSet it ? sized(it, replicas) : object);
     }
@@ -87,7 +90,7 @@ final class Legacy {
    */
   String explain() {
     Seen before = set.seen();
-    String said = Setkeeper.of(set).ok("explain");
+    String said = set.clusterCli().ok("explain");
     assertThat(said)
         .contains("Replica set rs0", "Nothing was changed.")
         .contains(before.members().stream().map(Seen.Member::host).toList());

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import com.mongodb.client.MongoCollection;
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.fixture.Access;
+import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -51,13 +55,13 @@ class LostNamespaceIT {
   void theNamespaceIsDeleted(@TempDir Path folder) throws IOException {
     bucket = new Bucket(target.node().orElseThrow(), folder);
     variables = new HashMap<>(bucket.forReading());
-    variables.putAll(Map.of("MONGODB_USERNAME", Secured.USER, "MONGODB_PASSWORD", PASSWORD));
-    try (TestSet set = production(folder)) {
+    variables.putAll(Map.of("MONGODB_USERNAME", Access.USER, "MONGODB_PASSWORD", PASSWORD));
+    try (TestSet set = production()) {
       set.awaitWhole(3, 3);
-      TestSet.patiently("a copy").until(() -> BackedUp.report(set).has("copied"));
-      try (ProxiedClient live = ProxiedClient.of(Setkeeper.of(set), "connect");
-          MongoClient client = client(live.said(), Secured.PASSWORD)) {
-        orders(client).insertOne(ORDER);
+      TestSet.patiently("a copy").until(() -> set.backups().report().has("copied"));
+      try (Connected live = Connected.of(set.clusterCli(), "connect");
+          MongoClient client = client(live.said(), Access.PASSWORD)) {
+        Orders.of(client).insertOne(ORDER);
       }
       long written = Instant.now().getEpochSecond();
       TestSet.patiently("the archive, and the description")
@@ -74,22 +78,18 @@ class LostNamespaceIT {
     }
   }
 
-  private TestSet production(Path folder) throws IOException {
-    return Recipe.backedUp(
-        NAMESPACE,
-        folder,
-        bucket.addressInCluster(),
-        Secured.USER + ":" + Secured.PASSWORD,
-        List.of(Secured.secret(Authority.rsa(), NAMESPACE)),
-        statefulSet -> {
-          Secured.demandAccess(statefulSet);
-          Container backup =
-              Containers.named(statefulSet.getSpec().getTemplate().getSpec(), "backup");
-          Secured.giveLogin(backup);
-          bucket
-              .forWriting()
-              .forEach((name, value) -> backup.getEnv().add(new EnvVar(name, value, null)));
-        });
+  private TestSet production() {
+    return TestSet.inNamespace(NAMESPACE)
+        .backups(bucket.addressInCluster())
+        .secured(Authority.rsa())
+        .changingPod(
+            pod -> {
+              List<EnvVar> backup = Containers.named(pod, "backup").getEnv();
+              bucket
+                  .forWriting()
+                  .forEach((name, value) -> backup.add(new EnvVar(name, value, null)));
+            })
+        .start();
   }
 
   private JsonNode listed() {
@@ -106,8 +106,8 @@ class LostNamespaceIT {
   }
 
   @Test
-  void theLastSecondComesBackOnTheCluster() throws IOException {
-    Cli setkeeper = Setkeeper.of(target.kubeconfig(), NAMESPACE).with(variables);
+  void theLastSecondComesBackOnTheCluster() {
+    Cli setkeeper = Target.cli(target.kubeconfig(), NAMESPACE).with(variables);
     try (TestSet restored = TestSet.existing(target, NAMESPACE, "mongo")) {
       String said =
           setkeeper.ok(
@@ -122,29 +122,24 @@ class LostNamespaceIT {
               bucket.addressInCluster());
 
       assertThat(said).contains("rs0 is healthy: 3 members", "certificates from a new CA");
-      try (ProxiedClient copy = ProxiedClient.of(Setkeeper.of(restored), "connect");
+      try (Connected copy = Connected.of(restored.clusterCli(), "connect");
           MongoClient client = client(copy.said(), PASSWORD)) {
-        assertThat(orders(client).find()).containsExactly(ORDER);
+        assertThat(Orders.of(client).find()).containsExactly(ORDER);
       }
     }
   }
 
   @Test
-  void theLastSecondComesBackInASandbox(@TempDir Path folder) {
-    Cli laptop =
-        Cli.sandbox(folder, folder.resolve("state"))
-            .with(variables)
-            .with(Map.of("SETKEEPER_MONGOD", Cli.MONGOD));
-    try {
+  void theLastSecondComesBackInASandbox() {
+    try (TestSet sandbox = TestSet.inSandbox().stopped().start()) {
+      Cli laptop = sandbox.cli().with(variables).with(Map.of("SETKEEPER_MONGOD", Cli.MONGOD));
       String said =
           laptop.ok(
               "restore", "--from", bucket.address(), "--to=latest", "--replicas=1", "--timeout=4m");
 
       try (MongoClient client = client(said, PASSWORD)) {
-        assertThat(orders(client).find()).containsExactly(ORDER);
+        assertThat(Orders.of(client).find()).containsExactly(ORDER);
       }
-    } finally {
-      laptop.run("down", "--volumes");
     }
   }
 
@@ -153,10 +148,6 @@ class LostNamespaceIT {
     String uri =
         said.lines().filter(line -> line.startsWith("mongodb://")).findFirst().orElseThrow();
     return MongoClients.create(
-        uri.replace("://", "://%s:%s@".formatted(Secured.USER, password)) + "&w=majority");
-  }
-
-  private static MongoCollection<Document> orders(MongoClient client) {
-    return client.getDatabase("shop").getCollection("orders");
+        uri.replace("://", "://%s:%s@".formatted(Access.USER, password)) + "&w=majority");
   }
 }

@@ -6,6 +6,8 @@ import com.mongodb.MongoException;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.setkeeper.fixture.Mongods;
+import io.setkeeper.fixture.TestSet;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

@@ -1,6 +1,8 @@
 package io.setkeeper.e2e;
 
 import io.setkeeper.e2e.MigrationSteps.Fault;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.nio.file.Path;

@@ -2,6 +2,9 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Backups;
+import io.setkeeper.fixture.Seen;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Printed;
 import java.io.IOException;
 import java.time.Duration;
@@ -112,7 +115,7 @@ final class MigrationSteps implements AutoCloseable {
                   it ->
                       assertThat(it.getInteger("votes"))
                           .isEqualTo(source.hosts().contains(it.getString("host")) ? 0 : 1));
-          assertThat(BackedUp.report(set.pods()).has("proof")).as("a restore test").isTrue();
+          assertThat(Backups.report(set.pods()).has("proof")).as("a restore test").isTrue();
         });
   }
 

@@ -3,6 +3,9 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -125,10 +128,7 @@ class NewCaIT {
   private void restart(String pod, Terminal terminal) {
     String uid = set.pod(pod).getMetadata().getUid();
     set.delete(pod);
-    TestSet.patiently("a new " + pod)
-        .until(
-            () ->
-                set.findPod(pod).filter(it -> !it.getMetadata().getUid().equals(uid)).isPresent());
+    set.awaitSuccessor(pod, uid);
     awaitHealthy(terminal);
     application.awaitWrites();
   }

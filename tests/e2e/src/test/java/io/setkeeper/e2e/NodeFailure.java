@@ -3,6 +3,9 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.fixture.Seen;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Run;
 import java.util.List;
@@ -39,8 +42,7 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
   }
 
   private static Document settings(TestSet set) {
-    return set.mongods()
-        .run(set.pod(set.primary()), new Document("replSetGetConfig", 1))
+    return set.runOnPrimary(new Document("replSetGetConfig", 1))
         .getEmbedded(List.of("config", "settings"), new Document());
   }
 
@@ -59,8 +61,7 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
     TestSet.patiently("an Event about " + node)
         .untilAsserted(
             () ->
-                assertThat(
-                        set.client().v1().events().inNamespace(set.namespace()).list().getItems())
+                assertThat(set.events())
                     .filteredOn(event -> "NodeDead".equals(event.getReason()))
                     .anySatisfy(event -> assertThat(event.getMessage()).contains(node, start)));
     var _ = awaitAdviceOf("explain", start);
@@ -86,14 +87,13 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
   String isSurvived() {
     TestSet.patiently(pod + " on another node")
         .until(() -> set.findPod(pod).filter(this::runsElsewhere).isPresent());
-    Seen repaired = set.awaitWhole(3, 3);
-    set.awaitReady(3);
+    Seen repaired = set.awaitConverged();
     List<String> pods = set.uids();
 
     nodes.switchOn(node);
     nodes.putInService(node);
 
-    Setkeeper.awaitHealthy(Setkeeper.of(set));
+    Status.pollUntilHealthy(set.clusterCli());
     assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(repaired.setId());
     assertThat(set.uids()).isEqualTo(pods);
     assertThat(setkeeper("history").succeeded().out().replaceAll(" {2,}", "  "))
@@ -108,6 +108,6 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
   }
 
   private Run setkeeper(String command) {
-    return Setkeeper.of(set).run(command, "statefulset/" + set.name());
+    return set.clusterCli().run(command, "statefulset/" + set.name());
   }
 }

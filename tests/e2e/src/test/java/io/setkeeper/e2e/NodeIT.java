@@ -5,19 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.setkeeper.fixture.Node;
+import io.setkeeper.fixture.Seen;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Writer;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
@@ -27,28 +26,16 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("cluster")
 @Isolated("it stops the API server")
 @ClusterNeeds(ClusterNeeds.Thing.NODE)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NodeIT {
   private static final Duration OUTAGE = Duration.ofMinutes(1);
 
-  private TestSet set;
-  private Node node;
+  @RegisterExtension private static final TestSet set = TestSet.inNamespace("node").build();
 
-  @BeforeAll
-  void apply(@TempDir Path folder) throws IOException {
-    set = Recipe.applied("node", folder);
-    node = set.target().node().orElseThrow();
-  }
+  private final Node node = set.target().node().orElseThrow();
 
   @BeforeEach
   void isWhole() {
-    set.awaitWhole(3, 3);
-    set.awaitReady(3);
-  }
-
-  @AfterAll
-  void end() {
-    set.close();
+    set.awaitConverged();
   }
 
   @Test
@@ -66,9 +53,7 @@ class NodeIT {
         node.start("kube-apiserver");
       }
       writer.awaitMore(20);
-      Writer.Result result = writer.finish();
-      assertThat(result.missing()).isEmpty();
-      assertThat(result.failed()).isEmpty();
+      Writes.assertFlawless("no-api", writer);
     }
     Seen after = set.awaitWhole(3, 3);
     assertThat(after.version()).isEqualTo(before.version());
@@ -83,9 +68,7 @@ class NodeIT {
     try (Writer writer = set.startWriter("kubelet")) {
       node.restart("kubelet");
       writer.awaitMore(200);
-      Writer.Result result = writer.finish();
-      assertThat(result.missing()).isEmpty();
-      assertThat(result.failed()).isEmpty();
+      Writes.assertFlawless("kubelet", writer);
     }
     Seen after = set.awaitWhole(3, 3);
     assertThat(after.version()).isEqualTo(before.version());
@@ -121,10 +104,7 @@ class NodeIT {
         cordon(client, nodeName, false);
       }
       set.awaitWhole(3, 3);
-      Writer.Result result = writer.finish();
-      Figures.print("a drain", result);
-      assertThat(result.missing()).isEmpty();
-      assertThat(result.failed()).isEmpty();
+      Writes.assertFlawless("a drain", writer);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.fixture.Node;
 import io.setkeeper.testkit.Background;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.fixture.Target;
 import io.setkeeper.testkit.Run;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -139,7 +140,7 @@ final class Nodes implements AutoCloseable {
   }
 
   private void taint(String node, String taint) {
-    String ignored = Kubectl.ok(target, Map.of(), "taint", "--overwrite", "node", node, taint);
+    target.kubectl().ok("taint", "--overwrite", "node", node, taint);
   }
 
   /** Runs {@code e2e/cluster workers check}, which must succeed, and returns its lines. */

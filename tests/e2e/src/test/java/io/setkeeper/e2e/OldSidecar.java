@@ -1,6 +1,8 @@
 package io.setkeeper.e2e;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.fixture.Mongods;
+import io.setkeeper.fixture.TestSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

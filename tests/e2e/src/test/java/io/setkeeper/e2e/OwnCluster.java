@@ -1,5 +1,7 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.fixture.Node;
+import io.setkeeper.fixture.Target;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.net.InetAddress;

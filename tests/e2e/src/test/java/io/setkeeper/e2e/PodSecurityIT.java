@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.fixture.Target;
 import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Kustomize;
 import io.setkeeper.testkit.Need;

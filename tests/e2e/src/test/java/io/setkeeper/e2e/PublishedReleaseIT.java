@@ -2,6 +2,9 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Node;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;

@@ -3,53 +3,40 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.fixture.Seen;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Writer;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /**
  * The tests of the recipe's set of three members. The set is formed once. Then its pods are
  * deleted, restarted and wiped while a client writes.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(2)
 class RecipeIT {
-  private TestSet set;
-
-  @BeforeAll
-  void apply(@TempDir Path folder) throws IOException {
-    // The preStop hook may wait for this time less 20 s. That must be longer than an old kubelet
-    // needs for a pod.
-    set =
-        Recipe.applied(
-            "recipe",
-            folder,
-            it -> it.getSpec().getTemplate().getSpec().setTerminationGracePeriodSeconds(180L));
-  }
+  // The preStop hook may wait for this time less 20 s. That must be longer than an old kubelet
+  // needs for a pod.
+  @RegisterExtension
+  private static final TestSet set =
+      TestSet.inNamespace("recipe")
+          .changingPod(it -> it.setTerminationGracePeriodSeconds(180L))
+          .build();
 
   @BeforeEach
   void isWhole() {
-    set.awaitWhole(3, 3);
-    set.awaitReady(3);
-  }
-
-  @AfterAll
-  void end() {
-    set.close();
+    set.awaitConverged();
   }
 
   @Test
@@ -76,9 +63,9 @@ class RecipeIT {
 
   @Test
   void theCommandReportsTheMembersTheirNamesAndTheSidecarsLog() {
-    Cli setkeeper = Setkeeper.direct(set);
+    Cli setkeeper = set.cli();
 
-    JsonNode status = Setkeeper.awaitHealthy(setkeeper);
+    JsonNode status = Status.pollUntilHealthy(setkeeper);
 
     assertThat(status.path("set").asString()).isEqualTo("rs0");
     assertThat(status.path("members").valueStream().map(m -> m.path("state").asString()))
@@ -101,10 +88,10 @@ class RecipeIT {
         underWrites(
             "deleted",
             () -> {
-              Setkeeper.direct(set).ok("delete", "pod/" + primary);
+              set.cli().ok("delete", "pod/" + primary);
               awaitAllAnew(List.of(uid));
             });
-    Figures.print("the primary's pod deleted", result);
+    Writes.printFigures("the primary's pod deleted", result);
     assertThat(result.missing()).isEmpty();
     assertThat(set.ids()).isEqualTo(ids);
   }
@@ -121,7 +108,7 @@ class RecipeIT {
               set.pods().forEach(pod -> set.delete(pod.getMetadata().getName()));
               awaitAllAnew(uids);
             });
-    Figures.print("all pods deleted at once", result);
+    Writes.printFigures("all pods deleted at once", result);
     assertThat(result.missing()).isEmpty();
     assertThat(result.failed()).isEmpty();
     assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(before.setId());
@@ -139,7 +126,7 @@ class RecipeIT {
               set.statefulSet().rolling().restart();
               awaitAllAnew(uids);
             });
-    Figures.print("a rolling restart", result);
+    Writes.printFigures("a rolling restart", result);
     assertThat(result.missing()).isEmpty();
     assertThat(result.failed()).isEmpty();
   }
@@ -171,7 +158,7 @@ class RecipeIT {
               goesOnUntilBack(needed, away);
               awaitAllAnew(uids);
             });
-    Figures.print("two secondaries deleted", result);
+    Writes.printFigures("two secondaries deleted", result);
     assertThat(result.missing()).isEmpty();
     assertThat(result.failed()).isEmpty();
     assertThat(set.primary()).isEqualTo(before.self());

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.e2e.history.Event;
 import io.setkeeper.e2e.history.History;
 import io.setkeeper.e2e.history.Workload;
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Background;
 import java.io.IOException;
 import java.nio.file.Files;

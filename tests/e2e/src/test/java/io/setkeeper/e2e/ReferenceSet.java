@@ -9,6 +9,9 @@ import com.mongodb.client.MongoDatabase;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.setkeeper.fixture.Backups;
+import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.TestSet;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -182,7 +185,7 @@ record ReferenceSet(TestSet members) {
                   TestSet.patiently("the oplog archive of " + name)
                       .until(
                           () ->
-                              BackedUp.report(
+                              Backups.report(
                                   pods().stream()
                                       .filter(
                                           pod ->

@@ -1,5 +1,6 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.fixture.Target;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;

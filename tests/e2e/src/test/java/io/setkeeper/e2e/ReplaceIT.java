@@ -2,47 +2,29 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The tests of {@code ./setkeeper replace} on members whose nodes work. */
 @Tag("long")
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReplaceIT {
-  private TestSet set;
-  private Cli setkeeper;
+  @RegisterExtension private static final TestSet set = TestSet.inNamespace("replace").build();
 
-  @BeforeAll
-  void apply(@TempDir Path folder) throws IOException {
-    set = Recipe.applied("replace", folder);
-    setkeeper = Setkeeper.direct(set);
-  }
+  private final Cli setkeeper = set.cli();
 
   @BeforeEach
   void awaitTheSet() {
-    set.awaitWhole(3, 3);
-    set.awaitReady(3);
-  }
-
-  @AfterAll
-  void end() {
-    if (set != null) {
-      set.close();
-    }
+    set.awaitConverged();
   }
 
   @Test
@@ -88,10 +70,9 @@ class ReplaceIT {
 
   @Test
   void aPodThatIsNoMemberIsRefusedWithTheNamesOfTheMembers() {
-    Run refused = setkeeper.run("replace", "pod/mongo-3");
+    Run refused = set.refused("replace", "pod/mongo-3");
 
     assertThat(refused.err()).contains("pod/mongo-3 is not a member", "mongo-0, mongo-1, mongo-2");
-    assertThat(refused.exitCode()).isEqualTo(2);
   }
 
   /** A member in maintenance is RECOVERING. */
@@ -105,15 +86,6 @@ class ReplaceIT {
   }
 
   private List<String> claimUids() {
-    return set
-        .client()
-        .persistentVolumeClaims()
-        .inNamespace(set.namespace())
-        .list()
-        .getItems()
-        .stream()
-        .map(claim -> claim.getMetadata().getUid())
-        .sorted()
-        .toList();
+    return set.claims().stream().map(claim -> claim.getMetadata().getUid()).sorted().toList();
   }
 }

@@ -6,11 +6,11 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
-import io.setkeeper.testkit.Run;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The tests of {@code ./setkeeper resize}, while a client writes. The set has a StorageClass of its
@@ -39,21 +38,19 @@ class ResizeIT {
   private Cli setkeeper;
 
   @BeforeAll
-  void apply(@TempDir Path folder) throws IOException {
+  void apply() {
     allowGrowth(true);
     set =
-        Recipe.applied(
-            "resize",
-            folder,
-            it -> {
-              it.getSpec().getTemplate().getSpec().setTerminationGracePeriodSeconds(180L);
-              it.getSpec()
-                  .getVolumeClaimTemplates()
-                  .forEach(claim -> claim.getSpec().setStorageClassName(STORAGE_CLASS));
-            });
-    setkeeper = Setkeeper.direct(set);
-    set.awaitWhole(3, 3);
-    set.awaitReady(3);
+        TestSet.inNamespace("resize")
+            .changingPod(it -> it.setTerminationGracePeriodSeconds(180L))
+            .changing(
+                it ->
+                    it.getSpec()
+                        .getVolumeClaimTemplates()
+                        .forEach(claim -> claim.getSpec().setStorageClassName(STORAGE_CLASS)))
+            .start();
+    setkeeper = set.cli();
+    set.awaitConverged();
   }
 
   @AfterAll
@@ -104,9 +101,8 @@ class ResizeIT {
     Map<String, Integer> ids = set.ids();
     List<String> claims = new Volumes(set).claimUids();
 
-    Run refused = setkeeper.run("resize", "--storage", "400Gi");
-    assertThat(refused.exitCode()).isEqualTo(2);
-    assertThat(refused.err()).contains("can't be expanded", "--new-volumes");
+    assertThat(set.refused("resize", "--storage", "400Gi").err())
+        .contains("can't be expanded", "--new-volumes");
 
     Story.underAWriter(
         set,
@@ -154,7 +150,7 @@ class ResizeIT {
   private static void killWhileItIsReplaced(TestSet set, String former, String... words)
       throws IOException {
     Process process =
-        Setkeeper.direct(set)
+        set.cli()
             .builder(words)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)

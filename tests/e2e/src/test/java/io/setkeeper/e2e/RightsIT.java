@@ -7,6 +7,9 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import io.setkeeper.fixture.Manifests;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +29,7 @@ class RightsIT {
   @Test
   void withoutTheRoleNoSetIsInitiatedAndWithItTheSetForms(@TempDir Path folder) throws Exception {
     Target target = Target.fromProperties();
-    Path recipe = Recipe.modernized(target, "rights", folder);
+    Path recipe = Manifests.modernized(target, "rights", folder);
     Optional<Audit> audit = target.node().map(node -> Audit.begin(node, "rights"));
     try (TestSet set = TestSet.in(target, "rights", "mongo")) {
       List<HasMetadata> objects = Manifests.read(set.client(), recipe);
@@ -55,7 +58,7 @@ class RightsIT {
   @ClusterNeeds(ClusterNeeds.Thing.NODE)
   void everyVerbOfTheRoleIsAskedFor(@TempDir Path folder) throws Exception {
     Target target = Target.fromProperties();
-    Path recipe = Recipe.modernized(target, "verbs", folder);
+    Path recipe = Manifests.modernized(target, "verbs", folder);
     Audit audit = Audit.begin(target.node().orElseThrow(), "verbs");
     try (TestSet set = TestSet.in(target, "verbs", "mongo")) {
       List<HasMetadata> objects = Manifests.read(set.client(), recipe);

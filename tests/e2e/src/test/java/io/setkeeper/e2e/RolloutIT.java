@@ -1,40 +1,26 @@
 package io.setkeeper.e2e;
 
 import io.fabric8.kubernetes.api.model.Container;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.TestSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The tests of rollouts whose pod template contains a mistake, so that mongod does not start. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
 class RolloutIT {
   private static final String NOT_RUNNING = "this pod's mongod does not answer";
 
-  private TestSet set;
-
-  @BeforeAll
-  void apply(@TempDir Path folder) throws IOException {
-    set = Recipe.applied("rollout", folder);
-  }
+  @RegisterExtension private static final TestSet set = TestSet.inNamespace("rollout").build();
 
   @BeforeEach
   void isWhole() {
     set.awaitWhole(3, 3);
-  }
-
-  @AfterAll
-  void end() {
-    set.close();
   }
 
   @Test

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.fixture.Access;
+import io.setkeeper.fixture.Mongods;
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
+import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Writer;
@@ -12,14 +18,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -27,30 +32,24 @@ import org.junit.jupiter.api.io.TempDir;
  * real cluster, {@link LifecycleIT} replaces those with the tag {@code sandbox}.
  */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RotationIT {
   private static final String USER = "app";
 
-  private TestSet set;
+  @RegisterExtension
+  private static final TestSet secured =
+      TestSet.inNamespace("rotation").secured(Authority.rsa()).build();
+
+  private static final TestSet set = secured.as(USER + ":" + USER);
 
   /** The client that writes is another user than the sidecars, whose password changes. */
   @BeforeAll
-  void apply(@TempDir Path folder) throws Exception {
-    TestSet secured = Secured.applied("rotation", folder).set();
+  static void createTheUser() {
     secured.awaitWhole(3, 3);
     Document user =
         new Document("createUser", USER).append("pwd", USER).append("roles", List.of("root"));
     assertThat(secured.mongods().run(secured.pod(secured.primary()), user)).containsKey("ok");
-    set = secured.as(USER + ":" + USER);
-  }
-
-  @AfterAll
-  void end() {
-    if (set != null) {
-      set.close();
-    }
   }
 
   /** The clients' connections live for a moment only, so they log in all the time. */
@@ -60,10 +59,10 @@ class RotationIT {
   void aDeclaredUserGetsAnotherPasswordWithoutAFailedLogin(@TempDir Path folder) throws Exception {
     String[] rotate = {"rotate", "password", "--user", "shop"};
     String[] finish = {"rotate", "password", "--user", "shop", "--finish"};
-    Cli setkeeper = Setkeeper.direct(set);
+    Cli setkeeper = set.cli();
     Declared declared = new Declared(set, folder);
     declared.user("shop-app", "shop", "sesame :/?#[]@%2F+&$ äⅨ密", "readWrite");
-    declared.annotate(UserAnnotations.USERS, "shop-app");
+    set.annotate(UserAnnotations.USERS, "shop-app");
     declared.applyCompanions();
 
     try (Writer former = loggingIn(declared.awaitRoute("shop-app", "shop"), "former")) {
@@ -76,11 +75,13 @@ class RotationIT {
             .contains("still authenticated as shop@story", "(former)")
             .doesNotContain("(next)");
         assertThat(early.exitCode()).isEqualTo(2);
-        assertFlawless("the former login", former);
+        former.awaitMore(20);
+        Writes.assertFlawless("the former login", former);
 
         setkeeper.killAt("Asked the sidecar", finish);
         assertThat(setkeeper.ok(finish)).contains("shop-alt@story is the only user");
-        assertFlawless("the new login", next);
+        next.awaitMore(20);
+        Writes.assertFlawless("the new login", next);
       }
     }
     assertThat(declared.stored("system.users")).doesNotContainKey("story.shop");
@@ -91,14 +92,6 @@ class RotationIT {
 
   private static Writer loggingIn(Route route, String name) {
     return route.named(name + "&maxLifeTimeMS=3000").startCounters(name);
-  }
-
-  private static void assertFlawless(String name, Writer writer) {
-    writer.awaitMore(20);
-    Writer.Result result = writer.finish();
-    Figures.print(name, result);
-    assertThat(result.failed()).isEmpty();
-    assertThat(result.missing()).isEmpty();
   }
 
   @Test
@@ -123,8 +116,8 @@ class RotationIT {
     String next = "battery-staple";
     String[] rotate = {"rotate", "password", "--password-stdin"};
     Cli setkeeper =
-        Setkeeper.direct(set)
-            .with(Map.of("MONGODB_USERNAME", Secured.USER, "MONGODB_PASSWORD", Secured.PASSWORD))
+        set.cli()
+            .with(Map.of("MONGODB_USERNAME", Access.USER, "MONGODB_PASSWORD", Access.PASSWORD))
             .reading(Files.writeString(folder.resolve("password"), next + "\n"));
     set.awaitReady(3);
 
@@ -142,7 +135,7 @@ class RotationIT {
         });
 
     Pod primary = set.pod(set.awaitWhole(3, 3).self());
-    try (Mongods mongods = new Mongods(set.client(), Secured.USER + ":" + next)) {
+    try (Mongods mongods = new Mongods(set.client(), Access.USER + ":" + next)) {
       assertThat(mongods.run(primary, new Document("ping", 1))).containsEntry("ok", 1.0);
     }
   }

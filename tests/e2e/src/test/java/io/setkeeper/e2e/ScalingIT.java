@@ -2,23 +2,22 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Writer;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The tests of scaling while a client writes. Every config on the way must keep the invariants. */
 class ScalingIT {
-  @TempDir private Path folder = Path.of("");
 
   @Test
   @Tag("long")
   @Tag("releases")
   @Tag("standin")
   void fromThreeToFiveAndBackNoWriteFailsAndRemainingMembersKeepTheirIds() throws Exception {
-    try (TestSet set = Recipe.applied("scaling", folder);
+    try (TestSet set = TestSet.inNamespace("scaling").start();
         ConfigWatch watch = watchOnceFormed(set)) {
       Map<String, Integer> ids = set.ids();
 
@@ -40,7 +39,7 @@ class ScalingIT {
   @Tag("long")
   @ClusterNeeds(ClusterNeeds.Thing.LOCAL_PODS)
   void fromThreeToNineToOneAndBackNoWriteIsLostAndVotesAreNeverEvenAtRest() throws Exception {
-    try (TestSet set = Recipe.applied("scaling-far", folder);
+    try (TestSet set = TestSet.inNamespace("scaling-far").start();
         ConfigWatch watch = watchOnceFormed(set);
         Writer writer = set.startWriter("scaling")) {
       Map<String, Integer> ids = set.ids();
@@ -69,7 +68,7 @@ class ScalingIT {
   @Tag("sandbox")
   @ClusterNeeds(ClusterNeeds.Thing.SANDBOX)
   void theUnchangedRecipeScalesToOneAndBack() throws Exception {
-    try (TestSet set = Recipe.unchanged("scaling-unchanged");
+    try (TestSet set = TestSet.inNamespace("scaling-unchanged").unchanged().start();
         ConfigWatch watch = watchOnceFormed(set);
         Writer writer = set.startWriter("scaling")) {
       toOneAndBackNothingIsLost(set, watch, writer, "without the hook, three to one and back");
@@ -87,7 +86,7 @@ class ScalingIT {
     String deleted = set.pod("mongo-5").getMetadata().getUid();
 
     set.kill("mongo-4", "mongo");
-    Setkeeper.direct(set).ok("delete", "pod/mongo-5");
+    set.cli().ok("delete", "pod/mongo-5");
 
     TestSet.patiently("mongo-4's mongod anew")
         .until(() -> set.restarts("mongo-4", "mongo") > restarts);
@@ -104,14 +103,12 @@ class ScalingIT {
     scale(set, watch, 3, 3);
 
     writer.awaitMore(20);
-    Writer.Result result = writer.finish();
-    Figures.print(story, result);
-    assertThat(result.missing()).isEmpty();
+    Writes.assertNoneLost(story, writer);
     assertThat(watch.violations()).isEmpty();
   }
 
   private static void scale(TestSet set, ConfigWatch watch, int replicas, int voters) {
-    Setkeeper.direct(set).ok("scale", "statefulset/mongo", "--replicas=" + replicas);
+    set.cli().ok("scale", "statefulset/mongo", "--replicas=" + replicas);
     watch.awaitAtRest(replicas, voters);
   }
 }

@@ -1,14 +1,13 @@
 package io.setkeeper.e2e;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import io.setkeeper.fixture.Access;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.testkit.Authority;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The tests of rollouts with mistakes in the Secrets, in a set with a key file and TLS. The new
@@ -16,46 +15,36 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(4)
 class SecuredRolloutIT {
-  private Secured secured;
+  private static final Authority CA = Authority.rsa();
 
-  @BeforeAll
-  void apply(@TempDir Path folder) throws Exception {
-    secured = Secured.applied("secured", folder);
-  }
+  @RegisterExtension
+  private static final TestSet set = TestSet.inNamespace("secured").secured(CA).build();
 
   @BeforeEach
   void isWhole() {
-    secured.set().awaitWhole(3, 3);
-  }
-
-  @AfterAll
-  void end() {
-    if (secured != null) {
-      secured.set().close();
-    }
+    set.awaitWhole(3, 3);
   }
 
   @Test
   void aCertificateForOtherNamesStopsTheRollout() throws Exception {
     rollOut(
-        () -> secured.certificateFor("db.example.com"),
-        () -> secured.certificateFor(secured.names()));
+        () -> Access.put(set, "tls.pem", CA.memberPem("db.example.com")),
+        () -> Access.put(set, "tls.pem", CA.memberPem(Access.names(set.namespace()))));
   }
 
   @Test
   void anotherKeyFileStopsTheRollout() throws Exception {
-    rollOut(() -> secured.key("another"), () -> secured.key(Secured.KEY));
+    rollOut(() -> Access.put(set, "key", "another"), () -> Access.put(set, "key", Access.KEY));
   }
 
   private void rollOut(Runnable mistake, Runnable correction) throws Exception {
-    new BadRollout(secured.set())
+    new BadRollout(set)
         .stopsAtItsFirstPod(
             () -> {
               mistake.run();
-              secured.set().statefulSet().rolling().restart();
+              set.statefulSet().rolling().restart();
             },
             "the set has a primary",
             correction);

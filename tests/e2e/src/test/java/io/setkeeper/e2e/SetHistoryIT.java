@@ -3,9 +3,8 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -15,18 +14,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The history that the sidecars keep, while all of them are replaced. */
 @Tag("long")
 class SetHistoryIT {
   @Test
-  void theHistoryOutlivesEveryPodAndIsNotWrittenWhileNothingHappens(@TempDir Path folder)
-      throws IOException {
-    try (TestSet set = Recipe.applied("remembered", folder)) {
-      Cli setkeeper = Setkeeper.of(set);
-      set.awaitWhole(3, 3);
-      set.awaitReady(3);
+  void theHistoryOutlivesEveryPodAndIsNotWrittenWhileNothingHappens() {
+    try (TestSet set = TestSet.inNamespace("remembered").start()) {
+      Cli setkeeper = set.clusterCli();
+      set.awaitConverged();
 
       set.edit(
           it -> {

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Bank;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
@@ -59,8 +65,13 @@ class ShardedBankIT {
   void applyTheRecipe() throws IOException {
     releases = Releases.of(target);
     Target former = target.withMongod(releases.images().get(releases.images().size() - 2));
-    set = BackedUp.applied(former, "bank", folder, ShardedBankIT::copyOnlyAtNight);
-    setkeeper = Setkeeper.of(set);
+    set =
+        TestSet.inNamespace("bank")
+            .on(former)
+            .backups()
+            .changing(ShardedBankIT::copyOnlyAtNight)
+            .start();
+    setkeeper = set.clusterCli();
   }
 
   @AfterEach
@@ -108,11 +119,11 @@ class ShardedBankIT {
         .forEach(it -> it.getEnv().removeIf(env -> env.getName().equals("SETKEEPER_BACKUP_EVERY")));
   }
 
-  private void openTheBank() throws IOException {
+  private void openTheBank() {
     set.awaitWhole(3, 3);
-    TestSet.patiently("a copy").until(() -> !BackedUp.report(set).path("windows").isEmpty());
-    Setkeeper.awaitHealthy(setkeeper);
-    try (ProxiedClient direct = ProxiedClient.of(setkeeper, "connect")) {
+    TestSet.patiently("a copy").until(() -> !set.backups().report().path("windows").isEmpty());
+    Status.pollUntilHealthy(setkeeper);
+    try (Connected direct = Connected.of(setkeeper, "connect")) {
       new Bank(direct.client()).open();
     }
   }
@@ -142,12 +153,12 @@ class ShardedBankIT {
     finishTheConversion().succeeded();
     String files = folder.resolve("second").toString();
     setkeeper.ok("add", "shard", "-o", files);
-    Kubectl.ok(target, Map.of(), "apply", "-n", set.namespace(), "-f", files);
+    set.kubectl().ok("apply", "-f", files);
     awaitHealthy();
   }
 
-  private void spreadTheAccounts() throws IOException {
-    try (ProxiedClient routers = ProxiedClient.of(setkeeper, "connect")) {
+  private void spreadTheAccounts() {
+    try (Connected routers = Connected.of(setkeeper, "connect")) {
       Bank bank = new Bank(routers.client());
       bank.moveHalfTo(SECOND);
       assertThat(bank.accountsByShard()).isEqualTo(Map.of(FIRST, 50, SECOND, 50));
@@ -193,7 +204,7 @@ class ShardedBankIT {
 
   private void upgradeTo(String release) {
     setkeeper.ok("upgrade", "--to", release, "--finish");
-    assertThat(Setkeeper.awaitHealthy(setkeeper).path("routers"))
+    assertThat(Status.pollUntilHealthy(setkeeper).path("routers"))
         .hasSize(2)
         .allSatisfy(router -> assertThat(router.path("version").asString()).startsWith(release));
   }
@@ -204,10 +215,10 @@ class ShardedBankIT {
     awaitHealthy();
   }
 
-  private void restore(Second second, Writer writer) throws IOException {
+  private void restore(Second second, Writer writer) {
     try (TestSet restored = TestSet.in(target, COPY, "mongo")) {
       setkeeper.ok("restore", "--to", second.time().toString(), "--replicas=1", "--into", COPY);
-      try (ProxiedClient routers = ProxiedClient.of(Setkeeper.of(restored), "connect")) {
+      try (Connected routers = Connected.of(restored.clusterCli(), "connect")) {
         Bank bank = new Bank(routers.client());
         bank.transfer(COPY, 0);
         writer.awaitMore(20);
@@ -223,8 +234,8 @@ class ShardedBankIT {
     }
   }
 
-  private void auditTheOriginal(Writer writer) throws IOException {
-    try (ProxiedClient routers = ProxiedClient.of(setkeeper, "connect")) {
+  private void auditTheOriginal(Writer writer) {
+    try (Connected routers = Connected.of(setkeeper, "connect")) {
       Bank bank = new Bank(routers.client());
       Bank.Audit audit = audit(bank);
       assertThat(audit.transfers()).containsOnlyKeys(DIRECT, ROUTED);
@@ -254,7 +265,7 @@ class ShardedBankIT {
 
   private static void finish(Writer writer, String name) {
     Writer.Result result = writer.finish();
-    Figures.print(name + " transfers", result);
+    Writes.printFigures(name + " transfers", result);
     result.failed().forEach(System.out::println);
     assertThat(result.missing()).isEmpty();
   }

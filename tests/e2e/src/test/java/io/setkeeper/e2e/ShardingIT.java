@@ -2,9 +2,12 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Bank;
 import io.setkeeper.testkit.Cli;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -25,17 +28,17 @@ class ShardingIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void aNewClusterGrowsByAShardMovesMoneyAcrossBothAndDrainsOne() throws IOException {
+  void aNewClusterGrowsByAShardMovesMoneyAcrossBothAndDrainsOne() {
     try (TestSet config = TestSet.in(target, "sharding", "shop-config")) {
-      Cli setkeeper = Setkeeper.of(config);
+      Cli setkeeper = config.clusterCli();
       create(config);
       setkeeper.ok("status", "--wait", "--timeout=10m");
 
-      try (ProxiedClient application = ProxiedClient.loggedIn(setkeeper)) {
+      try (Connected application = Connected.loggedIn(setkeeper)) {
         Bank bank = new Bank(application.client());
         bank.open();
         Cli.launcher().ok("add", "shard", "-f", folder.toString());
-        kubectl("apply", "-f", folder.toString());
+        target.kubectl().ok("apply", "-f", folder.toString());
         setkeeper.ok("status", "--wait", "--timeout=10m");
         bank.moveHalfTo("shop-shard-1");
         LongStream.range(0, 10).forEach(number -> bank.transfer("shop", number));
@@ -50,7 +53,7 @@ class ShardingIT {
         assertThat(audit.wrongAccounts()).isEmpty();
         assertThat(audit.transfersOf("shop")).hasSize(10);
       }
-      JsonNode shards = Setkeeper.awaitHealthy(setkeeper).path("shards");
+      JsonNode shards = Status.pollUntilHealthy(setkeeper).path("shards");
       assertThat(
               shards
                   .valueStream()
@@ -60,7 +63,8 @@ class ShardingIT {
   }
 
   private void create(TestSet config) {
-    Setkeeper.of(config)
+    config
+        .clusterCli()
         .ok(
             "create",
             "shop",
@@ -74,13 +78,14 @@ class ShardingIT {
             "--cpu=50m",
             "--memory=1Gi",
             "--output=" + folder);
-    kubectl(
-        "label", "namespace", config.namespace(), "pod-security.kubernetes.io/enforce=restricted");
-    kubectl("create", "-f", folder.resolve("private/secrets.yaml").toString());
-    kubectl("apply", "-f", folder.toString());
-  }
-
-  private void kubectl(String... words) {
-    Kubectl.ok(target, Map.of(), words);
+    target
+        .kubectl()
+        .ok(
+            "label",
+            "namespace",
+            config.namespace(),
+            "pod-security.kubernetes.io/enforce=restricted");
+    target.kubectl().ok("create", "-f", folder.resolve("private/secrets.yaml").toString());
+    target.kubectl().ok("apply", "-f", folder.toString());
   }
 }

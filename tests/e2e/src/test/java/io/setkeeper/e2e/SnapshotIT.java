@@ -2,17 +2,19 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.mongodb.client.MongoCollection;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -44,24 +46,27 @@ class SnapshotIT {
   private static final String API = "snapshot.storage.k8s.io/v1";
   private static final String NAME = "mongo-snapshot";
 
-  private final String snapshotClass = "late-" + UUID.randomUUID();
-  private TestSet set;
-  private Cli setkeeper;
+  private static final String SNAPSHOT_CLASS = "late-" + UUID.randomUUID();
+
+  @RegisterExtension
+  private static final TestSet set =
+      TestSet.inNamespace("snapshot").backups().changing(SnapshotIT::withSnapshots).build();
+
+  private final Cli setkeeper = set.clusterCli();
   private long copied;
 
   @BeforeAll
-  void aSetAsksForSnapshots(@TempDir Path folder) throws IOException {
-    set = BackedUp.applied("snapshot", folder, this::withSnapshots);
+  void aSetAsksForSnapshots() throws IOException {
+
     String rights =
         Files.readString(
                 set.target().checkout().resolve("deploy/overlays/backup-snapshots/access.yaml"))
             .replace("namespace: default", "namespace: " + set.namespace());
     set.client().resourceList(rights).items().forEach(set::apply);
-    setkeeper = Setkeeper.of(set);
     set.awaitWhole(3, 3);
   }
 
-  private void withSnapshots(StatefulSet statefulSet) {
+  private static void withSnapshots(StatefulSet statefulSet) {
     PersistentVolumeClaim claim = statefulSet.getSpec().getVolumeClaimTemplates().getFirst();
     claim.getMetadata().getAnnotations().remove("volume.beta.kubernetes.io/storage-class");
     claim.getSpec().setStorageClassName("snapshots");
@@ -69,15 +74,12 @@ class SnapshotIT {
         statefulSet.getSpec().getTemplate().getSpec().getContainers().getLast().getEnv();
     variables.removeIf(variable -> variable.getName().equals("SETKEEPER_BACKUP_EVERY"));
     variables.add(new EnvVar("SETKEEPER_BACKUP_EVERY", "1m", null));
-    variables.add(new EnvVar("SETKEEPER_BACKUP_SNAPSHOT_CLASS", snapshotClass, null));
+    variables.add(new EnvVar("SETKEEPER_BACKUP_SNAPSHOT_CLASS", SNAPSHOT_CLASS, null));
   }
 
   @AfterAll
   void end() {
-    if (set != null) {
-      set.client().resource(snapshotClass(1)).delete();
-      set.close();
-    }
+    set.client().resource(snapshotClass(1)).delete();
   }
 
   private GenericKubernetesResource snapshotClass(int readyAfterSeconds) {
@@ -92,7 +94,7 @@ class SnapshotIT {
             deletionPolicy: Delete
             parameters: {readyAfterSeconds: "%d"}
             """
-                .formatted(API, snapshotClass, readyAfterSeconds),
+                .formatted(API, SNAPSHOT_CLASS, readyAfterSeconds),
             GenericKubernetesResource.class);
   }
 
@@ -119,23 +121,23 @@ class SnapshotIT {
   @Test
   @Order(1)
   void withoutTheClassTheFilesAreCopiedAndStatusAndAnEventSayWhy() {
-    TestSet.patiently("a copy").until(() -> BackedUp.report(set).has("copied"));
+    TestSet.patiently("a copy").until(() -> set.backups().report().has("copied"));
 
-    assertThat(Setkeeper.status(setkeeper).at("/backup/snapshotFault").asString())
-        .contains(snapshotClass, "not found");
+    assertThat(Status.of(setkeeper).at("/backup/snapshotFault").asString())
+        .contains(SNAPSHOT_CLASS, "not found");
     assertThat(setkeeper.run("status").out()).contains("The VolumeSnapshot has failed");
     TestSet.patiently("an Event")
         .until(
             () ->
-                set.client().v1().events().inNamespace(set.namespace()).list().getItems().stream()
+                set.events().stream()
                     .anyMatch(event -> "BackupSnapshotFailed".equals(event.getReason())));
   }
 
   @Test
   @Order(2)
   void withTheClassAPodSavesAndProvesTheSnapshotAndNothingIsLeft() throws IOException {
-    try (ProxiedClient live = ProxiedClient.of(setkeeper, "connect")) {
-      orders(live).insertOne(new Document("_id", "before the snapshot"));
+    try (Connected live = Connected.of(setkeeper, "connect")) {
+      Orders.of(live.client()).insertOne(new Document("_id", "before the snapshot"));
     }
     set.client().resource(snapshotClass(1)).create();
     Pod saving =
@@ -145,7 +147,7 @@ class SnapshotIT {
 
     JsonNode report =
         TestSet.patiently("its proof")
-            .until(() -> BackedUp.report(set), it -> it.at("/proof/ended").asLong(0) >= begun);
+            .until(() -> set.backups().report(), it -> it.at("/proof/ended").asLong(0) >= begun);
     TestSet.patiently("the end of the objects")
         .until(() -> objects().stream().noneMatch(objects::contains));
 
@@ -157,7 +159,7 @@ class SnapshotIT {
     assertThat(objects).hasSize(3);
     assertThat(report.at("/proof/fault").asString()).isEmpty();
     assertThat(log).containsPattern("The snapshot's pod: .*identical data");
-    assertThat(BackedUp.report(set).has("snapshotFault")).as(log).isFalse();
+    assertThat(set.backups().report().has("snapshotFault")).as(log).isFalse();
   }
 
   private String memberLog(Pod saving) {
@@ -169,21 +171,17 @@ class SnapshotIT {
         .getLog();
   }
 
-  private static MongoCollection<Document> orders(ProxiedClient of) {
-    return of.client().getDatabase("shop").getCollection("orders");
-  }
-
   @Test
   @Order(3)
   void thatCopyIsRestoredWithoutTheRightsForSnapshots() throws IOException {
     // The next snapshot stays for the last test.
     set.client().resource(snapshotClass(3600)).update();
 
-    try (ProxiedClient past =
-        ProxiedClient.of(setkeeper, "at", Instant.ofEpochSecond(copied + 1).toString())) {
+    try (Connected past =
+        Connected.of(setkeeper, "at", Instant.ofEpochSecond(copied + 1).toString())) {
       String namespace = past.said().replaceFirst("(?s).*?namespace/(\\S+) .*", "$1");
 
-      assertThat(orders(past).countDocuments()).isOne();
+      assertThat(Orders.of(past.client()).countDocuments()).isOne();
       assertThat(set.client().rbac().roles().inNamespace(namespace).list().getItems())
           .extracting(role -> role.getMetadata().getName())
           .containsExactly("mongo-setkeeper");

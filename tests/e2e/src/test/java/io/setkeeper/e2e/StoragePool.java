@@ -7,6 +7,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import io.setkeeper.fixture.Manifests;
+import io.setkeeper.fixture.NamespaceSetup;
+import io.setkeeper.fixture.Node;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -132,6 +137,23 @@ final class StoragePool implements AutoCloseable {
     on(1, "pkill", "-KILL", "-f", "glusterfs serve");
     service.ifPresent(process -> process.onExit().join());
     service = Optional.empty();
+  }
+
+  /**
+   * Describes the recipe's set with a StorageClass for this pool.
+   *
+   * @param provisioner the class's provisioner, which is also a part of its name
+   */
+  NamespaceSetup set(String namespace, String provisioner) {
+    String resturl = url().orElseThrow();
+    String storageClass = provisioner.substring(provisioner.indexOf('/') + 1);
+    return TestSet.inNamespace(namespace)
+        .editingRecipe(
+            text ->
+                text.replace("http://<heketi-rest-url>", resturl)
+                    .replace("kubernetes.io/glusterfs", provisioner)
+                    .replace("name: fast", "name: " + storageClass)
+                    .replace("storage-class: \"fast\"", "storage-class: " + storageClass));
   }
 
   /** The resturl that the service printed. */

@@ -1,7 +1,8 @@
 package io.setkeeper.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Writer;
 
 /** What happens to a set while a client writes. */
@@ -19,10 +20,7 @@ interface Story {
     try (Writer writer = route.startWriter(name)) {
       story.play();
       writer.awaitMore(20);
-      Writer.Result result = writer.finish();
-      Figures.print(name, result);
-      assertThat(result.missing()).isEmpty();
-      assertThat(result.failed()).isEmpty();
+      Writes.assertFlawless(name, writer);
     }
   }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Config;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.setkeeper.fixture.TestSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

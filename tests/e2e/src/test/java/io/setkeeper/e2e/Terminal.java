@@ -1,5 +1,7 @@
 package io.setkeeper.e2e;
 
+import io.setkeeper.fixture.Node;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;

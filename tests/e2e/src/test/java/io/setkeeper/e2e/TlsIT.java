@@ -2,7 +2,10 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
@@ -12,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The tests of {@code setkeeper tls} and {@code rotate certificates}. The long ones come first: a
@@ -35,27 +37,17 @@ class TlsIT {
   private static final String SECRET = "mongo-tls";
   private static final String NAMES = "*.mongo.tls.svc.cluster.local";
 
-  private TestSet set;
-  private Cli setkeeper;
-  private Path files;
+  @RegisterExtension private static final TestSet set = TestSet.inNamespace("tls").build();
+
+  private final Cli setkeeper = set.cli();
+  private final Path files = set.folder();
 
   /** The authority that the members trust. */
-  private Authority authority;
+  private Authority authority = Authority.rsa();
 
   @BeforeAll
-  void apply(@TempDir Path folder) throws IOException {
-    set = Recipe.applied("tls", folder);
-    setkeeper = Setkeeper.direct(set);
-    files = folder;
-    authority = Authority.rsa();
+  void isWhole() {
     set.awaitWhole(3, 3);
-  }
-
-  @AfterAll
-  void end() {
-    if (set != null) {
-      set.close();
-    }
   }
 
   /** As happens to a file that went through a variable, its line feeds are lost. */
@@ -77,9 +69,7 @@ class TlsIT {
       setkeeper.killAt("Replacing the pods", on);
       assertThat(setkeeper.ok(on)).contains("--tlsMode preferTLS", "--require");
 
-      Writer.Result result = writer.finish();
-      assertThat(result.missing()).isEmpty();
-      assertThat(result.failed()).isEmpty();
+      Writes.assertFlawless("stopped", writer);
     }
   }
 
@@ -149,7 +139,7 @@ class TlsIT {
         "TLS required",
         () -> underAWriterAtASandboxsProxies("TLS required, at the proxies", requirement));
 
-    assertThat(Setkeeper.awaitHealthy(setkeeperWithTls()).path("members")).hasSize(3);
+    assertThat(Status.pollUntilHealthy(setkeeperWithTls()).path("members")).hasSize(3);
   }
 
   /** A client without TLS can begin to write once all members accept it again. */
@@ -176,10 +166,8 @@ class TlsIT {
     writeSecret("other", authority.memberPem("db.example.com"));
     set.awaitReady(3);
 
-    Run refused = setkeeper.run("tls", "on", "--secret", "other");
-
-    assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
-    assertThat(refused.err()).contains("lacks the name " + NAMES);
+    assertThat(set.refused("tls", "on", "--secret", "other").err())
+        .contains("lacks the name " + NAMES);
     assertThat(setkeeper.ok("tls", "off")).contains("--tlsMode disabled").doesNotContain("Replac");
   }
 
@@ -251,10 +239,8 @@ class TlsIT {
   }
 
   private void isNotRequiredBecauseOfTheShop() {
-    Run refused = setkeeper.run("tls", "on", "--require");
-
-    assertThat(refused.exitCode()).as(refused.err()).isEqualTo(2);
-    assertThat(refused.err()).contains("connected without TLS", "(shop)", "--ignore-clients");
+    assertThat(set.refused("tls", "on", "--require").err())
+        .contains("connected without TLS", "(shop)", "--ignore-clients");
   }
 
   /**
@@ -295,12 +281,6 @@ class TlsIT {
   }
 
   private void writeSecret(String name, String certificate) {
-    set.apply(
-        new SecretBuilder()
-            .withNewMetadata()
-            .withName(name)
-            .endMetadata()
-            .withStringData(Map.of("ca.crt", authority.pem(), "tls-combined.pem", certificate))
-            .build());
+    set.putSecret(name, Map.of("ca.crt", authority.pem(), "tls-combined.pem", certificate));
   }
 }

@@ -7,6 +7,9 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.setkeeper.fixture.Backups;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
@@ -88,13 +91,7 @@ class UnattendedIT {
     watchTheSidecarsMemory();
     await("the last certificate in use", new MemberCertificates(shop)::isServed);
     long end = Instant.now().getEpochSecond();
-    await(
-        "an oplog archive up to now",
-        () ->
-            BackedUp.report(set)
-                .path("windows")
-                .valueStream()
-                .anyMatch(it -> it.path("to").asLong() >= end));
+    await("an oplog archive up to now", () -> Backups.reaches(set.backups().report(), end));
 
     application.awaitWrites();
     assertThat(application.missingIn(shop.database("shop"))).as("lost writes").isEmpty();
@@ -123,13 +120,7 @@ class UnattendedIT {
     List<Pod> others =
         set.pods().stream().filter(it -> !it.getMetadata().getName().equals(pod)).toList();
     // Otherwise its sidecar would have it restarted before it is too stale.
-    set.edit(
-        it ->
-            it.edit()
-                .editMetadata()
-                .addToAnnotations("failover.setkeeper.io/stall-timeout", "off")
-                .endMetadata()
-                .build());
+    set.annotate("failover.setkeeper.io/stall-timeout", "off");
     mongod.signal("STOP");
     Instant suspended = Instant.now();
     await(

@@ -2,10 +2,12 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Seen;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Run;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
@@ -17,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The tests of {@code setkeeper upgrade}, while a client writes. A set of the old sidecar with the
@@ -38,14 +39,14 @@ class UpgradeIT {
   private Cli setkeeper;
 
   @BeforeAll
-  void anAdoptedSetOfTheFirstRelease(@TempDir Path folder) throws Exception {
+  void anAdoptedSetOfTheFirstRelease() throws Exception {
     Target target = Target.fromProperties();
     releases = Releases.of(target);
     first = releases.names().getFirst();
     next = releases.names().get(1);
     set = TestSet.in(target.withMongod(releases.images().getFirst()), "upgrade", "mongo");
-    setkeeper = Setkeeper.direct(set);
-    Legacy legacy = Legacy.start(set, 3, folder);
+    setkeeper = set.cli();
+    Legacy legacy = Legacy.start(set, 3);
     OldSidecar.byNames(set).form(List.of(0, 1, 2));
     Seen before = set.awaitWhole(3, 3);
 
@@ -137,10 +138,9 @@ class UpgradeIT {
   @Tag("sandbox")
   @Order(5)
   @ClusterNeeds({ClusterNeeds.Thing.SANDBOX, ClusterNeeds.Thing.MONGOD})
-  void aSetWhoseImageHasNoTagGoesToOneVersionOfItsReleaseAndBack(@TempDir Path folder)
-      throws Exception {
+  void aSetWhoseImageHasNoTagGoesToOneVersionOfItsReleaseAndBack() throws Exception {
     String version = Releases.version(Need.MONGOD.program());
-    try (TestSet untagged = Recipe.applied("upgrade-untagged", folder)) {
+    try (TestSet untagged = TestSet.inNamespace("upgrade-untagged").start()) {
       Document lower = new Document("setFeatureCompatibilityVersion", first);
       boolean mustConfirm = Double.parseDouble(next) >= 7;
       untagged
@@ -156,12 +156,11 @@ class UpgradeIT {
             assertThat(new Interruptions(untagged).survivedBy(releases.upgradeTo(version)))
                 .contains("--back", "image: mongo:" + version);
             runs(untagged, next, first);
-            assertThat(Setkeeper.direct(untagged).ok("upgrade", "--back"))
+            assertThat(untagged.cli().ok("upgrade", "--back"))
                 .containsPattern("All members run mongo\\b");
           });
 
-      assertThat(Setkeeper.direct(untagged).ok("upgrade", "--finish"))
-          .contains("with all its features");
+      assertThat(untagged.cli().ok("upgrade", "--finish")).contains("with all its features");
       runs(untagged, next, next);
     }
   }
@@ -173,7 +172,7 @@ class UpgradeIT {
         .hasSize(3)
         .allMatch(version -> version.startsWith(release + "."));
     Document question = new Document("getParameter", 1).append("featureCompatibilityVersion", 1);
-    assertThat(set.mongods().run(set.pod(set.primary()), question))
+    assertThat(set.runOnPrimary(question))
         .containsEntry("featureCompatibilityVersion", new Document("version", features));
   }
 }

@@ -4,23 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.fixture.Mongods;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Shell;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Declared users and roles on a set without a login, with the mistakes that people make. */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
@@ -29,21 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 class UsersIT {
   private static final String PASSWORD = "sesame";
 
-  private TestSet set;
-  private Declared declared;
+  @RegisterExtension private final TestSet set = TestSet.inNamespace("users").build();
 
-  @BeforeEach
-  void apply(@TempDir Path folder) throws IOException {
-    set = Recipe.applied("users", folder);
-    declared = new Declared(set, folder);
-  }
-
-  @AfterEach
-  void end() {
-    if (set != null) {
-      set.close();
-    }
-  }
+  private final Declared declared = new Declared(set, set.folder());
 
   @Test
   void badDeclarationsHoldUpNothingAndWhatIsDeclaredIsKept() throws Exception {
@@ -69,15 +56,15 @@ class UsersIT {
     administrator("ops", "clerk");
     declared.user("newline", "newline", PASSWORD + "\n", "read");
     declared.user("unknown", "unknown", PASSWORD, "readwrite");
-    declared.annotate(UserAnnotations.ROLES, "typo,hers,clerk");
-    declared.annotate(UserAnnotations.USERS, "missing,newline,unknown,ann,ops");
+    set.annotate(UserAnnotations.ROLES, "typo,hers,clerk");
+    set.annotate(UserAnnotations.USERS, "missing,newline,unknown,ann,ops");
     declared.applyCompanions();
     declared.awaitRoute("ops", "ops");
 
     TestSet.patiently("a healthy set with these problems")
         .untilAsserted(
             () -> {
-              Run status = Setkeeper.direct(set).run("status");
+              Run status = set.cli().run("status");
               assertThat(status.out())
                   .contains(
                       "Secret missing does not exist",
@@ -94,7 +81,7 @@ class UsersIT {
   }
 
   private void theCommandFromStatusAddsTheFailoverOptions() {
-    Cli setkeeper = Setkeeper.of(set);
+    Cli setkeeper = set.clusterCli();
     String before = declared.connection("ops", "uri");
     assertThat(before).endsWith("authSource=admin");
     String status =
@@ -115,9 +102,8 @@ class UsersIT {
   }
 
   private void changesByHandAreUndoneAlsoByTheNextPrimary() {
-    declared.annotate(Annotations.PAUSED, "true");
-    assertThat(Setkeeper.direct(set).run("rotate", "password", "--user", "ops").err())
-        .contains("paused");
+    set.annotate(Annotations.PAUSED, "true");
+    assertThat(set.cli().run("rotate", "password", "--user", "ops").err()).contains("paused");
     run("{updateUser: 'ops', pwd: 'other', roles: ['root']}");
     run(
         "{grantPrivilegesToRole: 'clerk', privileges: [{resource: {cluster: true}, actions:"
@@ -126,10 +112,10 @@ class UsersIT {
     TestSet.patiently("explain shows the repair")
         .untilAsserted(
             () ->
-                assertThat(Setkeeper.direct(set).run("explain").out())
+                assertThat(set.cli().run("explain").out())
                     .contains("Updating role clerk@admin", "in its password and roles"));
 
-    declared.annotate(Annotations.PAUSED, "false");
+    set.annotate(Annotations.PAUSED, "false");
 
     TestSet.patiently("the declared roles").until(() -> !ops().toJson().contains("\"root\""));
     assertThat(declared.stored("system.roles").get("admin.clerk"))
@@ -142,17 +128,17 @@ class UsersIT {
   }
 
   private void anOrderDropsOnce() {
-    declared.annotate(UserAnnotations.USERS, "");
-    declared.annotate(UserAnnotations.ROLES, "clerk");
+    set.annotate(UserAnnotations.USERS, "");
+    set.annotate(UserAnnotations.ROLES, "clerk");
     String first = awaitOrder("ops");
-    declared.annotate(UserAnnotations.DROP_ROLES, awaitOrder("typo"));
-    declared.annotate(UserAnnotations.DROP_USERS, first);
+    set.annotate(UserAnnotations.DROP_ROLES, awaitOrder("typo"));
+    set.annotate(UserAnnotations.DROP_USERS, first);
     TestSet.patiently("both are dropped")
         .until(() -> ops().isEmpty() && !declared.stored("system.roles").containsKey("admin.typo"));
 
-    declared.annotate(UserAnnotations.USERS, "ops");
+    set.annotate(UserAnnotations.USERS, "ops");
     TestSet.patiently("the user is back").until(() -> !ops().isEmpty());
-    declared.annotate(UserAnnotations.USERS, "");
+    set.annotate(UserAnnotations.USERS, "");
 
     assertThat(awaitOrder("ops")).isNotEqualTo(first);
   }
@@ -160,9 +146,7 @@ class UsersIT {
   private String awaitOrder(String name) {
     Pattern order = Pattern.compile(name + "@admin/\\w+");
     return TestSet.patiently("the order for " + name)
-        .until(
-            () -> order.matcher(Setkeeper.direct(set).status()).results().findFirst(),
-            Optional::isPresent)
+        .until(() -> order.matcher(set.cli().status()).results().findFirst(), Optional::isPresent)
         .orElseThrow()
         .group();
   }
@@ -178,7 +162,7 @@ class UsersIT {
   }
 
   private void role(String name, String action) {
-    declared.secret(
+    set.putSecret(
         name,
         Map.of(
             "role",
@@ -195,11 +179,11 @@ class UsersIT {
   }
 
   private void administrator(String name, String roles) {
-    declared.secret(
+    set.putSecret(
         name, Map.of("username", name, "password", PASSWORD, "database", "admin", "roles", roles));
   }
 
   private void run(String command) {
-    assertThat(declared.run(Document.parse(command))).containsKey("ok");
+    assertThat(set.runOnPrimary(Document.parse(command))).containsKey("ok");
   }
 }

@@ -3,6 +3,11 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.Seen;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
@@ -16,18 +21,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.InstanceOfAssertFactories;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The tests of the {@code ./setkeeper} verbs on a set in a cluster, run as a user does. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VerbsIT {
   private static final List<List<String>> VERBS =
       List.of(
@@ -39,23 +41,13 @@ class VerbsIT {
           List.of("scale", "statefulset/mongo", "--replicas=5"),
           List.of("connect"));
 
-  private TestSet set;
-  private Cli setkeeper;
+  @RegisterExtension private static final TestSet set = TestSet.inNamespace("typed").build();
 
-  @BeforeAll
-  void apply(@TempDir Path folder) throws IOException {
-    set = Recipe.applied("typed", folder);
-    setkeeper = Setkeeper.of(set);
-  }
+  private final Cli setkeeper = set.clusterCli();
 
   @BeforeEach
   void isWhole() {
     set.awaitWhole(3, 3);
-  }
-
-  @AfterAll
-  void end() {
-    set.close();
   }
 
   @Test
@@ -144,9 +136,7 @@ class VerbsIT {
       writer.awaitMore(20);
       scale(3);
       writer.awaitMore(20);
-      Writer.Result result = writer.finish();
-      Figures.print("at the proxies, the primary's pod deleted, 3 to 5 to 3", result);
-      assertThat(result.missing()).isEmpty();
+      Writes.assertNoneLost("at the proxies, the primary's pod deleted, 3 to 5 to 3", writer);
     }
     TestSet.patiently("three pods").until(() -> set.pods().size() == 3);
   }
@@ -166,8 +156,7 @@ class VerbsIT {
     Files.createSymbolicLink(link, set.target().checkout().resolve("setkeeper"));
     Map<String, String> path = Map.of("PATH", bin + File.pathSeparator + System.getenv("PATH"));
     try {
-      assertThat(Kubectl.ok(set.target(), path, "setkeeper", "uri", "-n", "typed").strip())
-          .isEqualTo(setkeeper.ok("uri"));
+      assertThat(set.kubectl().with(path).ok("setkeeper", "uri")).isEqualTo(setkeeper.ok("uri"));
     } finally {
       // JUnit warns about links that point outside its folder.
       Files.delete(link);
@@ -178,7 +167,7 @@ class VerbsIT {
   @Tag("long")
   void anotherNamespaceIsRefusedByEveryVerb() {
     for (List<String> verb : VERBS) {
-      refused(Setkeeper.of(set.target().kubeconfig(), "nowhere").run(verb), "nowhere");
+      refused(Target.cli(set.target().kubeconfig(), "nowhere").run(verb), "nowhere");
     }
   }
 
@@ -188,7 +177,7 @@ class VerbsIT {
   @Tag("long")
   void aUserWithoutRightsSeesWhichAreMissingAndNothingIsChanged(@TempDir Path folder)
       throws IOException {
-    Cli stranger = Setkeeper.of(Stranger.kubeconfig(set, folder), set.namespace());
+    Cli stranger = Target.cli(Stranger.kubeconfig(set, folder), set.namespace());
     for (List<String> verb : VERBS) {
       refused(stranger.run(verb), "Not allowed", Stranger.account(set));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.setkeeper.fixture.TestSet;
 import java.util.List;
 
 /** The PVCs of a set with three members. */
@@ -57,13 +58,7 @@ record Volumes(TestSet set) {
   }
 
   private List<PersistentVolumeClaim> claims() {
-    return set
-        .client()
-        .persistentVolumeClaims()
-        .inNamespace(set.namespace())
-        .list()
-        .getItems()
-        .stream()
+    return set.claims().stream()
         .filter(claim -> claim.getMetadata().getName().matches(".*-" + set.name() + "-[0-2]"))
         .toList();
   }

@@ -1,28 +1,29 @@
 package io.setkeeper.stories;
 
-import static io.setkeeper.stories.BackedUpSet.isLocked;
+import static io.setkeeper.fixture.Backups.isLocked;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
-import io.setkeeper.testkit.Cli;
+import io.setkeeper.fixture.Backups;
+import io.setkeeper.fixture.SandboxSetup.BackupsBy;
+import io.setkeeper.fixture.Signals;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Writer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /** Processes that end in the middle of a copy, while a client writes. */
@@ -30,29 +31,18 @@ import tools.jackson.databind.JsonNode;
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupCopyIT {
-  @TempDir private static Path folder = Path.of("");
-  private static BackedUpSet set = BackedUpSet.in(folder);
-
-  @BeforeAll
-  static void up() {
-    set = BackedUpSet.in(folder);
-    set.up(Cli.MONGOD);
-  }
-
-  @AfterAll
-  static void down() {
-    set.down();
-  }
+  @RegisterExtension
+  private static final TestSet set = TestSet.inSandbox().backups(BackupsBy.UP).build();
 
   @Test
   @Order(1)
   void aBackupProcessThatIsKilledAtEachStepLeavesNoLockNoProcessAndNoGap() throws Exception {
-    try (Writer writer = Writer.start(set.setkeeper().ok("uri"), "killed");
-        MongoClient member = set.client(2)) {
+    try (Writer writer = Writer.start(set.cli().ok("uri"), "killed");
+        MongoClient member = set.connect(2)) {
       kill(frozenWithTheLock(2));
       often().until(() -> !isLocked(member));
-      set.awaitBackup(
-          it -> it.path("trouble").asString("").contains("restore test did not finish"));
+      set.backups()
+          .await(it -> it.path("trouble").asString("").contains("restore test did not finish"));
       for (String step : List.of("oplog=", "copy=", "--replSet")) {
         ProcessHandle backup = process("mongo-2", "backup");
         ProcessHandle child = child(backup, step);
@@ -67,14 +57,14 @@ class BackupCopyIT {
   @Test
   @Order(2)
   void theCopiedMemberIsScaledAwayAndAnotherOneGoesOn() throws Exception {
-    try (Writer writer = Writer.start(set.setkeeper().ok("uri"), "scaled")) {
-      set.setkeeper().ok("scale", "statefulset/mongo", "--replicas=4");
-      Status.awaitHealthy(set.setkeeper(), status -> status.path("members").size() == 4);
+    try (Writer writer = Writer.start(set.cli().ok("uri"), "scaled")) {
+      set.cli().ok("scale", "statefulset/mongo", "--replicas=4");
+      Status.awaitMembers(set.cli(), 4);
       ProcessHandle backup = frozenWithTheLock(3);
 
-      set.setkeeper().ok("scale", "statefulset/mongo", "--replicas=3");
-      Status.awaitHealthy(set.setkeeper(), status -> status.path("members").size() == 3);
-      signal("CONT", backup);
+      set.cli().ok("scale", "statefulset/mongo", "--replicas=3");
+      Status.awaitMembers(set.cli(), 3);
+      Signals.sendIfAlive("CONT", backup.pid());
 
       assertGoesOn(writer);
     }
@@ -83,16 +73,15 @@ class BackupCopyIT {
   @Test
   @Order(3)
   void aPrimaryThatDiesDuringTheLockGetsASuccessor() throws Exception {
-    try (Writer writer = Writer.start(set.setkeeper().ok("uri"), "failover");
-        MongoClient member = set.client(2)) {
-      ProcessHandle primary =
-          process(Status.of(set.setkeeper()).path("primary").asString(), "mongo");
+    try (Writer writer = Writer.start(set.cli().ok("uri"), "failover");
+        MongoClient member = set.connect(2)) {
+      ProcessHandle primary = process(Status.of(set.cli()).path("primary").asString(), "mongo");
       ProcessHandle backup = frozenWithTheLock(2);
 
       kill(primary);
       often().until(() -> !isLocked(member));
       writer.awaitMore(20);
-      signal("CONT", backup);
+      Signals.sendIfAlive("CONT", backup.pid());
 
       assertGoesOn(writer);
     }
@@ -100,23 +89,23 @@ class BackupCopyIT {
 
   private static void assertGoesOn(Writer writer) {
     assertThat(writer.finish().missing()).isEmpty();
-    assertThat(set.nextProof()).isEmpty();
-    Status.awaitHealthy(set.setkeeper(), _ -> true);
-    assertThat(set.setkeeper().ok("status")).doesNotContain("gap");
+    assertThat(set.backups().nextRestoreTest()).isEmpty();
+    Status.awaitHealthy(set.cli(), _ -> true);
+    assertThat(set.cli().ok("status")).doesNotContain("gap");
   }
 
   /** Stops a backup process while it has locked its member, as if the copy took long. */
   private static ProcessHandle frozenWithTheLock(int ordinal) {
     ProcessHandle backup = process("mongo-" + ordinal, "backup");
-    try (MongoClient member = set.client(ordinal)) {
+    try (MongoClient member = set.connect(ordinal)) {
       while (true) {
         often().until(() -> isLocked(member));
-        signal("STOP", backup);
-        var _ = BackedUpSet.thisSecond();
+        Signals.sendIfAlive("STOP", backup.pid());
+        var _ = Backups.thisSecond();
         if (isLocked(member)) {
           return backup;
         }
-        signal("CONT", backup);
+        Signals.sendIfAlive("CONT", backup.pid());
       }
     }
   }
@@ -125,7 +114,7 @@ class BackupCopyIT {
     Function<JsonNode, Optional<ProcessHandle>> running =
         status -> Status.process(status, pod, container).flatMap(ProcessHandle::of);
     return running
-        .apply(Status.await(set.setkeeper(), status -> running.apply(status).isPresent()))
+        .apply(Status.await(set.cli(), status -> running.apply(status).isPresent()))
         .orElseThrow();
   }
 
@@ -146,10 +135,6 @@ class BackupCopyIT {
   private static void kill(ProcessHandle process) {
     process.destroyForcibly();
     process.onExit().join();
-  }
-
-  private static void signal(String name, ProcessHandle process) {
-    BackedUpSet.run("sh", "-c", "kill -%s %d".formatted(name, process.pid()));
   }
 
   private static ConditionFactory often() {

@@ -3,6 +3,8 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -22,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of the pages on backups, which a shell runs on a sandbox. */
 @Needs({Need.MONGOD, Need.RESTIC})
@@ -41,7 +42,9 @@ class BackupPageIT {
                   .map(program -> "needs " + program + " on the PATH")
                   .findFirst());
 
-  @TempDir private Path home = Path.of("");
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
+
+  private final Path home = set.folder();
 
   @Test
   void theCommandsOfThePagesBringBackADroppedCollection() throws IOException {
@@ -61,34 +64,29 @@ class BackupPageIT {
             Printed.block(restore, "setkeeper status"),
             Printed.block(restore, "delete namespace"),
             Printed.block(page("backup/disaster-recovery.md"), "backup list --from"));
-    BackedUpSet set = BackedUpSet.in(home);
-    try {
-      type(set, Printed.block(configure, "setkeeper up"));
-      set.awaitArchived(Instant.EPOCH);
-      Instant second = set.order("lost");
-      try (MongoClient client = set.client()) {
-        BackedUpSet.orders(client).drop();
-        type(set, "kubectl create namespace shop");
 
-        for (String block : blocks) {
-          type(
-              set,
-              block
-                  .replace("2026-12-17 14:03:07", second.toString())
-                  .replaceAll("( -n shop)? --context prod", "")
-                  .replace("=orders.archive", "=" + home.resolve("orders.archive"))
-                  .replace("shop-20261217-140307", "mongo-" + IN_A_NAME.format(second))
-                  .replace(
-                      "--from s3:https://s3.example.org/shop",
-                      "--from " + home.resolve("backups/shop"))
-                  .replace("RESTIC_PASSWORD=… ", "")
-                  .replace("s3:https://s3.example.org/shop", home.resolve("bucket").toString()));
-        }
+    type(Printed.block(configure, "setkeeper up"));
+    set.backups().awaitArchived(Instant.EPOCH);
+    Instant second = set.orders().add("lost");
+    try (MongoClient client = set.connect()) {
+      Orders.of(client).drop();
+      type("kubectl create namespace shop");
 
-        assertThat(BackedUpSet.orders(client).find()).containsExactly(new Document("_id", "lost"));
+      for (String block : blocks) {
+        type(
+            block
+                .replace("2026-12-17 14:03:07", second.toString())
+                .replaceAll("( -n shop)? --context prod", "")
+                .replace("=orders.archive", "=" + home.resolve("orders.archive"))
+                .replace("shop-20261217-140307", "mongo-" + IN_A_NAME.format(second))
+                .replace(
+                    "--from s3:https://s3.example.org/shop",
+                    "--from " + home.resolve("backups/shop"))
+                .replace("RESTIC_PASSWORD=… ", "")
+                .replace("s3:https://s3.example.org/shop", home.resolve("bucket").toString()));
       }
-    } finally {
-      set.down();
+
+      assertThat(Orders.of(client).find()).containsExactly(new Document("_id", "lost"));
     }
   }
 
@@ -97,9 +95,9 @@ class BackupPageIT {
   }
 
   /** In this shell, {@code setkeeper} and {@code kubectl} know only the test's sandbox. */
-  private static void type(BackedUpSet set, String commands) {
-    ProcessBuilder shell = set.setkeeper().bare().builder();
-    Path state = set.setkeeper().state();
+  private void type(String commands) {
+    ProcessBuilder shell = set.cli().bare().builder();
+    Path state = set.cli().state();
     String function =
         ("setkeeper() { local words=1; [ $1 != backup ] || words=2;"
                 + " local place=(--state '%2$s'); [ $1 != connect ] || place=();"

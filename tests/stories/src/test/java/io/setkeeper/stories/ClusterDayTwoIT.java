@@ -8,20 +8,20 @@ import com.mongodb.MongoSecurityException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.backup.mongod.Versions;
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
-import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The upgrade and the rotations of a sharded cluster with login and TLS, each killed on its way.
@@ -31,18 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterDayTwoIT {
   private static final String PATIENCE = "--timeout=150s";
 
-  private final Path folder;
-  private final Cli setkeeper;
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  ClusterDayTwoIT(@TempDir Path folder) {
-    this.folder = folder;
-    this.setkeeper = Cli.sandbox(folder, folder.resolve("state"));
-  }
-
-  @AfterEach
-  void down() {
-    setkeeper.run("down", "--volumes");
-  }
+  private final Cli setkeeper = set.cli();
+  private final Path folder = set.folder();
 
   private void up(Need mongod, int routers) {
     String files = folder.resolve("shop").toString();
@@ -70,18 +62,12 @@ class ClusterDayTwoIT {
     return Versions.release(mongod.program()).orElseThrow().toString();
   }
 
-  private String refusal(String... words) {
-    Run run = setkeeper.run(words);
-    assertThat(run.exitCode()).as(run.all()).isEqualTo(2);
-    return run.all();
-  }
-
   private String uri() {
     return setkeeper.ok("uri", "--login").lines().toList().getLast();
   }
 
   private static void write(MongoClient client) {
-    client.getDatabase("shop").getCollection("orders").insertOne(new Document());
+    Orders.of(client).insertOne(new Document());
   }
 
   private static void logInAndWrite(String uri) {
@@ -94,10 +80,12 @@ class ClusterDayTwoIT {
   void anUpgradeTurnsAroundGoesOnAndIsFinishedThroughARouter() {
     up(Need.FORMER_MONGOD, 1);
     String[] upgrade = {"upgrade", "--to", release(Need.MONGOD), "--mongod", Cli.MONGOD, PATIENCE};
-    assertThat(refusal("upgrade", "shop-shard-0", "--finish")).contains("upgrade cluster/shop");
-    assertThat(refusal("rotate", "password", "shop-config")).contains("password cluster/shop");
-    assertThat(refusal("tls", "off", "shop-config")).contains("tls off cluster/shop");
-    assertThat(refusal("auth", "off", "shop-shard-0")).contains("auth off cluster/shop");
+    assertThat(set.refused("upgrade", "shop-shard-0", "--finish").all())
+        .contains("upgrade cluster/shop");
+    assertThat(set.refused("rotate", "password", "shop-config").all())
+        .contains("password cluster/shop");
+    assertThat(set.refused("tls", "off", "shop-config").all()).contains("tls off cluster/shop");
+    assertThat(set.refused("auth", "off", "shop-shard-0").all()).contains("auth off cluster/shop");
 
     setkeeper.killAt("shop-router: Replacing", upgrade);
     assertThat(setkeeper.ok("upgrade", "--back", PATIENCE))
@@ -116,7 +104,7 @@ class ClusterDayTwoIT {
     assertThat(setkeeper.ok("upgrade", "--finish", PATIENCE))
         .containsSubsequence("through a router", "with all its features");
 
-    assertThat(refusal("upgrade", "--back")).contains("Can't roll back");
+    assertThat(set.refused("upgrade", "--back").all()).contains("Can't roll back");
     logInAndWrite(uri());
   }
 
@@ -163,7 +151,8 @@ class ClusterDayTwoIT {
     logInAndWrite(uri());
     try (MongoClient former = MongoClients.create(uri + "&appName=straggler")) {
       write(former);
-      assertThat(refusal("rotate", "password", "--user=app", "--finish")).contains("straggler");
+      assertThat(set.refused("rotate", "password", "--user=app", "--finish").all())
+          .contains("straggler");
     }
     setkeeper.ok("rotate", "password", "--user=app", "--finish", PATIENCE);
     awaitHealth();
@@ -196,7 +185,7 @@ class ClusterDayTwoIT {
     up(Need.MONGOD, 1);
     setkeeper.ok("scale", "statefulset/shop-shard-0", "--replicas=3");
     awaitHealth();
-    assertThat(refusal("resize", "shop", "--storage=500Gi")).contains("shop-shard-0");
+    assertThat(set.refused("resize", "shop", "--storage=500Gi").all()).contains("shop-shard-0");
 
     setkeeper.ok("resize", "shop-shard-0", "--storage=500Gi", PATIENCE);
     setkeeper.ok("replace", "pod/shop-shard-0-2", PATIENCE);

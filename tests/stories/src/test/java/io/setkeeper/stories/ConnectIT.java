@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Writer;
@@ -13,17 +14,14 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -33,25 +31,13 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("long")
 class ConnectIT {
-  @TempDir private static Path folder = Path.of("");
-  private static Cli setkeeper = Cli.sandbox(folder, folder);
-  private static String kubeconfig = "";
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().build();
 
-  @BeforeAll
-  static void up() {
-    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
-    setkeeper.up();
-    kubeconfig = setkeeper.ok("kubeconfig");
-  }
-
-  @AfterAll
-  static void down() {
-    setkeeper.run("down", "--volumes");
-  }
+  private static final Cli setkeeper = set.cli();
 
   private static ProcessBuilder atCluster(String... args) {
     List<String> all = new ArrayList<>(List.of(args));
-    all.addAll(1, List.of("--kubeconfig", kubeconfig));
+    all.addAll(1, List.of("--kubeconfig", setkeeper.kubeconfig().toString()));
     return setkeeper.bare().builder(all);
   }
 
@@ -114,7 +100,7 @@ class ConnectIT {
 
   private static Connection connect() {
     return Connection.start(
-        atCluster("connect", "statefulset/mongo", "-o", "json"), folder.resolve("words"));
+        atCluster("connect", "statefulset/mongo", "-o", "json"), set.folder().resolve("words"));
   }
 
   private static List<String> hostsSeen(String uri) {

@@ -7,6 +7,7 @@ import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Bank;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -19,10 +20,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A set from {@code create}, with login, TLS and users, becomes a shard, and then leaves its
@@ -31,27 +31,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Needs({Need.MONGOD, Need.KUBECTL})
 class ConversionIT {
-  private final Path folder;
-  private final Path kept;
-  private final Cli setkeeper;
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  ConversionIT(@TempDir Path folder) {
-    this.folder = folder;
-    this.kept = folder.resolve("cluster");
-    this.setkeeper = Cli.sandbox(folder, folder.resolve("state"));
-  }
+  private final Cli setkeeper = set.cli();
+  private final Path folder = set.folder();
 
-  @AfterEach
-  void down() {
-    setkeeper.run("down", "--volumes");
-  }
+  private final Path kept = folder.resolve("cluster");
 
   @Test
   void usersAndDataOutliveTheConversionAndTheDrainOfTheFirstShard() throws Exception {
     String files = folder.resolve("shop").toString();
     setkeeper.bare().ok("create", "shop", "-n", "default", "--replicas=1", "-o", files);
     setkeeper.up("-f", files);
-    String root = "setkeeper:" + secret("shop-auth", "password");
+    String root = "setkeeper:" + set.secret("shop-auth", "password");
     try (MongoClient direct = client(root, "billing");
         MongoClient monitor = client(root, "exporter")) {
       new Bank(direct).open();
@@ -69,7 +61,7 @@ class ConversionIT {
       direct.getDatabase("late").createView("view", "nothing", List.of());
       admin(monitor, "{ping: 1}");
 
-      assertThat(refused("shard", "--finish", "--ignore-client=exporter"))
+      assertThat(set.refused("shard", "--finish", "--ignore-client=exporter").all())
           .contains("(billing)", "the database late")
           .doesNotContain("(exporter)");
     }
@@ -80,7 +72,7 @@ class ConversionIT {
       assertThat(admin(routed, "{usersInfo: 'gone'}").getList("users", Document.class)).isEmpty();
       assertThat(admin(routed, "{getDefaultRWConcern: 1}").toJson()).contains("60000");
       setkeeper.ok("shard", "--finish");
-      assertThat(refused("drain", "shard", "shop")).contains("no other shard");
+      assertThat(set.refused("drain", "shard", "shop").all()).contains("no other shard");
 
       addShard(routed);
       assertThat(setkeeper.ok("drain", "shard", "shop", "--dry-run"))
@@ -90,7 +82,7 @@ class ConversionIT {
 
       assertThat(said).contains("2 databases left", "has left cluster/shop", "pvc/data-shop-0");
       Printed.commands(said, "kubectl delete").forEach(Shell.of(setkeeper)::ok);
-      assertThat(kubectl("get", "statefulsets,pvc", "-o=name").lines())
+      assertThat(set.kubectl().ok("get", "statefulsets,pvc", "-o=name").lines())
           .doesNotContain("statefulset.apps/shop", "persistentvolumeclaim/data-shop-0");
       assertThat(new Bank(ann).audit())
           .isEqualTo(
@@ -106,7 +98,7 @@ class ConversionIT {
     assertThat(setkeeper.ok("shard", "--dry-run", "-o", kept.toString()))
         .contains("6. Move the declared users")
         .doesNotContain("First:");
-    assertThat(refused("shard", "--finish")).contains("not converted");
+    assertThat(set.refused("shard", "--finish").all()).contains("not converted");
     setkeeper.killAt("Create shop-config", shard);
     setkeeper.killAt("restart the members", shard);
     await()
@@ -115,11 +107,11 @@ class ConversionIT {
         .until(() -> admin(direct, "{getCmdLineOpts: 1}").toJson().contains("--shardsvr"));
     admin(direct, "{dropUser: 'gone'}");
     admin(direct, "{createUser: 'ann', pwd: 'secret', roles: ['auditor']}");
-    assertThat(secret("shop-app-connection", "uri")).contains("replicaSet=");
+    assertThat(set.secret("shop-app-connection", "uri")).contains("replicaSet=");
 
     assertThat(setkeeper.ok(shard)).contains("mongodb://shop-router-0.shop-router.");
 
-    assertThat(secret("shop-app-connection", "uri"))
+    assertThat(set.secret("shop-app-connection", "uri"))
         .contains("@shop-router-0.")
         .doesNotContain("replicaSet=");
   }
@@ -129,41 +121,19 @@ class ConversionIT {
     String[] revisions = {
       "get", "statefulsets", "shop", "shop-config", "shop-router", "-o=jsonpath={..updateRevision}"
     };
-    String before = kubectl(revisions);
+    String before = set.kubectl().ok(revisions);
     setkeeper.ok("add", "shard", "-o", kept.toString());
-    kubectl("apply", "-f", kept.toString());
+    set.kubectl().ok("apply", "-f", kept.toString());
     await()
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofSeconds(1))
         .until(
             () -> admin(routed, "{listShards: 1}").getList("shards", Document.class).size() == 2);
-    assertThat(kubectl(revisions)).isEqualTo(before);
-  }
-
-  private String refused(String... words) {
-    Run run = setkeeper.run(words);
-    assertThat(run.exitCode()).as(run.toString()).isEqualTo(2);
-    return run.all();
+    assertThat(set.kubectl().ok(revisions)).isEqualTo(before);
   }
 
   private static Document admin(MongoClient client, String command) {
     return client.getDatabase("admin").runCommand(Document.parse(command));
-  }
-
-  private String kubectl(String... words) {
-    return new Cli(
-            () -> new ProcessBuilder(Need.KUBECTL.program().toString()),
-            List.of("--kubeconfig", setkeeper.state().resolve("kubeconfig").toString()),
-            Run.SHORT)
-        .ok(words);
-  }
-
-  private String secret(String name, String key) {
-    return kubectl(
-        "get",
-        "secret",
-        name,
-        "-o=go-template={{index .data \"%s\" | base64decode}}".formatted(key));
   }
 
   /** A client of the set, or of the routers once there are any. The proxies speak TLS for it. */

@@ -3,20 +3,19 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.testkit.Authority;
-import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Shell;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -24,23 +23,18 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Needs({Need.MONGOD, Need.KUBECTL})
 class DiagnosisIT {
-  @TempDir private Path folder = Path.of("");
-
-  @AfterEach
-  void down() {
-    SecuredSet.down(folder);
-  }
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
   @Test
   void statusNamesEachDamagedSecretAndItsRemedyWorks() {
     shell().ok("setkeeper create shop --replicas 1");
-    sandbox().up("-f", folder.resolve("shop").toString());
+    set.cli().up("-f", set.folder().resolve("shop").toString());
     awaitNoProblem(1);
 
     deleteTheTlsSecret();
     changeTheKeyFile();
     changeThePassword();
-    sandbox().ok("scale", "statefulset/shop", "--replicas=3");
+    set.cli().ok("scale", "statefulset/shop", "--replicas=3");
     awaitNoProblem(3);
     replaceTheCa();
   }
@@ -66,7 +60,7 @@ class DiagnosisIT {
     String status = awaitStatus("MongoDB on shop-0 rejects the sidecar's password");
     shell().ok("kubectl delete pod shop-0");
     awaitEvent("LoginRefused");
-    Status.awaitHealthy(asOnKubernetes(), _ -> true);
+    Status.awaitHealthy(set.clusterCli(), _ -> true);
 
     shell().follow(status, "setkeeper rotate");
     awaitNoProblem(1);
@@ -85,13 +79,13 @@ class DiagnosisIT {
     awaitEvent("TlsHandshakeFailed");
 
     String status = awaitStatus("TLS handshakes with shop-2 fail");
-    assertThat(List.of(status, asOnKubernetes().status(), asOnKubernetes().ok("explain")))
+    assertThat(List.of(status, set.clusterCli().status(), set.clusterCli().ok("explain")))
         .allSatisfy(
             it ->
                 assertThat(it)
                     .contains("secret/shop-tls", "the TLS handshake fails", "may be working")
                     .doesNotContain("DOWN", "recover-from"));
-    assertThat(sandbox().ok("logs", "shop-2", "-c", "setkeeper"))
+    assertThat(set.cli().ok("logs", "shop-2", "-c", "setkeeper"))
         .contains("may be working")
         .doesNotContain("recover-from");
 
@@ -100,9 +94,10 @@ class DiagnosisIT {
     awaitNoProblem(3);
   }
 
+  /** With a kubeconfig, the CLI takes the CA from the Secret instead of a pod's files. */
   private String awaitStatus(String problem) {
     return eventually()
-        .until(() -> asOnKubernetes().run("status").out(), it -> it.contains(problem));
+        .until(() -> set.clusterCli().run("status").out(), it -> it.contains(problem));
   }
 
   private void awaitEvent(String reason) {
@@ -111,7 +106,7 @@ class DiagnosisIT {
 
   private void awaitNoProblem(int members) {
     Status.awaitHealthy(
-        asOnKubernetes(),
+        set.clusterCli(),
         it -> it.path("members").size() == members && it.path("problems").isEmpty());
   }
 
@@ -128,21 +123,10 @@ class DiagnosisIT {
     shell().ok("kubectl patch secret %s --type=merge -p '%s'".formatted(secret, patch));
   }
 
-  private Cli sandbox() {
-    return Cli.sandbox(folder, folder.resolve("state"));
-  }
-
-  /** With a kubeconfig, the CLI takes the CA from the Secret instead of a pod's files. */
-  private Cli asOnKubernetes() {
-    return sandbox().at("--kubeconfig=" + kubeconfig());
-  }
-
   private Shell shell() {
     String path = Need.KUBECTL.program().getParent() + ":" + System.getenv("PATH");
-    return new Shell(sandbox().with(Map.of("KUBECONFIG", kubeconfig(), "PATH", path)), folder);
-  }
-
-  private String kubeconfig() {
-    return folder.resolve("state/kubeconfig").toString();
+    return new Shell(
+        set.cli().with(Map.of("KUBECONFIG", set.cli().kubeconfig().toString(), "PATH", path)),
+        set.folder());
   }
 }

@@ -3,6 +3,7 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
 import java.time.Duration;
@@ -16,8 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("long")
 class ExplainIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  @RegisterExtension private static final RecipeSandbox sandbox = new RecipeSandbox();
-  private static final Cli setkeeper = sandbox.setkeeper();
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().build();
+  private static final Cli setkeeper = set.cli();
 
   private static JsonNode explanation() {
     return JsonMapper.shared().readTree(setkeeper.ok("explain", "-o", "json"));
@@ -34,7 +35,7 @@ class ExplainIT {
 
     int version = version(explanation());
     assertThat(version).isPositive();
-    sandbox.annotate("setkeeper.io/paused", "true");
+    set.annotate("setkeeper.io/paused", "true");
     setkeeper.ok("scale", "statefulset/mongo", "--replicas=5");
     await()
         .atMost(TIMEOUT)

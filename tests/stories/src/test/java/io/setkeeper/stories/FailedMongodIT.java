@@ -4,20 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Why a mongod is down, in everything that a person may look at. */
 @Tag("long")
@@ -52,60 +49,43 @@ class FailedMongodIT {
   private static final String WHY =
       "because it does not accept its options: unrecognised option '--nosuchflag'";
 
-  @TempDir private Path folder = Path.of("");
-  private Cli setkeeper = Cli.sandbox(folder, folder);
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  @BeforeEach
-  void fresh() {
-    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
-  }
-
-  @AfterEach
-  void down() {
-    setkeeper.run("down", "--volumes");
-  }
+  private final Cli setkeeper = set.cli();
 
   @Test
   void anOptionThatMongodRefusesIsNamedByStatusExplainDecisionAndEvent() throws IOException {
-    Path file = Files.writeString(folder.resolve("tea.yaml"), SET);
+    Path file = Files.writeString(set.folder().resolve("tea.yaml"), SET);
     setkeeper.ok("up", "--detach", "--mongod", "standin", "-f", file.toString());
-    try (KubernetesClient client = client()) {
-      client
-          .apps()
-          .statefulSets()
-          .inNamespace("default")
-          .withName("tea")
-          .edit(
-              set -> {
-                set.getSpec()
-                    .getTemplate()
-                    .getSpec()
-                    .getContainers()
-                    .getFirst()
-                    .setCommand(List.of("mongod", "--replSet", "rs0", "--nosuchflag"));
-                return set;
-              });
+    set.client()
+        .apps()
+        .statefulSets()
+        .inNamespace("default")
+        .withName("tea")
+        .edit(
+            tea -> {
+              tea.getSpec()
+                  .getTemplate()
+                  .getSpec()
+                  .getContainers()
+                  .getFirst()
+                  .setCommand(List.of("mongod", "--replSet", "rs0", "--nosuchflag"));
+              return tea;
+            });
 
-      Status.await(
-          setkeeper,
-          status ->
-              status.path("problems").findValuesAsString("cause").toString().contains(WHY)
-                  && status.path("keeper").path("reason").asString().contains(WHY));
-      assertThat(setkeeper.ok("explain")).contains("unknown: it exited " + WHY, "Correct them in");
-      await()
-          .atMost(Duration.ofMinutes(2))
-          .untilAsserted(() -> assertThat(ends(client)).anyMatch(text -> text.contains(WHY)));
-    }
+    Status.await(
+        setkeeper,
+        status ->
+            status.path("problems").findValuesAsString("cause").toString().contains(WHY)
+                && status.path("keeper").path("reason").asString().contains(WHY));
+    assertThat(setkeeper.ok("explain")).contains("unknown: it exited " + WHY, "Correct them in");
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(ends()).anyMatch(text -> text.contains(WHY)));
   }
 
-  private KubernetesClient client() {
-    return new KubernetesClientBuilder()
-        .withConfig(Config.fromKubeconfig(Path.of(setkeeper.ok("kubeconfig")).toFile()))
-        .build();
-  }
-
-  private static List<String> ends(KubernetesClient client) {
-    return client.v1().events().inNamespace("default").list().getItems().stream()
+  private List<String> ends() {
+    return set.events().stream()
         .filter(event -> event.getReason().equals("MongodEnded"))
         .filter(event -> event.getInvolvedObject().getName().equals("tea-0"))
         .map(Event::getMessage)

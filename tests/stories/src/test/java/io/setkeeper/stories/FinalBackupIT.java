@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.MongoException;
 import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -19,34 +21,25 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The backups of a set that is stopped while an application writes. */
 @Tag("long")
 @Needs({Need.MONGOD, Need.RESTIC})
 class FinalBackupIT {
-  private final BackedUpSet set;
-  private final Cli setkeeper;
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
+
+  private final Cli setkeeper = set.cli();
+  private final Path repository = set.backups().repository();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
-
-  FinalBackupIT(@TempDir Path folder) {
-    set = BackedUpSet.in(folder);
-    setkeeper = set.setkeeper();
-  }
-
-  @AfterEach
-  void down() {
-    set.down();
-  }
 
   @Test
   void downDeletesTheVolumesOnlyWhenEveryAcknowledgedWriteCanBeRestored() throws IOException {
     up();
-    set.awaitArchived(Instant.EPOCH);
-    Path unplugged = Files.move(set.repository(), set.repository().resolveSibling("unplugged"));
+    set.backups().awaitArchived(Instant.EPOCH);
+    Path unplugged = Files.move(repository, repository.resolveSibling("unplugged"));
 
     Run refused = downWhileWriting();
     assertThat(refused.exitCode()).as(refused.out()).isEqualTo(2);
@@ -55,35 +48,24 @@ class FinalBackupIT {
         .containsPattern("The writes after \\S+Z are missing");
     assertThat(setkeeper.run("down", "--volumes").out()).contains("volumes are kept");
 
-    Files.move(unplugged, set.repository());
+    Files.move(unplugged, repository);
     up();
     assertThat(downWhileWriting().out()).contains("volumes are deleted").doesNotContain("Warning");
 
     setkeeper.ok(
-        "restore",
-        "--from=" + set.repository(),
-        "--to=latest",
-        "--replicas=1",
-        "--mongod=" + Cli.MONGOD);
-    try (MongoClient client = set.client()) {
-      BackedUpSet.orders(client)
-          .find()
-          .forEach(order -> acknowledged.remove(order.getString("_id")));
+        "restore", "--from=" + repository, "--to=latest", "--replicas=1", "--mongod=" + Cli.MONGOD);
+    try (MongoClient client = set.connect()) {
+      Orders.of(client).find().forEach(order -> acknowledged.remove(order.getString("_id")));
     }
     assertThat(acknowledged).as("the lost writes").isEmpty();
   }
 
   private void up() {
-    setkeeper.ok(
-        "up",
-        "--detach",
-        "--timeout=180",
-        "--mongod=" + Cli.MONGOD,
-        "--backup=" + set.repository());
+    setkeeper.up("--backup=" + repository);
   }
 
   private Run downWhileWriting() {
-    try (MongoClient client = set.client()) {
+    try (MongoClient client = set.connect()) {
       int before = acknowledged.size();
       Thread writer = Thread.ofPlatform().start(() -> write(client));
       try {
@@ -100,9 +82,7 @@ class FinalBackupIT {
     try {
       while (true) {
         String id = UUID.randomUUID().toString();
-        BackedUpSet.orders(client)
-            .withWriteConcern(WriteConcern.W1)
-            .insertOne(new Document("_id", id));
+        Orders.of(client).withWriteConcern(WriteConcern.W1).insertOne(new Document("_id", id));
         acknowledged.add(id);
       }
     } catch (MongoException stopped) {

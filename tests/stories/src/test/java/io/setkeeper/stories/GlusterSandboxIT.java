@@ -3,8 +3,8 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -14,39 +14,39 @@ import java.nio.file.Path;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The recipe with real GlusterFS volumes behind its StorageClass. */
 @Tag("long")
 @Needs(Need.GLUSTERFS)
 class GlusterSandboxIT {
-  @TempDir private Path folder = Path.of("");
+  @RegisterExtension
+  private final TestSet set = TestSet.inSandbox().options("--glusterfs", "--replicas", "1").build();
+
+  private final Cli setkeeper = set.cli();
+  private final Path folder = set.folder();
 
   @Test
   void theClaimsAreGlusterVolumesWhichOutliveTheSandboxAndItsCrash() throws Exception {
-    Cli setkeeper = Cli.sandbox(folder, folder.resolve("state"));
-    try {
-      setkeeper.up("--glusterfs", "--replicas", "1");
-      assertThat(mounts()).isEqualTo(1);
-      try (MongoClient client = MongoClients.create(setkeeper.ok("uri").strip())) {
-        var _ = numbers(client).insertOne(new Document("_id", 1));
-      }
-      setkeeper.ok("down");
-      assertThat(mounts()).isZero();
 
-      setkeeper.up();
-      assertThat(mounts()).isEqualTo(1);
-      try (MongoClient client = MongoClients.create(setkeeper.ok("uri").strip())) {
-        assertThat(numbers(client).countDocuments()).isEqualTo(1);
-      }
-
-      long server = Long.parseLong(Files.readString(folder.resolve("state/ready")).strip());
-      ProcessHandle process = ProcessHandle.of(server).orElseThrow();
-      process.destroyForcibly();
-      process.onExit().join();
-    } finally {
-      setkeeper.ok("down", "--volumes");
+    assertThat(mounts()).isEqualTo(1);
+    try (MongoClient client = set.connect()) {
+      var _ = numbers(client).insertOne(new Document("_id", 1));
     }
+    setkeeper.ok("down");
+    assertThat(mounts()).isZero();
+
+    setkeeper.up();
+    assertThat(mounts()).isEqualTo(1);
+    try (MongoClient client = set.connect()) {
+      assertThat(numbers(client).countDocuments()).isEqualTo(1);
+    }
+
+    long server = Long.parseLong(Files.readString(folder.resolve("state/ready")).strip());
+    ProcessHandle process = ProcessHandle.of(server).orElseThrow();
+    process.destroyForcibly();
+    process.onExit().join();
+    setkeeper.ok("down", "--volumes");
     assertThat(mounts()).isZero();
     assertThat(folder.resolve("state")).doesNotExist();
   }

@@ -3,42 +3,41 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.Manifests;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Writer;
-import java.io.IOException;
 import java.nio.file.Path;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /** The end of a primary, announced or not. The mongod's preStop hook calls its sidecar. */
 @Tag("releases")
 class HandOverIT {
-  @TempDir private static Path folder = Path.of("");
-  private static Cli setkeeper = Cli.sandbox(folder, folder);
+  private static final String HOOK =
+      """
+              lifecycle:
+                preStop:
+                  httpGet: {path: prestop, port: 8427}
+      """;
+
+  @RegisterExtension
+  private static final TestSet set = TestSet.inSandbox().files(HandOverIT::withTheHook).build();
+
+  private static final Cli setkeeper = set.cli();
+
   private JsonNode before = MissingNode.getInstance();
-
-  @BeforeAll
-  static void up() throws IOException {
-    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
-    setkeeper.up("-f", Hook.manifests(folder).toString());
-  }
-
-  @AfterAll
-  static void down() {
-    setkeeper.run("down", "--volumes");
-  }
 
   @BeforeEach
   void threeHealthyMembers() {
-    before = Status.awaitHealthy(setkeeper, status -> status.path("members").size() == 3);
+    before = Status.awaitMembers(setkeeper, 3);
   }
 
   @Test
@@ -49,10 +48,7 @@ class HandOverIT {
       setkeeper.ok("delete", "pod/" + primary);
       Status.awaitHealthy(setkeeper, status -> !status.path("primary").asString().equals(primary));
       writer.awaitMore(10);
-      Writer.Result result = writer.finish();
-
-      assertThat(result.failed()).isEmpty();
-      assertThat(result.missing()).isEmpty();
+      Writes.assertFlawless("the primary's pod deleted", writer);
     }
   }
 
@@ -72,9 +68,24 @@ class HandOverIT {
   }
 
   private static Document lastElection() {
-    try (MongoClient client = MongoClients.create(setkeeper.ok("uri"))) {
+    try (MongoClient client = set.connect()) {
       Document status = client.getDatabase("admin").runCommand(new Document("replSetGetStatus", 1));
       return status.get("electionCandidateMetrics", Document.class);
     }
+  }
+
+  /** The recipe's files with the hook, and with a grace period that is long enough for it. */
+  private static Path withTheHook(Path folder) {
+    return Manifests.copy(
+        Manifests.RECIPE,
+        folder.resolve("manifests"),
+        text -> {
+          if (!text.contains("kind: StatefulSet")) {
+            return text;
+          }
+          String mounts = "        volumeMounts:\n";
+          assertThat(text).containsOnlyOnce("Seconds: 10\n").containsOnlyOnce(mounts);
+          return text.replace("Seconds: 10\n", "Seconds: 60\n").replace(mounts, HOOK + mounts);
+        });
   }
 }

@@ -6,12 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.fixture.Signals;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +30,17 @@ class MemberConditionsIT {
   private static final int MOST_CONNECTIONS = 80;
 
   @RegisterExtension
-  static final RecipeSandbox SANDBOX =
-      new RecipeSandbox(
-          manifest("access"),
-          manifest("services"),
-          manifest("statefulset"),
-          "--mongod-option",
-          "maxConns=" + MOST_CONNECTIONS);
+  private static final TestSet set =
+      TestSet.inSandbox()
+          .options(
+              manifest("access"),
+              manifest("services"),
+              manifest("statefulset"),
+              "--mongod-option",
+              "maxConns=" + MOST_CONNECTIONS)
+          .build();
 
-  private final Cli setkeeper = SANDBOX.setkeeper();
+  private final Cli setkeeper = set.cli();
 
   @AfterEach
   void isHealthyAgain() {
@@ -47,7 +50,7 @@ class MemberConditionsIT {
   @Test
   void aLockThatIsLeftOnThePrimaryIsNamedAndLeftAlone() {
     String primary = Status.of(setkeeper).path("primary").asString();
-    try (MongoClient client = MongoClients.create(setkeeper.ok("uri"))) {
+    try (MongoClient client = set.connect()) {
       admin(client, new Document("fsync", 1).append("lock", true));
       try {
         awaitProblem(primary, "locked by fsyncLock");
@@ -81,12 +84,12 @@ class MemberConditionsIT {
 
   @Test
   @Tag("long")
-  void aHungPrimaryIsRestartedAndRejoins() throws IOException, InterruptedException {
+  void aHungPrimaryIsRestartedAndRejoins() {
     JsonNode before = Status.of(setkeeper);
     String primary = before.path("primary").asString();
     long pid = Status.pid(before, primary, "mongo");
 
-    assertThat(new ProcessBuilder("kill", "-STOP", Long.toString(pid)).start().waitFor()).isZero();
+    Signals.send("STOP", pid);
 
     Status.awaitHealthy(
         setkeeper,
@@ -100,7 +103,7 @@ class MemberConditionsIT {
   }
 
   private String primaryAddress() {
-    try (MongoClient client = MongoClients.create(setkeeper.ok("uri"))) {
+    try (MongoClient client = set.connect()) {
       return admin(client, new Document("hello", 1)).getString("primary");
     }
   }
@@ -113,14 +116,8 @@ class MemberConditionsIT {
 
   private void awaitRecords(String mark, String event) {
     eventually().untilAsserted(() -> assertThat(setkeeper.ok("history")).contains(mark));
-    try (KubernetesClient client = SANDBOX.client()) {
-      eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(client.v1().events().inNamespace("default").list().getItems())
-                      .map(Event::getReason)
-                      .contains(event));
-    }
+    eventually()
+        .untilAsserted(() -> assertThat(set.events()).map(Event::getReason).contains(event));
   }
 
   private static ConditionFactory eventually() {

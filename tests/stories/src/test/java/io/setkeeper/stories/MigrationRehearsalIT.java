@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.ClosedPort;
@@ -20,33 +22,28 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A sandbox joins a mongod on loopback, and takes its place. */
 @Needs(Need.MONGOD)
 class MigrationRehearsalIT {
   private static final String KEY = "keyOfTheSource";
 
-  private final Path folder;
-  private final Cli setkeeper;
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
+
+  private final Cli setkeeper = set.cli();
+  private final Path folder = set.folder();
+
   private final int port;
   private final String source;
 
-  MigrationRehearsalIT(@TempDir Path folder) {
-    this.folder = folder;
-    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
+  MigrationRehearsalIT() {
     try (ClosedPort free = ClosedPort.reserve()) {
       port = free.number();
     }
     source = "127.0.0.1:" + port;
-  }
-
-  @AfterEach
-  void down() {
-    setkeeper.run("down", "--volumes", "--force");
   }
 
   @Test
@@ -152,9 +149,7 @@ class MigrationRehearsalIT {
 
   private static void assertNothingLost(Writer writer) {
     writer.awaitMore(5);
-    Writer.Result result = writer.finish();
-    assertThat(result.failed()).isEmpty();
-    assertThat(result.missing()).isEmpty();
+    Writes.assertFlawless("a migration", writer);
   }
 
   private Background start(String... options) throws IOException {

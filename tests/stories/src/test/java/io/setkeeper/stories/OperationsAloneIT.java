@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
@@ -20,22 +21,18 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.server.SandboxBinaries;
 import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.StateFolder;
-import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A front end that is not the command. It drives an upgrade through the module {@code operations},
@@ -44,31 +41,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Needs({Need.MONGOD, Need.FORMER_MONGOD})
 class OperationsAloneIT {
-  @TempDir private Path folder = Path.of("");
-
-  private Cli setkeeper() {
-    return Cli.sandbox(folder, folder.resolve("state"));
-  }
-
-  @BeforeEach
-  void aSetOfTheFormerRelease() {
-    String recipe = Checkout.ROOT.resolve("examples/mongo").toString();
-    String manifests = folder.resolve("manifests").toString();
-    String mongod = Need.FORMER_MONGOD.program().toString();
-    setkeeper().bare().ok("modernize", recipe, "-o", manifests);
-    setkeeper().ok("up", "--detach", "--timeout=180", "--mongod=" + mongod, "-f", manifests);
-  }
-
-  @AfterEach
-  void down() {
-    setkeeper().run("down", "--volumes");
-  }
+  @RegisterExtension
+  private final TestSet sandbox =
+      TestSet.inSandbox().mongod(Need.FORMER_MONGOD).modernized().build();
 
   @Test
   void aCallerOfPlanAndStepUpgradesASetToTheEnd() {
     MongoVersion former = Versions.release(Need.FORMER_MONGOD.program()).orElseThrow();
     MongoVersion next = Versions.release(Need.MONGOD.program()).orElseThrow();
-    StateFolder state = new StateFolder(setkeeper().state());
+    StateFolder state = new StateFolder(sandbox.cli().state());
     SandboxPlace place = new SandboxPlace(state, new Environment(Map.of()));
     UpgradeRequest request =
         new UpgradeRequest(

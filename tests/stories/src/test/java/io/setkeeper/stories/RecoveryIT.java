@@ -7,19 +7,19 @@ import com.mongodb.MongoException;
 import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.fixture.Signals;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Shell;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bson.Document;
@@ -41,8 +41,8 @@ class RecoveryIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final String SIDECAR = "mongo-sidecar";
 
-  @RegisterExtension private static final RecipeSandbox sandbox = new RecipeSandbox();
-  private static final Cli setkeeper = sandbox.setkeeper();
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().build();
+  private static final Cli setkeeper = set.cli();
 
   @Test
   void aMajorityThatWasGivenUpDoesNotElectASecondPrimary() throws Exception {
@@ -53,7 +53,7 @@ class RecoveryIT {
     write(2);
 
     long survivor = Status.pid(alone, "mongo-0", "mongo");
-    signal("STOP", survivor);
+    Signals.send("STOP", survivor);
     try {
       setkeeper.ok("scale", "statefulset/mongo", "--replicas=3");
       List<String> returned = List.of(address("mongo-1"), address("mongo-2"));
@@ -63,16 +63,16 @@ class RecoveryIT {
           .during(TWO_ELECTIONS)
           .until(() -> returned.stream().noneMatch(it -> says(it, "isWritablePrimary")));
     } finally {
-      signal("CONT", survivor);
+      Signals.send("CONT", survivor);
     }
 
-    Status.awaitHealthy(setkeeper, s -> s.path("members").size() == 3);
+    Status.awaitMembers(setkeeper, 3);
     assertThat(written()).containsExactlyInAnyOrder(1, 2);
   }
 
   /** Keeps the members by an annotation, while their pods end. */
   private static void loseTheMajority() {
-    sandbox.annotate("setkeeper.io/size", "3");
+    set.annotate("setkeeper.io/size", "3");
     setkeeper.ok("scale", "statefulset/mongo", "--replicas=1");
     Status.await(
         setkeeper,
@@ -102,16 +102,11 @@ class RecoveryIT {
 
   /** The address of a pod's mongod, once the pod has one. */
   private static String address(String pod) {
-    try (KubernetesClient client = sandbox.client()) {
-      return await()
-          .atMost(TIMEOUT)
-          .until(
-              () ->
-                  Optional.ofNullable(client.pods().inNamespace("default").withName(pod).get())
-                      .map(it -> it.getStatus().getPodIP())
-                      .orElse(""),
-              ip -> !ip.isEmpty());
-    }
+    return await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> set.findPod(pod).map(it -> it.getStatus().getPodIP()).orElse(""),
+            ip -> !ip.isEmpty());
   }
 
   /** Whether a field is true in a mongod's answer to hello. */
@@ -129,13 +124,8 @@ class RecoveryIT {
     }
   }
 
-  private static void signal(String name, long pid) throws IOException, InterruptedException {
-    assertThat(new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start().waitFor())
-        .isZero();
-  }
-
   private static void write(int number) {
-    try (MongoClient client = MongoClients.create(setkeeper.ok("uri"))) {
+    try (MongoClient client = set.connect()) {
       client
           .getDatabase("story")
           .getCollection("recovery")
@@ -146,7 +136,7 @@ class RecoveryIT {
 
   private static Set<Integer> written() {
     Set<Integer> found = new HashSet<>();
-    try (MongoClient client = MongoClients.create(setkeeper.ok("uri"))) {
+    try (MongoClient client = set.connect()) {
       client
           .getDatabase("story")
           .getCollection("recovery")

@@ -6,15 +6,16 @@ import static org.awaitility.Awaitility.await;
 import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import com.mongodb.client.MongoCollection;
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.Signals;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
-import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bson.Document;
@@ -33,8 +34,10 @@ class RolledBackWritesIT {
   private static final String LOSS = "500 writes (500 inserts) to shop.orders";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  @RegisterExtension private static final RecipeSandbox sandbox = new RecipeSandbox("--auth");
-  private static final Cli setkeeper = sandbox.setkeeper();
+  @RegisterExtension
+  private static final TestSet set = TestSet.inSandbox().options("--auth").build();
+
+  private static final Cli setkeeper = set.cli();
 
   @Test
   void theOwnerIsToldAndCanFetchTheDocumentsBeforeTheVolumeIsDeleted(@TempDir Path folder) {
@@ -70,11 +73,11 @@ class RolledBackWritesIT {
     String primary = status.path("primary").asString();
     String uri = setkeeper.ok("uri", "--login").lines().toList().getLast();
     try (MongoClient client = MongoClients.create(uri)) {
-      orders(client).withWriteConcern(WriteConcern.W3).insertOne(new Document());
+      Orders.of(client).withWriteConcern(WriteConcern.W3).insertOne(new Document());
       Stream.of("mongo-0", "mongo-1", "mongo-2")
           .filter(pod -> !pod.equals(primary))
           .forEach(pod -> signal("KILL", status, pod));
-      orders(client)
+      Orders.of(client)
           .withWriteConcern(WriteConcern.W1)
           .insertMany(
               IntStream.range(0, 500).mapToObj(_ -> new Document("item", "lost-order")).toList());
@@ -83,7 +86,7 @@ class RolledBackWritesIT {
         await()
             .atMost(TIMEOUT)
             .ignoreExceptions()
-            .until(() -> orders(next).insertOne(new Document()).wasAcknowledged());
+            .until(() -> Orders.of(next).insertOne(new Document()).wasAcknowledged());
       } finally {
         signal("CONT", status, primary);
       }
@@ -91,11 +94,7 @@ class RolledBackWritesIT {
     return primary;
   }
 
-  private static MongoCollection<Document> orders(MongoClient client) {
-    return client.getDatabase("shop").getCollection("orders");
-  }
-
   private static void signal(String name, JsonNode status, String pod) {
-    Run.ok(List.of("kill", "-" + name, Long.toString(Status.pid(status, pod, "mongo"))));
+    Signals.send(name, Status.pid(status, pod, "mongo"));
   }
 }

@@ -8,6 +8,8 @@ import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Writer;
 import java.io.IOException;
@@ -29,8 +31,8 @@ import tools.jackson.databind.node.MissingNode;
  */
 @Tag("long")
 class SandboxProcessesIT {
-  @RegisterExtension private static final RecipeSandbox sandbox = new RecipeSandbox();
-  private static final Cli setkeeper = sandbox.setkeeper();
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().build();
+  private static final Cli setkeeper = set.cli();
   private JsonNode status = MissingNode.getInstance();
 
   @BeforeEach

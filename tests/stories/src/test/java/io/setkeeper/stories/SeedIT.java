@@ -6,6 +6,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.server.seed.SeedData;
 import io.setkeeper.server.seed.TestData;
@@ -24,10 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code setkeeper up --seed}, with the real mongosh and with files of the real mongodump. */
 @Needs({Need.MONGOD, Need.MONGOSH, Need.MONGODUMP})
@@ -50,16 +50,10 @@ class SeedIT {
       db.createUser({user: 'app', pwd: 'app', roles: []})
       """;
 
-  @TempDir private Path folder = Path.of("");
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  private Cli setkeeper() {
-    return Cli.sandbox(folder, folder.resolve("state"));
-  }
-
-  @AfterEach
-  void down() {
-    setkeeper().run("down", "--volumes");
-  }
+  private final Cli setkeeper = set.cli();
+  private final Path folder = set.folder();
 
   private static Map<String, List<Object>> contents(String uri) {
     Map<String, List<Object>> all = new TreeMap<>();
@@ -83,11 +77,11 @@ class SeedIT {
   @Test
   void whatAScriptHasCreatedComesBackFromEveryKindOfDump() throws Exception {
     Path script = Files.writeString(folder.resolve("a shop.js"), SCRIPT, StandardCharsets.UTF_16);
-    setkeeper().up("--replicas=1", "--database=shop", "--seed=" + script);
-    String uri = setkeeper().ok("uri");
+    setkeeper.up("--replicas=1", "--database=shop", "--seed=" + script);
+    String uri = setkeeper.ok("uri");
     var seeded = contents(uri);
     assertThat(seeded.toString()).contains("Grüntee");
-    assertThat(setkeeper().up("--database=shop", "--seed=" + script)).contains("seed: skipped");
+    assertThat(setkeeper.up("--database=shop", "--seed=" + script)).contains("seed: skipped");
 
     try (TestData data = new TestData(uri)) {
       for (String kind :
@@ -120,8 +114,8 @@ class SeedIT {
     List<String> up =
         List.of("up", "-d", "--replicas=1", "--auth", "--mongod", Cli.MONGOD, "--seed=" + seed);
 
-    Run first = setkeeper().run(up);
-    Run second = setkeeper().run(up);
+    Run first = setkeeper.run(up);
+    Run second = setkeeper.run(up);
 
     assertThat(first.out())
         .contains("mongodb://root:***@", "more.sh can't be loaded", "exit code 3");

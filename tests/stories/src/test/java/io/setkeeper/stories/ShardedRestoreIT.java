@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.Backups;
+import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Bank;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -16,13 +19,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -47,16 +48,20 @@ class ShardedRestoreIT {
   private static final String SECOND = "shop-shard-1";
   private static final String TELLER = "teller";
 
+  @RegisterExtension
+  private static final TestSet set =
+      TestSet.inSandbox().login("setkeeper:sesame").stopped().build();
+
   private final AtomicLong acknowledged = new AtomicLong();
-  private Cli setkeeper;
-  private String repository;
+  private final Cli setkeeper = set.cli();
+  private final String repository = set.backups().repository().toString();
   private Instant second;
   private long before;
   private long after;
 
   @BeforeAll
-  void aBankLosesAShard(@TempDir Path folder) throws IOException {
-    up(folder);
+  void aBankLosesAShard() throws IOException {
+    up();
     try (MongoClient client = client(setkeeper.ok("uri"))) {
       client
           .getDatabase("admin")
@@ -68,7 +73,7 @@ class ShardedRestoreIT {
           .contains("The cluster shop can be restored to any point in time");
       chooseASecondOfTransfers(bank);
     }
-    kubectl("annotate", "statefulset/" + SECOND, "setkeeper.io/drain=true");
+    set.kubectl().ok("annotate", "statefulset/" + SECOND, "setkeeper.io/drain=true");
     Awaitility.await()
         .atMost(Duration.ofMinutes(4))
         .pollInterval(Duration.ofSeconds(5))
@@ -77,16 +82,12 @@ class ShardedRestoreIT {
             all ->
                 all.path(all.size() - 1).path("shards").size() == 1
                     && all.valueStream().anyMatch(this::hasTheSecond));
-    kubectl("delete", "statefulset/" + SECOND);
+    set.kubectl().ok("delete", "statefulset/" + SECOND);
   }
 
   /** Gives the files known passwords, and chunks that may move back at once. */
-  private void up(Path folder) throws IOException {
-    repository = folder.resolve("repository").toString();
-    setkeeper =
-        Cli.sandbox(folder, folder.resolve("state"))
-            .with(Map.of("MONGODB_USERNAME", "setkeeper", "MONGODB_PASSWORD", "sesame"));
-    Path files = folder.resolve("shop");
+  private void up() throws IOException {
+    Path files = set.folder().resolve("shop");
     Path secrets = files.resolve("private/secrets.yaml");
 
     setkeeper.bare().ok("create", "shop", "--shards=2", "--routers=1", "-o", files.toString());
@@ -119,18 +120,13 @@ class ShardedRestoreIT {
     try {
       before =
           Awaitility.await().atMost(Duration.ofMinutes(1)).until(acknowledged::get, it -> it > 5);
-      second = BackedUpSet.thisSecond();
+      second = Backups.thisSecond();
       after = acknowledged.get() + 1;
       Awaitility.await().atMost(Duration.ofMinutes(1)).until(acknowledged::get, it -> it > after);
     } finally {
       goesOn.set(false);
       teller.join();
     }
-  }
-
-  @AfterAll
-  void down() {
-    setkeeper.run("down", "--volumes", "--force");
   }
 
   @Test
@@ -166,38 +162,34 @@ class ShardedRestoreIT {
 
   @Test
   @Order(3)
-  void theRepositoryAloneOpensThatSecond() throws IOException {
+  void theRepositoryAloneOpensThatSecond() {
     setkeeper.ok("down", "--volumes", "--force");
     assertThat(setkeeper.ok("backups", "--from", repository))
         .contains("cluster/shop of the namespace default")
         .doesNotContain("FAILED");
 
-    Process at =
-        setkeeper
-            .builder(
+    try (Connected at =
+            Connected.of(
+                setkeeper,
                 "at",
                 second.toString(),
                 "--from",
                 repository,
                 "--mongod",
                 Cli.MONGOD,
-                "--timeout=2m")
-            .start();
-    try (MongoClient past = client(BackedUpSet.awaitLine(at, "mongodb://"))) {
+                "--timeout=2m");
+        MongoClient past = client(at.uri())) {
       assertHasTheSecond(past);
-    } finally {
-      at.destroy();
-      at.onExit().join();
     }
   }
 
   @Test
   @Order(4)
-  void theRepositoryAloneGivesANewClusterWithANewPassword(@TempDir Path folder) {
-    Cli laptop = Cli.sandbox(folder, folder.resolve("state"));
-    try {
+  void theRepositoryAloneGivesANewClusterWithANewPassword() {
+    try (TestSet laptop = TestSet.inSandbox().stopped().start()) {
       List<String> said =
           laptop
+              .cli()
               .ok(
                   "restore",
                   "--from",
@@ -215,8 +207,6 @@ class ShardedRestoreIT {
         assertHasTheSecond(copy);
         new Bank(copy).transfer("copy", 1);
       }
-    } finally {
-      laptop.run("down", "--volumes", "--force");
     }
   }
 
@@ -254,15 +244,6 @@ class ShardedRestoreIT {
         .find()
         .map(it -> it.getString("host"))
         .into(new ArrayList<>());
-  }
-
-  private void kubectl(String... words) {
-    ProcessBuilder command =
-        new ProcessBuilder(
-            Need.KUBECTL.program().toString(),
-            "--kubeconfig=" + setkeeper.state().resolve("kubeconfig"));
-    command.command().addAll(List.of(words));
-    Run.of(command).succeeded();
   }
 
   private static MongoClient client(String uri) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.text.Yaml;
@@ -26,10 +27,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,20 +43,11 @@ class ShardedSecurityIT {
   private static final String SECURITY_ITEMS =
       "key|keeper-key|tls|MONGODB_(USERNAME|PASSWORD)|SETKEEPER_KEY_FILE|MONGO_(SSL|TLS)_.*";
 
-  private final String manifests;
-  private final Cli setkeeper;
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  ShardedSecurityIT(@TempDir Path directory) {
-    Cli sandbox = Cli.sandbox(directory, directory.resolve("state"));
-
-    this.manifests = directory.resolve("shop").toString();
-    this.setkeeper = new Cli(sandbox.program(), sandbox.place(), Duration.ofMinutes(20));
-  }
-
-  @AfterEach
-  void down() {
-    setkeeper.run("down", "--volumes");
-  }
+  private final String manifests = set.folder().resolve("shop").toString();
+  private final Cli setkeeper =
+      new Cli(set.cli().program(), set.cli().place(), Duration.ofMinutes(20));
 
   @Test
   void eachWriteCountsOnceWhileTlsAndAuthenticationAreEnabled() throws IOException {

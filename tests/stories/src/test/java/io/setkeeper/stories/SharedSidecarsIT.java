@@ -3,6 +3,8 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,9 +16,9 @@ import tools.jackson.databind.JsonNode;
 class SharedSidecarsIT {
   private static final String SIDECAR = "mongo-sidecar";
 
-  @RegisterExtension private static final RecipeSandbox sandbox = new RecipeSandbox();
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().build();
 
-  private static final Cli setkeeper = sandbox.setkeeper();
+  private static final Cli setkeeper = set.cli();
 
   @Test
   void eachSidecarHasALogOfItsOwn() {

@@ -3,9 +3,9 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.fixture.Writes;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Clients behind two routers, with authentication and TLS, while the shard's primary is frozen. As
@@ -35,19 +35,15 @@ class StuckRoutersIT {
   private static final String SHARD = "shop-shard-0";
   private static final String CONFIG = "shop-config";
 
-  private final Path manifests;
-  private final Cli setkeeper;
+  @RegisterExtension private final TestSet sandbox = TestSet.inSandbox().stopped().build();
+
+  private final Cli setkeeper = sandbox.cli();
+  private final Path manifests = sandbox.folder().resolve("shop");
   private final List<ProcessHandle> frozen = new ArrayList<>();
 
-  StuckRoutersIT(@TempDir Path directory) {
-    this.manifests = directory.resolve("shop");
-    this.setkeeper = Cli.sandbox(directory, directory.resolve("state"));
-  }
-
   @AfterEach
-  void down() {
+  void killTheFrozen() {
     frozen.forEach(ProcessHandle::destroyForcibly);
-    setkeeper.run("down", "--volumes");
   }
 
   @Test
@@ -127,16 +123,13 @@ class StuckRoutersIT {
 
   /** The ID of a sandbox's container is that of its process. */
   private void freeze(String... pods) {
-    Config config = Config.fromKubeconfig(setkeeper.kubeconfig().toFile());
-    try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
-      Stream.of(pods)
-          .map(pod -> client.pods().inNamespace("default").withName(pod).get().getStatus())
-          .flatMap(it -> Stream.of(it.getInitContainerStatuses(), it.getContainerStatuses()))
-          .flatMap(List::stream)
-          .filter(it -> it.getState().getRunning() != null)
-          .map(it -> Long.parseLong(it.getContainerID().replace("process://", "")))
-          .forEach(pid -> frozen.add(ProcessHandle.of(pid).orElseThrow()));
-    }
+
+    Stream.of(pods)
+        .map(sandbox::pod)
+        .flatMap(Containers::statuses)
+        .filter(it -> it.getState().getRunning() != null)
+        .map(it -> Long.parseLong(it.getContainerID().replace("process://", "")))
+        .forEach(pid -> frozen.add(ProcessHandle.of(pid).orElseThrow()));
     Run.ok(
         Stream.concat(Stream.of("kill", "-STOP"), frozen.stream().map(it -> "" + it.pid()))
             .toList());
@@ -144,9 +137,6 @@ class StuckRoutersIT {
 
   private static void assertResumes(String fault, Writer writer) {
     writer.awaitMore(20);
-    Writer.Result result = writer.finish();
-    System.out.printf("Figures: %s: longest stall %d ms%n", fault, result.longestStallMillis());
-    assertThat(result.failed()).isEmpty();
-    assertThat(result.missing()).isEmpty();
+    Writes.assertFlawless(fault, writer);
   }
 }

@@ -2,65 +2,68 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.SandboxSetup.BackupsBy;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /** A set is deleted by hand, and restored from its repository into the same namespace. */
 @Needs({Need.MONGOD, Need.RESTIC, Need.KUBECTL})
 @Tag("long")
 class TakeOverIT {
-  @TempDir private Path folder = Path.of("");
+  @RegisterExtension
+  private final TestSet set = TestSet.inSandbox().secured().backups(BackupsBy.MODERNIZE).build();
 
-  @AfterEach
-  void down() {
-    SecuredSet.down(folder);
-  }
+  private final Orders orders = set.orders().in("default");
+  private final String repository = set.backups().repository().toString();
 
   @Test
-  void theRestoredSetGetsTheOldNamesAndBackupsAndTheOldVolumesStay() throws IOException {
-    SecuredSet set = SecuredSet.up(folder);
-    String second = set.order("wanted").toString();
-    var _ = set.order("accident");
-    Cli setkeeper = set.asOnACluster().with(Map.of("RESTIC_PASSWORD", repositoryPassword(set)));
+  void theRestoredSetGetsTheOldNamesAndBackupsAndTheOldVolumesStay() {
 
-    rehearse(set, setkeeper, second);
-    List<String> oldVolumes = keepTheVolumes(set);
-    deleteTheOldSet(set);
+    String second = orders.add("wanted").toString();
+    var _ = orders.add("accident");
+    Cli setkeeper =
+        set.clusterCli()
+            .with(
+                Map.of("RESTIC_PASSWORD", set.secret("mongo-backup-password", "RESTIC_PASSWORD")));
+
+    rehearse(setkeeper, second);
+    List<String> oldVolumes = keepTheVolumes();
+    deleteTheOldSet();
     setkeeper.ok(
         "restore",
-        "--from=" + set.repository(),
-        "--repository-in-cluster=" + set.repository(),
+        "--from=" + repository,
+        "--repository-in-cluster=" + repository,
         "--to=" + second,
         "--into=default",
         "--timeout=4m");
-    assertThat(set.orders("default")).containsExactly("wanted");
-    assertThat(set.kubectl("get", "secrets")).doesNotContain("mongo-restore-repository");
-    applyTheManifests(set);
+    assertThat(orders.ids()).containsExactly("wanted");
+    assertThat(set.kubectl().ok("get", "secrets")).doesNotContain("mongo-restore-repository");
+    applyTheManifests();
 
-    Instant written = set.order("new");
+    Instant written = orders.add("new");
     JsonNode status =
         Status.awaitHealthy(
-            set.setkeeper(), it -> it.at("/backup/earlier").size() == 1 && hasCopy(it, written));
+            set.cli(), it -> it.at("/backup/earlier").size() == 1 && hasCopy(it, written));
     assertThat(status.path("members")).hasSize(3);
-    assertThat(set.orders("default")).containsExactlyInAnyOrder("wanted", "new");
+    assertThat(orders.ids()).containsExactlyInAnyOrder("wanted", "new");
     assertThat(oldVolumes)
         .hasSize(3)
         .allSatisfy(
             volume -> {
-              String path = set.kubectl("get", "pv", volume, "-o=jsonpath={.spec.hostPath.path}");
+              String path =
+                  set.kubectl().ok("get", "pv", volume, "-o=jsonpath={.spec.hostPath.path}");
               assertThat(Path.of(path, "WiredTiger.wt")).isNotEmptyFile();
             });
   }
@@ -70,41 +73,40 @@ class TakeOverIT {
     return status.at("/backup/restorable/to").asLong(0) >= written.getEpochSecond();
   }
 
-  private static void rehearse(SecuredSet set, Cli setkeeper, String second) {
+  private void rehearse(Cli setkeeper, String second) {
     setkeeper.ok("restore", "--to=" + second, "--into=trial", "--replicas=1", "--timeout=4m");
-    assertThat(set.orders("trial")).containsExactly("wanted");
+    assertThat(set.orders().in("trial").ids()).containsExactly("wanted");
     assertThat(setkeeper.ok("backups")).contains("what the pods report", "can be restored");
-    assertThat(setkeeper.bare().ok("backups", "--from", set.repository())).contains("format 2");
-    set.kubectl("delete", "namespace", "trial", "--wait=false");
+    assertThat(setkeeper.bare().ok("backups", "--from", repository)).contains("format 2");
+    set.kubectl().ok("delete", "namespace", "trial", "--wait=false");
   }
 
-  private static List<String> keepTheVolumes(SecuredSet set) {
+  private List<String> keepTheVolumes() {
     List<String> volumes =
-        set.kubectl("get", "pvc", "-l", "role=mongo", "-o=jsonpath={.items[*].spec.volumeName}")
+        set.kubectl()
+            .ok("get", "pvc", "-l", "role=mongo", "-o=jsonpath={.items[*].spec.volumeName}")
             .transform(names -> List.of(names.split(" ", -1)));
     for (String volume : volumes) {
-      set.kubectl(
-          "patch", "pv", volume, "-p", "{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}");
+      set.kubectl()
+          .ok(
+              "patch",
+              "pv",
+              volume,
+              "-p",
+              "{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}");
     }
     return volumes;
   }
 
-  private static void deleteTheOldSet(SecuredSet set) {
-    set.kubectl("delete", "statefulset", "mongo", "--cascade=foreground");
-    set.kubectl("delete", "pvc", "-l", "role=mongo");
-    set.kubectl("delete", "configmap", "mongo-setkeeper");
+  private void deleteTheOldSet() {
+    set.kubectl().ok("delete", "statefulset", "mongo", "--cascade=foreground");
+    set.kubectl().ok("delete", "pvc", "-l", "role=mongo");
+    set.kubectl().ok("delete", "configmap", "mongo-setkeeper");
   }
 
-  private static void applyTheManifests(SecuredSet set) {
-    set.kubectl("delete", "statefulset", "mongo", "--cascade=orphan");
-    set.kubectl("apply", "-f", set.manifests());
-    set.kubectl("rollout", "status", "statefulset/mongo");
-  }
-
-  private static String repositoryPassword(SecuredSet set) {
-    String encoded =
-        set.kubectl(
-            "get", "secret", "mongo-backup-password", "-o=jsonpath={.data.RESTIC_PASSWORD}");
-    return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+  private void applyTheManifests() {
+    set.kubectl().ok("delete", "statefulset", "mongo", "--cascade=orphan");
+    set.kubectl().ok("apply", "-f", set.folder().resolve("manifests").toString());
+    set.kubectl().ok("rollout", "status", "statefulset/mongo");
   }
 }

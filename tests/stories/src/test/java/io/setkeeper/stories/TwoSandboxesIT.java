@@ -2,6 +2,10 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.fixture.Manifests;
+import io.setkeeper.fixture.Signals;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,23 +16,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two sandboxes side by side, with manifests from another folder. */
 @Tag("long")
 class TwoSandboxesIT {
-  @TempDir private Path folder = Path.of("");
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
+
+  private final Cli setkeeper = set.cli();
+  private final Path folder = set.folder();
 
   /** The recipe's files with one replica, in a folder of their own. */
-  private Path manifests() throws IOException {
-    Path copy = Files.createDirectories(folder.resolve("my manifests"));
-    try (Stream<Path> files = Files.list(Path.of("../../examples/mongo"))) {
-      for (Path file : files.toList()) {
-        String text = Files.readString(file).replaceAll("(?m)^  replicas: 3$", "  replicas: 1");
-        Files.writeString(copy.resolve(file.getFileName()), text);
-      }
-    }
-    return copy;
+  private Path manifests() {
+    return Manifests.copy(
+        Manifests.RECIPE,
+        folder.resolve("my manifests"),
+        text -> text.replaceAll("(?m)^  replicas: 3$", "  replicas: 1"));
   }
 
   /** The same files, whose objects are in a namespace of their own. */
@@ -50,39 +53,31 @@ class TwoSandboxesIT {
   /** The other's set is in another namespace. Its verbs find it there without being told. */
   @Test
   void oneIsNotDisturbedByTheEndOfTheOther() throws IOException {
-    Cli one = Cli.sandbox(folder, folder.resolve("one"));
-    Cli two = Cli.sandbox(folder, folder.resolve("two"));
-    try {
-      one.up("-f", manifests().toString());
+    try (TestSet other = TestSet.inSandbox().stopped().start()) {
+      Cli two = Cli.sandbox(folder, other.cli().state());
+      setkeeper.up("-f", manifests().toString());
       two.up("-f", manifestsIn("shop"));
-      assertThat(one.ok("uri")).isNotEqualTo(two.ok("uri"));
-      one.ok("down", "--volumes");
+      assertThat(setkeeper.ok("uri")).isNotEqualTo(two.ok("uri"));
+      setkeeper.ok("down", "--volumes");
 
-      assertThat(folder.resolve("one")).doesNotExist();
+      assertThat(setkeeper.state()).doesNotExist();
       assertThat(Status.of(two).path("healthy").asBoolean()).isTrue();
-    } finally {
-      one.run("down", "--volumes");
-      two.run("down", "--volumes");
     }
   }
 
   @Test
   void aSidecarGetsAJvmOfItsOwnOnRequest() {
-    Cli setkeeper = Cli.sandbox(folder, folder.resolve("apart"));
-    try {
-      setkeeper.with(Map.of("SETKEEPER_SIDECARS", "processes")).up("--replicas=1");
 
-      long pid = Status.pid(Status.of(setkeeper), "mongo-0", "mongo-sidecar");
-      assertThat(ProcessHandle.of(pid).flatMap(it -> it.info().commandLine()).orElseThrow())
-          .contains("setkeeper-keeper");
-    } finally {
-      setkeeper.run("down", "--volumes");
-    }
+    setkeeper.with(Map.of("SETKEEPER_SIDECARS", "processes")).up("--replicas=1");
+
+    long pid = Status.pid(Status.of(setkeeper), "mongo-0", "mongo-sidecar");
+    assertThat(ProcessHandle.of(pid).flatMap(it -> it.info().commandLine()).orElseThrow())
+        .contains("setkeeper-keeper");
   }
 
   @Test
   void ctrlCEndsASandboxInTheForegroundAndKeepsItsData() throws Exception {
-    Cli setkeeper = Cli.sandbox(folder, folder.resolve("front"));
+
     Process process =
         Terminal.heedingCtrlC(
                 setkeeper.builder(
@@ -93,7 +88,7 @@ class TwoSandboxesIT {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         said.append(line).append('\n');
         if (line.contains("Ctrl-C")) {
-          interrupt(process.pid());
+          Signals.send("INT", process.pid());
         }
       }
     }
@@ -101,10 +96,6 @@ class TwoSandboxesIT {
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThat(said).contains("its data stays in");
     assertThat(setkeeper.run("status").exitCode()).isEqualTo(2);
-    assertThat(folder.resolve("front/volumes")).isNotEmptyDirectory();
-  }
-
-  private static void interrupt(long pid) throws IOException, InterruptedException {
-    assertThat(new ProcessBuilder("kill", "-INT", Long.toString(pid)).start().waitFor()).isZero();
+    assertThat(setkeeper.state().resolve("volumes")).isNotEmptyDirectory();
   }
 }

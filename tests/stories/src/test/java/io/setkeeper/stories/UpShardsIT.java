@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Bank;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -17,34 +19,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A sharded cluster in a sandbox, and the ways of clients to it. */
 @Tag("long")
 @Needs(Need.MONGOD)
 class UpShardsIT {
-  @TempDir private Path folder = Path.of("");
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  private Cli setkeeper() {
-    return Cli.sandbox(folder, folder.resolve("state"));
-  }
-
-  @AfterEach
-  void down() {
-    setkeeper().run("down", "--volumes");
-  }
+  private final Cli setkeeper = set.cli();
+  private final Path folder = set.folder();
 
   @Test
   void aClusterKeepsItsDataAndItsLoginThroughARestartAndGrows() {
     assertThat(
-            setkeeper()
-                .up("--shards=2", "--auth", "--port=26410", "--set-parameter=enableTestCommands=1"))
+            setkeeper.up(
+                "--shards=2", "--auth", "--port=26410", "--set-parameter=enableTestCommands=1"))
         .contains("cluster/mongo is healthy: 2 shards, 2 routers")
         .doesNotContain("replicaSet=");
-    String uri = setkeeper().ok("uri", "--login", "--database=bank");
+    String uri = setkeeper.ok("uri", "--login", "--database=bank");
     assertThat(uri).endsWith("@127.0.0.1:26410,127.0.0.1:26411/bank?authSource=admin");
     try (MongoClient client = MongoClients.create(uri)) {
       MongoDatabase admin = client.getDatabase("admin");
@@ -56,13 +51,13 @@ class UpShardsIT {
       bank.moveHalfTo("mongo-shard-1");
       bank.transfer("before", 1);
     }
-    assertThat(setkeeper().ok("uri", "mongo-shard-0"))
+    assertThat(setkeeper.ok("uri", "mongo-shard-0"))
         .contains("is a shard of cluster/mongo", "replicaSet=mongo-shard-0");
 
-    setkeeper().ok("down");
-    assertThat(setkeeper().ok("logs", "mongo-router-0")).contains("mongos");
-    assertThat(setkeeper().up()).contains("is healthy: 2 shards").doesNotContain(" created");
-    assertThat(setkeeper().up("--shards=3")).contains("is healthy: 3 shards");
+    setkeeper.ok("down");
+    assertThat(setkeeper.ok("logs", "mongo-router-0")).contains("mongos");
+    assertThat(setkeeper.up()).contains("is healthy: 2 shards").doesNotContain(" created");
+    assertThat(setkeeper.up("--shards=3")).contains("is healthy: 3 shards");
     try (MongoClient client = MongoClients.create(uri)) {
       assertThat(new Bank(client).audit().transfersOf("before")).containsExactly(1L);
       assertThat(client.getDatabase("config").getCollection("shards").countDocuments())
@@ -73,11 +68,11 @@ class UpShardsIT {
   @Test
   void connectFollowsTheRoutersOfACreatedClusterWithLoginAndTls() {
     String files = folder.resolve("shop").toString();
-    setkeeper().bare().ok("create", "shop", "--shards=1", "-o", files);
-    setkeeper().up("-f", files, "--replicas=1", "--routers=1");
-    String direct = setkeeper().ok("uri", "--login");
+    setkeeper.bare().ok("create", "shop", "--shards=1", "-o", files);
+    setkeeper.up("-f", files, "--replicas=1", "--routers=1");
+    String direct = setkeeper.ok("uri", "--login");
     insert(direct);
-    Cli outside = setkeeper().at("--kubeconfig", setkeeper().ok("kubeconfig"));
+    Cli outside = setkeeper.at("--kubeconfig", setkeeper.ok("kubeconfig"));
     assertThat(outside.ok("uri", "--internal"))
         .isEqualTo("mongodb://shop-router-0.shop-router.default.svc.cluster.local:27017/?tls=true");
 
@@ -103,16 +98,14 @@ class UpShardsIT {
   @Test
   void testsCanWriteToADatabaseInWhichTheDeclaredUserHasNoRole() {
     String files = folder.resolve("shop").toString();
-    setkeeper()
-        .bare()
-        .ok("create", "shop", "--shards=1", "--replicas=1", "--routers=1", "-o", files);
+    setkeeper.bare().ok("create", "shop", "--shards=1", "--replicas=1", "--routers=1", "-o", files);
     List<String> up =
         new ArrayList<>(List.of("up", "-f", files, "--mongod", Cli.MONGOD, "--database=scratch"));
-    up.addAll(setkeeper().place());
-    setkeeper().up("-f", files);
+    up.addAll(setkeeper.place());
+    setkeeper.up("-f", files);
 
     String uri =
-        setkeeper()
+        setkeeper
             .at("--", "printenv", "MONGODB_URI")
             .run(up)
             .succeeded()
@@ -129,7 +122,7 @@ class UpShardsIT {
 
   private static void insert(String uri) {
     try (MongoClient client = MongoClients.create(uri)) {
-      client.getDatabase("shop").getCollection("orders").insertOne(new Document());
+      Orders.of(client).insertOne(new Document());
     }
   }
 
@@ -148,10 +141,10 @@ class UpShardsIT {
             "can't set --replSet")
         .forEach(
             (options, message) -> {
-              Run run = setkeeper().run(("up -d --mongod=standin " + options).split(" ", -1));
+              Run run = setkeeper.run(("up -d --mongod=standin " + options).split(" ", -1));
               assertThat(run.out()).contains(message);
               assertThat(run.exitCode()).isEqualTo(2);
             });
-    assertThat(setkeeper().state()).doesNotExist();
+    assertThat(setkeeper.state()).doesNotExist();
   }
 }

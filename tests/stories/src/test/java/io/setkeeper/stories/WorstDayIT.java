@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoClients;
+import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.SandboxSetup;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -25,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -43,46 +44,26 @@ import tools.jackson.databind.json.JsonMapper;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WorstDayIT {
-  private static final String PASSWORD = "open-sesame";
-  private static final Map<String, String> LOGIN =
-      Map.of("MONGODB_USERNAME", "keeper", "MONGODB_PASSWORD", PASSWORD);
+  private static final String PASSWORD = SandboxSetup.PASSWORD;
 
-  private Path folder = Path.of("");
-  private String repository = "";
-  private Path manifests = Path.of("");
-  private Cli laptop = Cli.launcher();
+  @RegisterExtension
+  private static final TestSet production = TestSet.inSandbox().secured().stopped().build();
+
+  @RegisterExtension private static final TestSet restored = TestSet.inSandbox().stopped().build();
+
+  private final String repository = production.backups().repository().toString();
+  private final Path manifests = production.folder().resolve("secured.yaml");
+  private final Cli laptop = restored.cli();
 
   @BeforeAll
-  void productionIsLost(@TempDir Path temporary) throws IOException {
-    folder = temporary;
-    repository = folder.resolve("backups").toString();
-    laptop = Cli.sandbox(folder, folder.resolve("laptop"));
-    manifests =
-        Files.writeString(
-            folder.resolve("set.yaml"), SecuredBackupIT.old(Authority.named("authority")));
-    BackedUpSet production =
-        new BackedUpSet(
-            Cli.sandbox(folder, folder.resolve("production")).with(LOGIN), Path.of(repository));
-    try {
-      production.setkeeper().up("--backup=" + repository, "-f", manifests.toString());
-      try (MongoClient client = client(production.setkeeper().ok("uri"), PASSWORD)) {
-        BackedUpSet.orders(client).insertOne(new Document("_id", 7));
-      }
-      production.awaitArchived(BackedUpSet.thisSecond());
-      await()
-          .atMost(Duration.ofMinutes(2))
-          .pollInterval(Duration.ofSeconds(2))
-          .until(() -> production.setkeeper().ok("backups").contains("format 2"));
-    } finally {
-      production.down();
-    }
-  }
-
-  @AfterAll
-  void down() {
-    if (Files.exists(laptop.state())) {
-      laptop.run("down", "--volumes", "--force");
-    }
+  void productionIsLost() {
+    production.cli().up("--backup=" + repository, "-f", manifests.toString());
+    production.backups().awaitArchived(production.orders().add(7));
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofSeconds(2))
+        .until(() -> production.cli().ok("backups").contains("format 2"));
+    production.cli().run("down", "--volumes", "--force");
   }
 
   @Test
@@ -129,21 +110,15 @@ class WorstDayIT {
 
   @Test
   @Order(4)
-  void formatOneIsOpenedWithItsManifests() throws IOException {
+  void formatOneIsOpenedWithItsManifests() {
     descriptions().forEach(id -> restic("forget", id));
     assertThat(laptop.run("at", "latest", "--from", repository).out())
         .contains("format 1", "-f FILE");
 
-    Process at =
-        laptop
-            .bare()
-            .builder("at", "latest", "--from", repository, "-f", manifests.toString())
-            .start();
-    try {
-      assertHasTheOrder(BackedUpSet.awaitLine(at, "mongodb://"), PASSWORD);
-    } finally {
-      at.destroy();
-      at.onExit().join();
+    try (Connected at =
+        Connected.of(
+            laptop.bare(), "at", "latest", "--from", repository, "-f", manifests.toString())) {
+      assertHasTheOrder(at.uri(), PASSWORD);
     }
   }
 
@@ -183,20 +158,12 @@ class WorstDayIT {
   private String restic(String... words) {
     Stream<String> start =
         Stream.of("restic", "--no-cache", "-r", repository, "-p", repository + "/password");
-    Run run = BackedUpSet.run(Stream.concat(start, Stream.of(words)).toArray(String[]::new));
-    assertThat(run.exitCode()).as(run.out()).isZero();
-    return run.out();
+    return Run.ok(Stream.concat(start, Stream.of(words)).toList());
   }
 
   private static void assertHasTheOrder(String uri, String password) {
-    try (MongoClient client = client(uri, password)) {
-      assertThat(BackedUpSet.orders(client).find()).containsExactly(new Document("_id", 7));
+    try (MongoClient client = production.as("keeper:" + password).connect(uri)) {
+      assertThat(Orders.of(client).find()).containsExactly(new Document("_id", 7));
     }
-  }
-
-  private static MongoClient client(String uri, String password) {
-    return MongoClients.create(
-        uri.replace("mongodb://", "mongodb://keeper:%s@".formatted(password))
-            + "&authSource=admin");
   }
 }

@@ -3,10 +3,7 @@ package io.setkeeper.stories.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -18,10 +15,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The verbs that read, and the page, on a sharded cluster with login and TLS that loses its parts.
@@ -29,23 +25,17 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Needs({Need.MONGOD, Need.CHROMIUM, Need.CHROMEDRIVER})
 class ClusterStatusIT {
-  @TempDir private Path folder = Path.of("");
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  private Cli setkeeper() {
-    return Cli.sandbox(folder, folder.resolve("state"));
-  }
-
-  @AfterEach
-  void down() {
-    setkeeper().run("down", "--volumes");
-  }
+  private final Cli setkeeper = set.cli();
+  private final Path folder = set.folder();
 
   @Test
   void aHealthyClusterIsShownAndThenEachPartThatItLoses() throws IOException {
     String files = folder.resolve("shop").toString();
-    setkeeper().bare().ok("create", "shop", "--shards=2", "-o", files);
-    setkeeper().up("-f", files, "--replicas=1", "--routers=1");
-    Cli outside = setkeeper().at("--kubeconfig", setkeeper().ok("kubeconfig"));
+    setkeeper.bare().ok("create", "shop", "--shards=2", "-o", files);
+    setkeeper.up("-f", files, "--replicas=1", "--routers=1");
+    Cli outside = setkeeper.at("--kubeconfig", setkeeper.ok("kubeconfig"));
 
     assertThat(outside.ok("status", "--wait"))
         .contains(
@@ -62,9 +52,9 @@ class ClusterStatusIT {
             "(growing)",
             "Certificate valid until");
     assertThat(strict.exitCode()).as("without backups").isEqualTo(1);
-    assertThat(setkeeper().ok("explain")).contains("Next, by the sidecar of shop-config-0");
-    assertThat(setkeeper().ok("history")).contains("shard shop-shard-1", "shop-shard-0-0");
-    setkeeper().killAt("\"state\":\"active\"", "status", "--watch", "-o", "json");
+    assertThat(setkeeper.ok("explain")).contains("Next, by the sidecar of shop-config-0");
+    assertThat(setkeeper.ok("history")).contains("shard shop-shard-1", "shop-shard-0-0");
+    setkeeper.killAt("\"state\":\"active\"", "status", "--watch", "-o", "json");
     thePageFollowsTheLossOfAShard();
     await()
         .atMost(Duration.ofMinutes(1))
@@ -80,40 +70,31 @@ class ClusterStatusIT {
     assertThat(outside.run("status").out()).containsPattern("shop-shard-1 +missing +- ");
 
     remove("shop-router");
-    Run late = setkeeper().run("status", "--wait", "--timeout=1s");
+    Run late = setkeeper.run("status", "--wait", "--timeout=1s");
     assertThat(late.out()).contains("it has no router");
     assertThat(late.exitCode()).isEqualTo(1);
   }
 
   /** Deletes a StatefulSet, and ends its pod at once. */
   private void remove(String statefulSet) {
-    try (Kube kube = Kube.open(Path.of(setkeeper().ok("kubeconfig")))) {
-      kube.client().apps().statefulSets().inNamespace("default").withName(statefulSet).delete();
-      kube.client()
-          .pods()
-          .inNamespace("default")
-          .withName(statefulSet + "-0")
-          .withGracePeriod(0)
-          .delete();
-    }
+    set.client().apps().statefulSets().inNamespace("default").withName(statefulSet).delete();
+    set.client()
+        .pods()
+        .inNamespace("default")
+        .withName(statefulSet + "-0")
+        .withGracePeriod(0)
+        .delete();
   }
 
   private String coordinatorsMetrics() throws IOException {
-    try (Kube kube = Kube.open(Path.of(setkeeper().ok("kubeconfig")))) {
-      String address =
-          Json.text(
-              kube.find(Ref.to(Kind.POD, "default", "shop-config-0")).orElseThrow(),
-              "status",
-              "podIP");
-      try (InputStream in =
-          URI.create("http://" + address + ":8427/metrics").toURL().openStream()) {
-        return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      }
+    String address = set.pod("shop-config-0").getStatus().getPodIP();
+    try (InputStream in = URI.create("http://" + address + ":8427/metrics").toURL().openStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
   private void thePageFollowsTheLossOfAShard() throws IOException {
-    try (Background ui = Background.start(setkeeper().builder("ui"));
+    try (Background ui = Background.start(setkeeper.builder("ui"));
         Browser browser = new Browser(1)) {
       browser.until(() -> assertThat(ui.out()).contains("Ctrl-C"));
       browser.open(

@@ -3,15 +3,12 @@ package io.setkeeper.stories.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoClients;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.setkeeper.stories.RecipeSandbox;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Supplier;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,14 +19,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** {@code setkeeper ui} on a sandbox, in a browser. */
 @Needs({Need.CHROMIUM, Need.CHROMEDRIVER})
 class PageIT {
-  @RegisterExtension static final RecipeSandbox SANDBOX = new RecipeSandbox();
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().build();
 
   private final Browser browser = new Browser(1.5);
   private Background ui;
 
   @BeforeEach
   void open() {
-    ui = Background.start(SANDBOX.setkeeper().builder("ui"));
+    ui = Background.start(set.cli().builder("ui"));
     browser.until(() -> assertThat(ui.out()).contains("Ctrl-C"));
     browser.open(
         ui.out().lines().filter(line -> line.startsWith("http")).findFirst().orElseThrow());
@@ -48,7 +45,7 @@ class PageIT {
   void thePageFollowsAFailoverAndStillShowsItAfterAllPodsWereReplaced() {
     browser.run("window.isFirstLoad = true");
     String markup = "<img src=x><b>bold</b>";
-    SANDBOX.annotate("setkeeper.io/member-2", "{\"tags\": {\"use\": \"%s\"}}".formatted(markup));
+    set.annotate("setkeeper.io/member-2", "{\"tags\": {\"use\": \"%s\"}}".formatted(markup));
     browser.awaitText("#annotations dd", markup);
     assertThat(browser.texts("main img, main b")).isEmpty();
     browser.press("Start the writer");
@@ -85,8 +82,8 @@ class PageIT {
     browser.awaitText(".member", "Cut off");
     ui.process().destroy();
     browser.awaitText(".notice", "is lost");
-    browser.until(() -> SANDBOX.setkeeper().ok("status"));
-    try (MongoClient client = MongoClients.create(SANDBOX.setkeeper().ok("uri"))) {
+    browser.until(() -> set.cli().ok("status"));
+    try (MongoClient client = set.connect()) {
       browser.until(
           () ->
               assertThat(
@@ -162,15 +159,9 @@ class PageIT {
   }
 
   private void replaceAllPods() {
-    try (KubernetesClient client = SANDBOX.client()) {
-      Supplier<List<String>> uids =
-          () ->
-              client.pods().list().getItems().stream()
-                  .map(it -> it.getMetadata().getUid())
-                  .toList();
-      List<String> former = uids.get();
-      client.pods().resources().forEach(pod -> pod.withGracePeriod(0).delete());
-      browser.until(() -> assertThat(uids.get()).hasSize(3).doesNotContainAnyElementsOf(former));
-    }
+
+    List<String> former = set.uids();
+    set.client().pods().resources().forEach(pod -> pod.withGracePeriod(0).delete());
+    browser.until(() -> assertThat(set.uids()).hasSize(3).doesNotContainAnyElementsOf(former));
   }
 }
