@@ -21,21 +21,45 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 import org.bson.Document;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The backups of a set that is stopped while an application writes. */
+/** A set that gets backups after it was created, and is stopped while an application writes. */
 @Tag("long")
 @Needs({Need.MONGOD, Need.RESTIC})
-class FinalBackupIT {
-  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class FirstAndFinalBackupIT {
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().build();
 
   private final Cli setkeeper = set.cli();
   private final Path repository = set.backups().repository();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
   @Test
+  @Order(1)
+  void theRecipeGetsBackupsWithTheDataThatItHad() {
+    var _ = set.orders().add("before");
+    assertThat(set.refused("backup", "now").out()).contains("statefulset/mongo has no backups");
+
+    setkeeper.up("--backup=" + repository, "--backup-every=12h", "--backup-keep=7d");
+    set.backups().awaitArchived(Instant.EPOCH);
+
+    assertThat(setkeeper.ok("up", "--detach", "--backup=" + repository))
+        .as("the same folder without the other options changes nothing")
+        .doesNotContain("Replacing", "is backed up into");
+    assertThat(setkeeper.ok("backup", "now")).contains("The restore test found identical data");
+    assertThat(set.orders().idsAt(set.orders().add("after")))
+        .containsExactlyInAnyOrder("before", "after");
+    TestSet.patiently("the deletion of the temporary set")
+        .until(() -> set.client().pods().inAnyNamespace().list().getItems().size() == 3);
+  }
+
+  @Test
+  @Order(2)
   void downDeletesTheVolumesOnlyWhenEveryAcknowledgedWriteCanBeRestored() throws IOException {
     up();
     set.backups().awaitArchived(Instant.EPOCH);
