@@ -89,7 +89,7 @@ class BackupCopyIT {
 
   private static void assertGoesOn(Writer writer) {
     assertThat(writer.finish().missing()).isEmpty();
-    assertThat(set.backups().nextRestoreTest()).isEmpty();
+    assertThat(set.backups().requestRestoreTest()).isEmpty();
     Status.awaitHealthy(set.cli(), _ -> true);
     assertThat(set.cli().ok("status")).doesNotContain("gap");
   }
@@ -99,6 +99,7 @@ class BackupCopyIT {
     ProcessHandle backup = process("mongo-" + ordinal, "backup");
     try (MongoClient member = set.connect(ordinal)) {
       while (true) {
+        set.backups().request();
         often().until(() -> isLocked(member));
         Signals.sendIfAlive("STOP", backup.pid());
         var _ = Backups.thisSecond();

@@ -44,7 +44,7 @@ class BackupUpgradeIT {
         .contains("--mongodb-image mongo:" + former);
     assertThat(set.orders().idsAt(oldest, "--mongodb-image", "mongo:" + former))
         .containsExactly("oldest");
-    assertThat(set.backups().nextRestoreTest()).isEmpty();
+    assertThat(set.backups().requestRestoreTest()).isEmpty();
   }
 
   /** Writes an order once there is a copy with this featureCompatibilityVersion. */
