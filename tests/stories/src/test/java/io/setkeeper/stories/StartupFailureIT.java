@@ -2,6 +2,10 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Container;
+import io.setkeeper.fixture.Containers;
+import io.setkeeper.fixture.Status;
+import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
@@ -12,14 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What {@code up} says when its set can't become healthy: the cause, the remedy, and a command that
+ * What the CLI says when a set can't start or is stopped: the cause, the remedy, and a command that
  * works.
  */
 @Tag("long")
@@ -52,21 +54,13 @@ class StartupFailureIT {
               - {name: KUBERNETES_MONGO_SERVICE_NAME, value: tea}
       """;
 
-  @TempDir private Path folder = Path.of("");
-  private Cli setkeeper = Cli.sandbox(folder, folder);
+  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  @BeforeEach
-  void fresh() {
-    setkeeper = Cli.sandbox(folder, folder.resolve("state"));
-  }
+  private final Cli setkeeper = set.cli();
+  private final Path folder = set.folder();
 
-  @AfterEach
-  void down() {
-    setkeeper.run("down", "--volumes");
-  }
-
-  private Run up(String set) throws IOException {
-    Path file = Files.writeString(folder.resolve("tea.yaml"), set);
+  private Run up(String manifests) throws IOException {
+    Path file = Files.writeString(folder.resolve("tea.yaml"), manifests);
     return setkeeper.run("up", "--detach", "--mongod", "standin", "-f", file.toString());
   }
 
@@ -86,6 +80,39 @@ class StartupFailureIT {
 
     assertThat(result.exitCode()).as(result.out()).isEqualTo(2);
     assertThat(result.out()).contains("keeps crashing");
+  }
+
+  @Test
+  void anOptionThatMongodRefusesLaterIsNamedByStatusExplainDecisionAndEvent() throws IOException {
+    String why = "because it does not accept its options: unrecognised option '--nosuchflag'";
+    up(SET).succeeded();
+
+    set.client()
+        .apps()
+        .statefulSets()
+        .inNamespace("default")
+        .withName("tea")
+        .edit(
+            tea -> {
+              Container mongod = Containers.named(tea.getSpec().getTemplate().getSpec(), "mongod");
+              mongod.setCommand(List.of("mongod", "--replSet", "rs0", "--nosuchflag"));
+              mongod.setTerminationMessagePolicy("FallbackToLogsOnError");
+              return tea;
+            });
+
+    Status.await(
+        setkeeper,
+        status ->
+            status.path("problems").findValuesAsString("cause").toString().contains(why)
+                && status.path("keeper").path("reason").asString().contains(why));
+    assertThat(setkeeper.ok("explain")).contains("unknown: it exited " + why, "Correct them in");
+    TestSet.patiently("the Event")
+        .untilAsserted(
+            () ->
+                assertThat(set.events())
+                    .filteredOn(event -> event.getReason().equals("MongodEnded"))
+                    .filteredOn(event -> event.getInvolvedObject().getName().equals("tea-0"))
+                    .anyMatch(event -> event.getMessage().contains(why)));
   }
 
   @Test

@@ -6,14 +6,13 @@ import io.setkeeper.fixture.Manifests;
 import io.setkeeper.fixture.Signals;
 import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
+import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,14 +35,14 @@ class TwoSandboxesIT {
 
   /** The same files, whose objects are in a namespace of their own. */
   private String manifestsIn(String namespace) throws IOException {
-    Path copy = manifests();
-    try (Stream<Path> files = Files.list(copy)) {
-      for (Path file : files.filter(f -> !f.toString().contains("storageclass")).toList()) {
-        String text = Files.readString(file);
-        Files.writeString(
-            file, text.replaceAll("(?m)^metadata:$", "metadata:\n  namespace: " + namespace));
-      }
-    }
+    Path copy =
+        Manifests.copy(
+            manifests(),
+            folder.resolve(namespace),
+            text ->
+                text.contains("kind: StorageClass")
+                    ? text
+                    : text.replaceAll("(?m)^metadata:$", "$0\n  namespace: " + namespace));
     Files.writeString(
         copy.resolve("namespace.yaml"),
         "{apiVersion: v1, kind: Namespace, metadata: {name: %s}}\n".formatted(namespace));
@@ -52,10 +51,13 @@ class TwoSandboxesIT {
 
   /** The other's set is in another namespace. Its verbs find it there without being told. */
   @Test
-  void oneIsNotDisturbedByTheEndOfTheOther() throws IOException {
+  void oneWithAJvmForEachSidecarStopsWithoutDisturbingTheOther() throws IOException {
     try (TestSet other = TestSet.inSandbox().stopped().start()) {
       Cli two = Cli.sandbox(folder, other.cli().state());
-      setkeeper.up("-f", manifests().toString());
+      setkeeper.with(Map.of("SETKEEPER_SIDECARS", "processes")).up("-f", manifests().toString());
+      long sidecar = Status.pid(Status.of(setkeeper), "mongo-0", "mongo-sidecar");
+      assertThat(ProcessHandle.of(sidecar).flatMap(it -> it.info().commandLine()).orElseThrow())
+          .contains("setkeeper-keeper");
       two.up("-f", manifestsIn("shop"));
       assertThat(setkeeper.ok("uri")).isNotEqualTo(two.ok("uri"));
       setkeeper.ok("down", "--volumes");
@@ -66,35 +68,20 @@ class TwoSandboxesIT {
   }
 
   @Test
-  void aSidecarGetsAJvmOfItsOwnOnRequest() {
+  void ctrlCEndsASandboxInTheForegroundAndKeepsItsData() {
+    ProcessBuilder command =
+        setkeeper.builder(
+            "up", "--mongod", Cli.MONGOD, "-f", manifests().toString(), "--timeout", "180");
+    try (Background up = Background.start(Terminal.heedingCtrlC(command))) {
+      TestSet.patiently("a running sandbox")
+          .until(() -> up.out().contains("Ctrl-C") || !up.process().isAlive());
+      assertThat(up.out()).contains("Ctrl-C");
 
-    setkeeper.with(Map.of("SETKEEPER_SIDECARS", "processes")).up("--replicas=1");
+      Signals.send("INT", up.process().pid());
 
-    long pid = Status.pid(Status.of(setkeeper), "mongo-0", "mongo-sidecar");
-    assertThat(ProcessHandle.of(pid).flatMap(it -> it.info().commandLine()).orElseThrow())
-        .contains("setkeeper-keeper");
-  }
-
-  @Test
-  void ctrlCEndsASandboxInTheForegroundAndKeepsItsData() throws Exception {
-
-    Process process =
-        Terminal.heedingCtrlC(
-                setkeeper.builder(
-                    "up", "--mongod", Cli.MONGOD, "-f", manifests().toString(), "--timeout", "180"))
-            .start();
-    StringBuilder said = new StringBuilder();
-    try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        said.append(line).append('\n');
-        if (line.contains("Ctrl-C")) {
-          Signals.send("INT", process.pid());
-        }
-      }
+      assertThat(up.endsWithin(Duration.ofMinutes(1))).isTrue();
+      assertThat(up.out()).contains("its data stays in");
     }
-
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    assertThat(said).contains("its data stays in");
     assertThat(setkeeper.run("status").exitCode()).isEqualTo(2);
     assertThat(setkeeper.state().resolve("volumes")).isNotEmptyDirectory();
   }
