@@ -9,35 +9,42 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.fixture.Orders;
+import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.bson.Document;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The upgrade and the rotations of a sharded cluster with login and TLS, each killed on its way.
+ * The tests share one cluster, and those that add pods come last.
  */
 @Needs({Need.MONGOD, Need.FORMER_MONGOD})
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterDayTwoIT {
   private static final String PATIENCE = "--timeout=150s";
 
-  @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
+  @RegisterExtension private static final TestSet set = TestSet.inSandbox().stopped().build();
 
-  private final Cli setkeeper = set.cli();
-  private final Path folder = set.folder();
+  private static final Cli setkeeper = set.cli();
 
-  private void up(Need mongod, int routers) {
-    String files = folder.resolve("shop").toString();
+  @BeforeAll
+  static void upWithTheFormerVersion() {
+    String files = set.folder().resolve("shop").toString();
     setkeeper
         .bare()
         .ok(
@@ -46,15 +53,15 @@ class ClusterDayTwoIT {
             "--user=app",
             "--shards=1",
             "--replicas=1",
-            "--routers=" + routers,
-            "--mongodb=" + release(mongod),
+            "--routers=1",
+            "--mongodb=" + release(Need.FORMER_MONGOD),
             "-o",
             files);
-    setkeeper.ok("up", "-d", "--mongod", mongod.program().toString(), "-f", files);
-    awaitHealth();
+    setkeeper.ok("up", "-d", "--mongod", Need.FORMER_MONGOD.program().toString(), "-f", files);
   }
 
-  private void awaitHealth() {
+  @BeforeEach
+  void awaitHealth() {
     setkeeper.ok("status", "--wait", PATIENCE);
   }
 
@@ -77,8 +84,8 @@ class ClusterDayTwoIT {
   }
 
   @Test
+  @Order(1)
   void anUpgradeTurnsAroundGoesOnAndIsFinishedThroughARouter() {
-    up(Need.FORMER_MONGOD, 1);
     String[] upgrade = {"upgrade", "--to", release(Need.MONGOD), "--mongod", Cli.MONGOD, PATIENCE};
     assertThat(set.refused("upgrade", "shop-shard-0", "--finish").all())
         .contains("upgrade cluster/shop");
@@ -109,8 +116,29 @@ class ClusterDayTwoIT {
   }
 
   @Test
+  @Order(2)
+  void allPartsTrustANewCaBeforeAnyShowsItsCertificate() {
+    setkeeper.killAt("shop-shard-0: Replacing", "rotate", "certificates", "--new-ca", PATIENCE);
+    assertThat(setkeeper.ok("rotate", "certificates", "--new-ca", PATIENCE))
+        .containsSubsequence("shop-router: Replacing", "rotate certificates cluster/shop");
+    setkeeper.killAt("Wrote the new certificate", "rotate", "certificates", PATIENCE);
+    assertThat(setkeeper.ok("rotate", "certificates", PATIENCE))
+        .containsSubsequence(
+            "Removed the previous CA",
+            "shop-config: Replacing",
+            "shop-shard-0: Replacing",
+            "shop-router: Replacing",
+            "present the new certificate");
+
+    awaitHealth();
+    logInAndWrite(uri());
+  }
+
+  @Test
+  @Order(3)
   void noLoginFailsWhileTheKeyAndThePasswordsChange() {
-    up(Need.MONGOD, 2);
+    setkeeper.ok("scale", "statefulset/shop-router", "--replicas=2");
+    Status.awaitHealthy(setkeeper, it -> it.path("routers").size() == 2);
     setkeeper.ok("scale", "statefulset/shop-config", "--replicas=3");
     awaitHealth();
     String uri = uri();
@@ -161,28 +189,8 @@ class ClusterDayTwoIT {
   }
 
   @Test
-  void allPartsTrustANewCaBeforeAnyShowsItsCertificate() {
-    up(Need.MONGOD, 1);
-
-    setkeeper.killAt("shop-shard-0: Replacing", "rotate", "certificates", "--new-ca", PATIENCE);
-    assertThat(setkeeper.ok("rotate", "certificates", "--new-ca", PATIENCE))
-        .containsSubsequence("shop-router: Replacing", "rotate certificates cluster/shop");
-    setkeeper.killAt("Wrote the new certificate", "rotate", "certificates", PATIENCE);
-    assertThat(setkeeper.ok("rotate", "certificates", PATIENCE))
-        .containsSubsequence(
-            "Removed the previous CA",
-            "shop-config: Replacing",
-            "shop-shard-0: Replacing",
-            "shop-router: Replacing",
-            "present the new certificate");
-
-    awaitHealth();
-    logInAndWrite(uri());
-  }
-
-  @Test
+  @Order(4)
   void oneShardGetsBiggerVolumesAndANewMember() {
-    up(Need.MONGOD, 1);
     setkeeper.ok("scale", "statefulset/shop-shard-0", "--replicas=3");
     awaitHealth();
     assertThat(set.refused("resize", "shop", "--storage=500Gi").all()).contains("shop-shard-0");

@@ -2,17 +2,12 @@ package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.text.Yaml;
-import io.setkeeper.manifests.users.SecretData;
-import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.CounterMain;
 import io.setkeeper.testkit.Need;
@@ -25,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -158,15 +152,8 @@ class ShardedSecurityIT {
   }
 
   private String connectionSecret(String key) {
-    try (Kube kube = Kube.open(setkeeper.kubeconfig())) {
-      Ref secret = Ref.to(Kind.SECRET, "default", "shop-app-connection");
-      return await()
-          .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> kube.find(secret).flatMap(it -> new SecretData(it).text(key)),
-              Optional::isPresent)
-          .orElseThrow();
-    }
+    return TestSet.patiently("the connection Secret")
+        .until(() -> set.secret("shop-app-connection", key), value -> !value.isEmpty());
   }
 
   /** Runs a command that must succeed, and keeps its output in the test's report. */

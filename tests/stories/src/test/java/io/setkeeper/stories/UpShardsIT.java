@@ -66,12 +66,13 @@ class UpShardsIT {
   }
 
   @Test
-  void connectFollowsTheRoutersOfACreatedClusterWithLoginAndTls() {
+  void aCreatedClusterWithTlsServesACommandAndConnectFollowsItsRouters() {
     String files = folder.resolve("shop").toString();
-    setkeeper.bare().ok("create", "shop", "--shards=1", "-o", files);
-    setkeeper.up("-f", files, "--replicas=1", "--routers=1");
+    setkeeper.bare().ok("create", "shop", "--shards=1", "--replicas=1", "--routers=1", "-o", files);
+    setkeeper.up("-f", files);
     String direct = setkeeper.ok("uri", "--login");
     insert(direct);
+    aCommandCanWriteToADatabaseInWhichTheDeclaredUserHasNoRole(files);
     Cli outside = setkeeper.at("--kubeconfig", setkeeper.ok("kubeconfig"));
     assertThat(outside.ok("uri", "--internal"))
         .isEqualTo("mongodb://shop-router-0.shop-router.default.svc.cluster.local:27017/?tls=true");
@@ -95,25 +96,14 @@ class UpShardsIT {
     }
   }
 
-  @Test
-  void testsCanWriteToADatabaseInWhichTheDeclaredUserHasNoRole() {
-    String files = folder.resolve("shop").toString();
-    setkeeper.bare().ok("create", "shop", "--shards=1", "--replicas=1", "--routers=1", "-o", files);
+  private void aCommandCanWriteToADatabaseInWhichTheDeclaredUserHasNoRole(String files) {
     List<String> up =
         new ArrayList<>(List.of("up", "-f", files, "--mongod", Cli.MONGOD, "--database=scratch"));
     up.addAll(setkeeper.place());
-    setkeeper.up("-f", files);
 
-    String uri =
-        setkeeper
-            .at("--", "printenv", "MONGODB_URI")
-            .run(up)
-            .succeeded()
-            .out()
-            .lines()
-            .toList()
-            .getLast();
+    Run command = setkeeper.at("--", "printenv", "MONGODB_URI").run(up).succeeded();
 
+    String uri = command.out().lines().toList().getLast();
     assertThat(uri).startsWith("mongodb://setkeeper:").contains("/scratch?");
     try (MongoClient client = MongoClients.create(uri)) {
       client.getDatabase("scratch").getCollection("orders").insertOne(new Document());
