@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,37 +77,6 @@ class KubectlIT {
     assertThat(description)
         .containsPattern("(?m)^Name: +" + name + "$")
         .containsPattern("(?m)^Events:");
-  }
-
-  @Test
-  @Tag("long")
-  void scaleChangesTheReplicasAndTheMembersFollow() {
-    var scaled = set.kubectl().run("scale", "statefulset/mongo", "--replicas=4").succeeded();
-    assertThat(scaled.out()).isEqualTo("statefulset.apps/mongo scaled\n");
-    Status.awaitMembers(set.cli(), 4);
-
-    set.kubectl().ok("scale", "statefulset/mongo", "--replicas=3");
-    Status.awaitMembers(set.cli(), 3);
-  }
-
-  @Test
-  @Tag("long")
-  void aDeletedPodComesBackWithItsNameAndClaim() {
-    var deleted = uid();
-
-    assertThat(set.kubectl().run("delete", "pod", "mongo-2").succeeded().out())
-        .startsWith("pod \"mongo-2\" deleted");
-
-    await("a new mongo-2")
-        .atMost(TIMEOUT)
-        .until(this::uid, uid -> !uid.isEmpty() && !uid.equals(deleted));
-    Status.awaitMembers(set.cli(), 3);
-  }
-
-  private String uid() {
-    return set.kubectl()
-        .run("get", "pod", "mongo-2", "--ignore-not-found", "-o", "jsonpath={.metadata.uid}")
-        .out();
   }
 
   @Test

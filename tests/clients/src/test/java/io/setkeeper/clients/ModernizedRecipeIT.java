@@ -3,23 +3,29 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Shell;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A drain of the sandbox's node with kubectl, while a client writes. */
+/** The modernized recipe, which the sandbox accepts too. */
 @Tag("long")
-class KubectlDrainIT {
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ModernizedRecipeIT {
   @RegisterExtension
-  private final TestSet set = TestSet.inSandbox().launcher().modernized().build();
+  private static final TestSet set = TestSet.inSandbox().launcher().modernized().build();
 
   @Test
-  void theBudgetLetsOnePodGoAndItComesBackWhenTheNodeIsUncordoned() {
+  @Order(1)
+  void aDrainEvictsOnePodWhichComesBackWhenTheNodeIsUncordoned() {
 
     String node = get("nodes", "{.items[0].metadata.name}");
 
@@ -45,6 +51,19 @@ class KubectlDrainIT {
       acknowledged = writer.acknowledged();
     }
     assertThat(Client.PYMONGO.numbersFound(set)).containsAll(acknowledged);
+  }
+
+  @Test
+  @Order(2)
+  void itRunsAVersionOfTheSidecarAndScalesToOne() {
+    assertThat(set.folder().resolve("manifests/statefulset-mongo.yaml"))
+        .content()
+        .containsPattern("image: setkeeper/keeper:\\d");
+    Status.awaitMembers(set.cli(), 3);
+
+    set.cli().ok("scale", "statefulset/mongo", "--replicas", "1");
+
+    assertThat(Status.awaitMembers(set.cli(), 1).path("primary").asString()).isEqualTo("mongo-0");
   }
 
   private void awaitAllowedDisruptions(String wanted) {
