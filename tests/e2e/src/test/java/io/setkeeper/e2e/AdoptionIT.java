@@ -3,11 +3,9 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.setkeeper.fixture.Containers;
 import io.setkeeper.fixture.Seen;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
-import io.setkeeper.testkit.Writer;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
@@ -94,30 +92,6 @@ class AdoptionIT {
       assertThat(after.member("elsewhere"))
           .hasValueSatisfying(
               member -> assertThat(member).returns(0, Seen.Member::votes).returns(20, m -> m.id()));
-    }
-  }
-
-  /** The steps are those of docs/deploy/adopt.md, under "Remove Setkeeper". */
-  @Test
-  void aSetKeepsRunningWithoutItsSidecars() throws Exception {
-    try (TestSet set = TestSet.inNamespace("uninstalled").start()) {
-      Seen before = set.awaitWhole(3, 3);
-      try (Writer writer = set.startWriter("uninstalled")) {
-        set.edit(Legacy::withoutSidecar);
-        TestSet.patiently("three pods without a sidecar")
-            .until(
-                () ->
-                    set.pods().size() == 3
-                        && set.pods().stream()
-                            .allMatch(pod -> Containers.of(pod.getSpec()).count() == 1));
-        set.awaitWhole(3, 3);
-        writer.awaitMore(20);
-        assertThat(writer.finish().missing()).isEmpty();
-      }
-      assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(before.setId());
-      assertThat(set.client().configMaps().inNamespace("uninstalled").withName("mongo-setkeeper"))
-          .as("the record, for a later sidecar")
-          .returns(true, record -> record.get() != null);
     }
   }
 

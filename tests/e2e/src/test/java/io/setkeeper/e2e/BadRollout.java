@@ -9,7 +9,9 @@ import io.setkeeper.fixture.TestSet;
 import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Writer;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** A rolling update with a mistake and its correction, while a client writes. */
 record BadRollout(TestSet set) {
@@ -23,10 +25,12 @@ record BadRollout(TestSet set) {
    */
   void stopsAtItsFirstPod(Runnable mistake, String why, Runnable correction) throws Exception {
     List<String> before = uids();
+    Set<String> earlier = new HashSet<>(before);
+    set.events().forEach(event -> earlier.add(event.getInvolvedObject().getUid()));
     try (Writer writer = set.startWriter("rollout-" + before.getLast())) {
       mistake.run();
       TestSet.patiently("an Event on %s that says '%s'".formatted(FIRST, why))
-          .until(() -> isSaid(before.getLast(), why));
+          .until(() -> isSaid(earlier, why));
       writer.awaitMore(100);
       assertThat(uids().subList(0, 2)).isEqualTo(before.subList(0, 2));
       correction.run();
@@ -38,15 +42,15 @@ record BadRollout(TestSet set) {
     }
   }
 
-  /** Returns whether an Event with this text exists for the successor of the old pod. */
-  private boolean isSaid(String before, String why) {
+  /** Returns whether an Event with this text exists for a pod with none of the earlier UIDs. */
+  private boolean isSaid(Set<String> earlier, String why) {
     return set.events().stream()
-        .filter(event -> isOf(event.getInvolvedObject(), before))
+        .filter(event -> isOf(event.getInvolvedObject(), earlier))
         .anyMatch(event -> event.getMessage() != null && event.getMessage().contains(why));
   }
 
-  private static boolean isOf(ObjectReference object, String before) {
-    return FIRST.equals(object.getName()) && !before.equals(object.getUid());
+  private static boolean isOf(ObjectReference object, Set<String> earlier) {
+    return FIRST.equals(object.getName()) && !earlier.contains(object.getUid());
   }
 
   private boolean isThrough() {
