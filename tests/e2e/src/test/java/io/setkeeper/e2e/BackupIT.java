@@ -101,7 +101,7 @@ class BackupIT {
   }
 
   @Test
-  @Order(3)
+  @Order(2)
   void theSecondBeforeTheAccidentIsRestoredIntoANewSet() {
     String said = setkeeper.ok("restore", "--to", beforeTheAccident.toString());
 
@@ -116,7 +116,7 @@ class BackupIT {
   /** This comes first, while the offer has not expired. */
   @Test
   @Order(1)
-  void noTtlIndexChangesThatSecond() {
+  void thatSecondCanBeReadButNoTtlIndexAndNoClientChangesIt() {
     String namespace;
     try (Connected past = Connected.of(setkeeper, "at", beforeTheAccident.toString());
         Connected live = Connected.of(setkeeper, "connect")) {
@@ -124,32 +124,18 @@ class BackupIT {
       TestSet.patiently("the end of the offer")
           .until(() -> offers(live.client()).countDocuments() == 0);
 
-      assertThat(offers(past.client()).countDocuments()).isOne();
-      assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
-    }
-    awaitTheEndOf(namespace);
-  }
-
-  @Test
-  @Order(2)
-  void thatSecondCanBeReadButNoClientChangesIt() {
-    String namespace;
-    try (Connected past = Connected.of(setkeeper, "at", beforeTheAccident.toString());
-        Connected live = Connected.of(setkeeper, "connect")) {
-      namespace = namespace(past.said());
-
       assertThatThrownBy(() -> offers(past.client()).deleteMany(new Document()))
           .hasMessageContaining("NotWritablePrimary");
-
       assertThat(offers(past.client()).countDocuments()).isOne();
       assertThat(shop.differences(past.client(), beforeTheAccident)).isEmpty();
       assertThat(shop.differences(live.client(), beforeTheAccident)).isNotEmpty();
     }
-    awaitTheEndOf(namespace);
+    TestSet.patiently("the deletion of the temporary namespace")
+        .until(() -> set.client().namespaces().withName(namespace).get() == null);
   }
 
   @Test
-  @Order(4)
+  @Order(3)
   void aSecondThatIsNotAvailableIsRefusedWithThoseThatCan() {
     assertThat(set.refused("restore", "--to", "2001-02-03 04:05:06").err())
         .contains("rs0 can't be restored to 3 February 2001 04:05:06")
@@ -158,7 +144,7 @@ class BackupIT {
 
   /** This comes late, so that the proof runs beside the other tests. */
   @Test
-  @Order(5)
+  @Order(4)
   void everyProofFindsIdenticalDataAndSoDoesThatOfAnOrderedCopy() {
     assertThat(setkeeper.ok("backup", "now")).contains("The restore test found identical data");
     TestSet.patiently("a proof that began after the failover")
@@ -174,7 +160,7 @@ class BackupIT {
 
   /** No pod is left that could say which seconds the repository has. */
   @Test
-  @Order(6)
+  @Order(5)
   void aSetWithoutAnyPodIsRestoredToo() {
     TestSet.patiently("the archive")
         .until(() -> Backups.reaches(report(), beforeTheAccident.getEpochSecond() + 1));
@@ -186,11 +172,6 @@ class BackupIT {
     }
     assertThat(setkeeper.run("restore", "--to", "2001-02-03 04:05:06").err())
         .contains("It can be restored to any point in time from");
-  }
-
-  private void awaitTheEndOf(String namespace) {
-    TestSet.patiently("the end of the copy")
-        .until(() -> set.client().namespaces().withName(namespace).get() == null);
   }
 
   static String namespace(String said) {

@@ -6,19 +6,25 @@ import io.setkeeper.fixture.TestSet;
 import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Writer;
 import java.util.Map;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The tests of scaling while a client writes. Every config on the way must keep the invariants. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ScalingIT {
+  @RegisterExtension private static final TestSet set = TestSet.inNamespace("scaling").build();
 
   @Test
   @Tag("long")
   @Tag("releases")
   @Tag("standin")
+  @Order(1)
   void fromThreeToFiveAndBackNoWriteFailsAndRemainingMembersKeepTheirIds() throws Exception {
-    try (TestSet set = TestSet.inNamespace("scaling").start();
-        ConfigWatch watch = watchOnceFormed(set)) {
+    try (ConfigWatch watch = watchOnceFormed(set)) {
       Map<String, Integer> ids = set.ids();
 
       Story.underAWriter(
@@ -39,8 +45,7 @@ class ScalingIT {
   @Tag("long")
   @ClusterNeeds(ClusterNeeds.Thing.LOCAL_PODS)
   void fromThreeToNineToOneAndBackNoWriteIsLostAndVotesAreNeverEvenAtRest() throws Exception {
-    try (TestSet set = TestSet.inNamespace("scaling-far").start();
-        ConfigWatch watch = watchOnceFormed(set);
+    try (ConfigWatch watch = watchOnceFormed(set);
         Writer writer = set.startWriter("scaling")) {
       Map<String, Integer> ids = set.ids();
 
@@ -68,10 +73,10 @@ class ScalingIT {
   @Tag("sandbox")
   @ClusterNeeds(ClusterNeeds.Thing.SANDBOX)
   void theUnchangedRecipeScalesToOneAndBack() throws Exception {
-    try (TestSet set = TestSet.inNamespace("scaling-unchanged").unchanged().start();
-        ConfigWatch watch = watchOnceFormed(set);
-        Writer writer = set.startWriter("scaling")) {
-      toOneAndBackNothingIsLost(set, watch, writer, "without the hook, three to one and back");
+    try (TestSet recipe = TestSet.inNamespace("scaling-unchanged").unchanged().start();
+        ConfigWatch watch = watchOnceFormed(recipe);
+        Writer writer = recipe.startWriter("scaling")) {
+      toOneAndBackNothingIsLost(recipe, watch, writer, "without the hook, three to one and back");
     }
   }
 
