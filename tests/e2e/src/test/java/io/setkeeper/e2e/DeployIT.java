@@ -3,6 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Endpoints;
+import io.setkeeper.fixture.Manifests;
 import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,9 +27,7 @@ class DeployIT {
   void kubectlAppliesTheOverlayForThisVersionOfKubernetes() throws IOException {
     Target target = Target.fromProperties();
     try (TestSet set = TestSet.in(target, "deployed", "mongo")) {
-      Path own = kustomization(target, folder);
-
-      target.kubectl().ok("apply", "-k", own.toString());
+      applyKustomization(set, overlay(target));
 
       formsAndItsServiceFollowsThePrimary(set);
     }
@@ -41,7 +39,11 @@ class DeployIT {
   void upAppliesTheManifests() throws IOException {
     Target target = Target.fromProperties();
     try (TestSet set = TestSet.in(target, "deployed", "mongo")) {
-      copyManifests(set);
+      Manifests.copy(
+          target.checkout().resolve("deploy/manifests"),
+          folder,
+          text -> text.replaceAll("(?m)^metadata:$", "$0\n  namespace: " + set.namespace()));
+      Files.delete(folder.resolve("kustomization.yaml"));
 
       Cli.launcher()
           .ok(
@@ -71,28 +73,17 @@ class DeployIT {
             () -> assertThat(behind(set, "mongo-primary")).containsExactly(set.primary()));
   }
 
-  /** Copies deploy/manifests, with the set's namespace in each object. */
-  private void copyManifests(TestSet set) throws IOException {
-    try (Stream<Path> files = Files.list(set.target().checkout().resolve("deploy/manifests"))) {
-      for (Path file : files.filter(it -> !it.endsWith("kustomization.yaml")).toList()) {
-        Files.writeString(
-            folder.resolve(file.getFileName()),
-            Files.readString(file)
-                .replaceAll("(?m)^metadata:$", "$0\n  namespace: " + set.namespace()));
-      }
-    }
-  }
-
-  /** Writes the kustomization from docs/deploy/kustomize.md, in the syntax of kubectl 1.20. */
-  private static Path kustomization(Target target, Path folder) throws IOException {
-    Path own = Files.createDirectory(folder.toRealPath().resolve("own"));
-    Path overlay = target.checkout().toRealPath().resolve("deploy").resolve(overlay(target));
+  /** Applies the kustomization from docs/deploy/kustomize.md, in the syntax of kubectl 1.20. */
+  static void applyKustomization(TestSet set, String base) throws IOException {
+    Target target = set.target();
+    Path own = Files.createDirectory(set.folder().toRealPath().resolve("own"));
+    Path overlay = target.checkout().toRealPath().resolve("deploy").resolve(base);
     Files.writeString(
         own.resolve("kustomization.yaml"),
         """
         apiVersion: kustomize.config.k8s.io/v1beta1
         kind: Kustomization
-        namespace: deployed
+        namespace: %s
         bases:
         - %s
         images:
@@ -100,8 +91,11 @@ class DeployIT {
         - {name: setkeeper/keeper, %s}
         """
             .formatted(
-                own.relativize(overlay), image(target.mongodImage()), image(target.keeperImage())));
-    return own;
+                set.namespace(),
+                own.relativize(overlay),
+                image(target.mongodImage()),
+                image(target.keeperImage())));
+    target.kubectl().ok("apply", "-k", own.toString());
   }
 
   private static String image(String image) {

@@ -14,8 +14,6 @@ import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -72,7 +70,7 @@ class Ipv6IT {
   void withBothFamiliesTheOverlayServesClientsOfEach() throws Exception {
     try (OwnCluster cluster = OwnCluster.start("IPv6,IPv4", folder);
         TestSet set = TestSet.in(cluster.target(), "shop", "mongo")) {
-      applyOverlay(cluster.target());
+      DeployIT.applyKustomization(set, "overlays/dual-stack");
       set.awaitConverged();
       assertThat(addresses(set)).hasSize(2).first().asString().startsWith("fd00:");
 
@@ -130,23 +128,6 @@ class Ipv6IT {
   private static String inside(OwnCluster cluster, String verb) {
     List<String> command = Target.cli(cluster.kubeconfigInside(), "shop").builder(verb).command();
     return Run.ok(cluster.target().node().orElseThrow().inside(command));
-  }
-
-  private void applyOverlay(Target target) throws IOException {
-    Path own = Files.createDirectory(folder.toRealPath().resolve("own"));
-    Path overlay = target.checkout().toRealPath().resolve("deploy/overlays/dual-stack");
-    Files.writeString(
-        own.resolve("kustomization.yaml"),
-        """
-        namespace: shop
-        resources: [%s]
-        images: [{name: mongo, newName: %s, newTag: "%s"}]
-        """
-            .formatted(
-                own.relativize(overlay),
-                target.mongodImage().replaceFirst(":[^:]*$", ""),
-                target.mongodImage().replaceFirst(".*:", "")));
-    target.kubectl().ok("apply", "-k", own.toString());
   }
 
   private static Route with(TestSet set, String option) {

@@ -101,16 +101,13 @@ class RecipeIT {
   void podsThatAreAllDeletedAtOnceComeBackAsTheSetThatTheyWere() throws Exception {
     Seen before = set.awaitWhole(3, 3);
     List<String> uids = set.uids();
-    Writer.Result result =
-        underWrites(
-            "all-deleted",
-            () -> {
-              set.pods().forEach(pod -> set.delete(pod.getMetadata().getName()));
-              awaitAllAnew(uids);
-            });
-    Writes.printFigures("all pods deleted at once", result);
-    assertThat(result.missing()).isEmpty();
-    assertThat(result.failed()).isEmpty();
+    Story.underAWriter(
+        set,
+        "all pods deleted at once",
+        () -> {
+          set.pods().forEach(pod -> set.delete(pod.getMetadata().getName()));
+          awaitAllAnew(uids);
+        });
     assertThat(set.awaitWhole(3, 3).setId()).isEqualTo(before.setId());
   }
 
@@ -119,16 +116,13 @@ class RecipeIT {
   @Tag("releases")
   void aRollingRestartFailsNoRetryableWrite() throws Exception {
     List<String> uids = set.uids();
-    Writer.Result result =
-        underWrites(
-            "restarted",
-            () -> {
-              set.statefulSet().rolling().restart();
-              awaitAllAnew(uids);
-            });
-    Writes.printFigures("a rolling restart", result);
-    assertThat(result.missing()).isEmpty();
-    assertThat(result.failed()).isEmpty();
+    Story.underAWriter(
+        set,
+        "a rolling restart",
+        () -> {
+          set.statefulSet().rolling().restart();
+          awaitAllAnew(uids);
+        });
   }
 
   /**
@@ -147,20 +141,17 @@ class RecipeIT {
     Pod away = secondaries.getFirst();
     Pod needed = secondaries.getLast();
     List<String> uids = secondaries.stream().map(pod -> pod.getMetadata().getUid()).toList();
-    Writer.Result result =
-        underWrites(
-            "needed",
-            () -> {
-              set.delete(away.getMetadata().getName());
-              TestSet.patiently("its mongod ends: it answers nobody any more")
-                  .until(() -> set.mongods().ask(away).isEmpty());
-              set.delete(needed.getMetadata().getName());
-              goesOnUntilBack(needed, away);
-              awaitAllAnew(uids);
-            });
-    Writes.printFigures("two secondaries deleted", result);
-    assertThat(result.missing()).isEmpty();
-    assertThat(result.failed()).isEmpty();
+    Story.underAWriter(
+        set,
+        "two secondaries deleted",
+        () -> {
+          set.delete(away.getMetadata().getName());
+          TestSet.patiently("its mongod ends: it answers nobody any more")
+              .until(() -> set.mongods().ask(away).isEmpty());
+          set.delete(needed.getMetadata().getName());
+          goesOnUntilBack(needed, away);
+          awaitAllAnew(uids);
+        });
     assertThat(set.primary()).isEqualTo(before.self());
   }
 
