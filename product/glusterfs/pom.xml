@@ -68,11 +68,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-server-mock</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-testkit</artifactId>
       <scope>test</scope>

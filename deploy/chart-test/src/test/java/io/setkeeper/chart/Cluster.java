@@ -2,14 +2,10 @@ package io.setkeeper.chart;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.setkeeper.testkit.FakeApi;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Locale;
@@ -18,8 +14,8 @@ import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An API server with the release {@code mongo} in the namespace {@code shop}. It answers only what
- * {@code helm upgrade --dry-run=server} asks.
+ * A {@link FakeApi} with the release {@code mongo} in the namespace {@code shop}. It answers only
+ * what {@code helm upgrade --dry-run=server} asks.
  */
 final class Cluster implements AutoCloseable {
   private static final String RELEASE =
@@ -29,7 +25,7 @@ final class Cluster implements AutoCloseable {
       """;
 
   private final Map<String, ObjectNode> answers = new HashMap<>();
-  private final HttpServer server;
+  private final FakeApi api = new FakeApi();
 
   /** Starts the server on a free port of the loopback interface, with the release's objects. */
   Cluster(Map<String, ObjectNode> objects) throws IOException {
@@ -41,9 +37,7 @@ final class Cluster implements AutoCloseable {
       var _ = discover("batch/v1", "CronJob"); // an upgrade may add the first one
     }
     answer("/api/v1/namespaces/shop/secrets", "SecretList").putArray("items").add(record());
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::respond);
-    server.start();
+    answers.forEach((path, answer) -> api.with("GET " + path, answer.toString()));
   }
 
   private ObjectNode answer(String path, String kind) {
@@ -103,32 +97,19 @@ final class Cluster implements AutoCloseable {
     return secret;
   }
 
-  private void respond(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      ObjectNode answer = answers.get(exchange.getRequestURI().getPath());
-      byte[] body = String.valueOf(answer).getBytes(UTF_8);
-      exchange.getResponseHeaders().add("Content-Type", "application/json");
-      exchange.sendResponseHeaders(
-          answer == null ? HttpURLConnection.HTTP_NOT_FOUND : HttpURLConnection.HTTP_OK,
-          body.length);
-      exchange.getResponseBody().write(body);
-    }
-  }
-
   String kubeconfig() {
     return """
         apiVersion: v1
         kind: Config
         current-context: here
         contexts: [{name: here, context: {cluster: here}}]
-        clusters: [{name: here, cluster: {server: "http://%s:%d"}}]
+        clusters: [{name: here, cluster: {server: "http://127.0.0.1:%d"}}]
         """
-        .formatted(
-            server.getAddress().getAddress().getHostAddress(), server.getAddress().getPort());
+        .formatted(api.port());
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    api.close();
   }
 }

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.loop.StatefulSetCache;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.kubernetes.ApiResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,13 +22,16 @@ class BrokenWatchTest {
       new SetScope("default", "mongo", Map.of(), "mongo", "cluster.local", 27017);
 
   private static final String PATH = "/apis/apps/v1/namespaces/default/statefulsets/mongo";
+  private static final String WATCH = "watch statefulsets";
 
   /** A busy machine may be slow. */
   private static final ConditionFactory WAIT = await().atMost(Duration.ofMinutes(1));
 
-  private final FakeApi api = new FakeApi().has(PATH, statefulSet(3));
-  private final KubernetesClient client = api.client();
+  @AutoClose private final FakeApi api = FakeApi.withStore().has(PATH, statefulSet(3));
+  @AutoClose private final KubernetesClient client = ReadingProgram.client(api);
   private final AtomicLong now = new AtomicLong();
+
+  @AutoClose
   private final InformerCache cluster = new InformerCache(client, SCOPE, now::get, () -> {});
 
   @BeforeEach
@@ -34,13 +39,6 @@ class BrokenWatchTest {
     WAIT.until(() -> cachedStatefulSet() instanceof StatefulSetView.Known);
     later();
     WAIT.until(() -> !cluster.isBroken());
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-    client.close();
-    api.close();
   }
 
   private StatefulSetView cachedStatefulSet() {
@@ -53,7 +51,8 @@ class BrokenWatchTest {
 
   /** Ends the watch, after which a person changes the StatefulSet. */
   private void breakTheWatchAndScaleTo(int replicas) {
-    api.breaksWatches();
+    api.with(WATCH, ApiResponse.failure(503, "ServiceUnavailable", "no watches"));
+    api.closeWatches();
     api.has(PATH, statefulSet(replicas));
     WAIT.until(
         () -> {
@@ -65,7 +64,7 @@ class BrokenWatchTest {
   @Test
   void anOpenWatchNeedsNoRequest() {
     assertThat(cluster.outdated(cachedStatefulSet())).isEmpty();
-    assertThat(api.requests()).doesNotContain("get statefulsets");
+    assertThat(api.permissions()).doesNotContain("get statefulsets");
   }
 
   @Test
@@ -91,7 +90,7 @@ class BrokenWatchTest {
   @Test
   void aReconfigIsDroppedIfTheStatefulSetCantBeReadEither() {
     breakTheWatchAndScaleTo(3);
-    api.forbids("get statefulsets");
+    api.forbidding("get statefulsets");
     assertThat(cachedStatefulSet()).isInstanceOf(StatefulSetView.Known.class);
     assertThat(cluster.outdated(cachedStatefulSet()))
         .hasValueSatisfying(why -> assertThat(why).contains("can't be read", "may not get"));
@@ -101,15 +100,15 @@ class BrokenWatchTest {
   void aFreshViewNeedsNoWatch() {
     breakTheWatchAndScaleTo(1);
     StatefulSetView fresh = cluster.fresh().statefulSet();
-    api.forbids("get statefulsets");
+    api.forbidding("get statefulsets");
     assertThat(cluster.outdated(fresh)).isEmpty();
   }
 
   @Test
   void aReopenedWatchNeedsNoRequest() {
     breakTheWatchAndScaleTo(3);
-    api.repairsWatches();
-    api.forbids("get statefulsets");
+    api.reset(WATCH);
+    api.forbidding("get statefulsets");
     WAIT.until(() -> cluster.outdated(cachedStatefulSet()).isEmpty());
   }
 

@@ -3,23 +3,18 @@ package io.setkeeper.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.kubernetes.ApiRequest;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URLDecoder;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A fake API server whose namespace is full of other people's objects. Those of the set "mongo" are
+ * A {@link FakeApi} whose namespace is full of other people's objects. Those of the set "mongo" are
  * at the beginning, in the middle and at the end of each list. Every pod has the set's labels, and
  * no claim has. The watch of the pods brings a crowd of further pods, and then mongo-2.
  */
@@ -36,7 +31,7 @@ final class CrowdedApi implements AutoCloseable {
 
   private static final String FAT = "x".repeat(10_000);
 
-  private final HttpServer server;
+  private final FakeApi api = FakeApi.withStore();
   private final Lists lists;
   private final int crowd;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -47,50 +42,49 @@ final class CrowdedApi implements AutoCloseable {
    * @param crowd how many foreign objects of 10 kB each kind has
    * @param lists how the claims are listed; other kinds have no failures
    */
-  CrowdedApi(int crowd, Lists lists) throws IOException {
+  CrowdedApi(int crowd, Lists lists) {
     this.crowd = crowd;
     this.lists = lists;
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    server.createContext("/", this::handle);
-    server.start();
+    api.with("get statefulsets", object("statefulsets", "mongo"));
+    for (String resource :
+        List.of("statefulsets", "pods", "persistentvolumeclaims", "configmaps", "leases")) {
+      api.handling("list " + resource, it -> stream(() -> list(it, resource)));
+    }
+    api.handling("watch pods", it -> stream(() -> watchPods(it)));
   }
 
   int port() {
-    return server.getAddress().getPort();
+    return api.port();
   }
 
   @Override
   public void close() {
     closed.countDown();
-    server.stop(0);
+    api.close();
   }
 
-  private void handle(HttpExchange exchange) throws IOException {
-    String resource = exchange.getRequestURI().getPath().replaceFirst(".*/namespaces/default/", "");
-    Map<String, String> query = query(exchange);
-    try (exchange) {
-      if (resource.equals("statefulsets/mongo")) {
-        try (Writer out = answer(exchange, 200)) {
-          out.write(object("statefulsets", "mongo"));
-        }
-      } else if (resource.contains("/")) {
-        exchange.sendResponseHeaders(404, -1);
-      } else if (query.containsKey("watch")) {
-        watch(exchange, resource);
-      } else {
-        list(exchange, resource, query);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  private interface Response {
+    void write() throws IOException, InterruptedException;
   }
 
-  private void list(HttpExchange exchange, String resource, Map<String, String> query)
+  /** A response may be endless, so it gets its own thread. */
+  private static void stream(Response response) {
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            response.write();
+          } catch (IOException | InterruptedException _) {
+            // The client has disconnected, or the test is over.
+          }
+        });
+  }
+
+  private void list(HttpExchange exchange, String resource)
       throws IOException, InterruptedException {
+    ApiRequest request = new ApiRequest("GET", exchange.getRequestURI(), "");
     Lists way = resource.equals("persistentvolumeclaims") ? lists : Lists.IN_PAGES;
     // A real token is opaque, too, and needs escaping.
-    int from = Integer.parseInt(query.getOrDefault("continue", "a+&0").substring(3));
+    int from = Integer.parseInt(request.parameter("continue").orElse("a+&0").substring(3));
     if (way == Lists.SECOND_PAGE_EXPIRES && from > 0) {
       try (Writer out = answer(exchange, 410)) {
         out.write("{\"kind\": \"Status\", \"message\": \"the token is too old\"}");
@@ -104,11 +98,12 @@ final class CrowdedApi implements AutoCloseable {
       }
       return;
     }
-    List<String> names = names(resource, query.getOrDefault("fieldSelector", ""));
+    List<String> names = names(resource, request.parameter("fieldSelector").orElse(""));
     int to =
-        lists == Lists.IN_ONE_PIECE || !query.containsKey("limit")
+        lists == Lists.IN_ONE_PIECE || request.parameter("limit").isEmpty()
             ? names.size()
-            : Math.min(names.size(), from + Integer.parseInt(query.get("limit")));
+            : Math.min(
+                names.size(), from + Integer.parseInt(request.parameter("limit").orElseThrow()));
     try (Writer out = answer(exchange, 200)) {
       boolean isLast = to == names.size() || way == Lists.CUT_OFF;
       out.write(
@@ -152,18 +147,15 @@ final class CrowdedApi implements AutoCloseable {
   }
 
   /** Refuses the websocket, as {@link FakeApi} does. */
-  private void watch(HttpExchange exchange, String resource)
-      throws IOException, InterruptedException {
+  private void watchPods(HttpExchange exchange) throws IOException, InterruptedException {
     try (Writer out = answer(exchange, 200)) {
       if (exchange.getRequestHeaders().containsKey("Sec-WebSocket-Key")) {
         return;
       }
-      if (resource.equals("pods")) {
-        // A watch has no pages, so one way of listing is enough to test it with a crowd.
-        int late = lists == Lists.IN_PAGES ? crowd : 0;
-        for (String name : Stream.concat(others("late-", late), Stream.of("mongo-2")).toList()) {
-          out.write("{\"type\": \"ADDED\", \"object\": " + object(resource, name) + "}\n");
-        }
+      // A watch has no pages, so one way of listing is enough to test it with a crowd.
+      int late = lists == Lists.IN_PAGES ? crowd : 0;
+      for (String name : Stream.concat(others("late-", late), Stream.of("mongo-2")).toList()) {
+        out.write("{\"type\": \"ADDED\", \"object\": " + object("pods", name) + "}\n");
       }
       out.flush();
       closed.await();
@@ -186,13 +178,6 @@ final class CrowdedApi implements AutoCloseable {
     "annotations": {"of-%1$s": "%3$s"}}, "spec": {%4$s}}\
     """
         .formatted(name, labels, FAT, spec);
-  }
-
-  private static Map<String, String> query(HttpExchange exchange) {
-    return Stream.of(String.valueOf(exchange.getRequestURI().getRawQuery()).split("&", -1))
-        .map(parameter -> parameter.split("=", 2))
-        .filter(pair -> pair.length == 2)
-        .collect(Collectors.toMap(pair -> pair[0], pair -> URLDecoder.decode(pair[1], UTF_8)));
   }
 
   private static Writer answer(HttpExchange exchange, int code) throws IOException {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.kubernetes.ApiResponse;
 import java.time.Instant;
 import java.time.InstantSource;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,22 +19,19 @@ class EventsTest {
   private static final Instant NOON = Instant.parse("2026-11-25T12:00:00.123Z");
 
   private Instant now = NOON;
+
+  @AutoClose
   private final FakeApi api =
-      new FakeApi()
+      FakeApi.withStore()
           .has(
               "/apis/apps/v1/namespaces/default/statefulsets/mongo",
               """
               {"apiVersion": "apps/v1", "kind": "StatefulSet",
                "metadata": {"name": "mongo", "namespace": "default", "uid": "s-1"}}
               """);
-  private final KubernetesClient client = api.client();
-  private final Events events = new Events(client, "default", "mongo-0", (InstantSource) () -> now);
 
-  @AfterEach
-  void stop() {
-    client.close();
-    api.close();
-  }
+  @AutoClose private final KubernetesClient client = ReadingProgram.client(api);
+  private final Events events = new Events(client, "default", "mongo-0", (InstantSource) () -> now);
 
   @Test
   void anEventHasItsObjectReasonMessageAndReporter() {
@@ -70,7 +69,7 @@ class EventsTest {
   @Test
   void anEventThatAnotherSidecarCreatesAtTheSameMomentIsCounted() {
     add();
-    api.hidesOnce(EVENTS + "/" + only().path("metadata").path("name").asString());
+    api.once("get events", ApiResponse.NOT_FOUND);
     assertThat(add()).isEqualTo(new Outcome.Done());
     assertThat(only().path("count").asInt()).isEqualTo(2);
   }
@@ -79,7 +78,7 @@ class EventsTest {
   void anotherMessageIsAnotherEvent() {
     add();
     events.onStatefulSet("mongo", Events.Type.WARNING, "initiate-once", "Not initiating: why");
-    assertThat(api.below(EVENTS)).hasSize(2);
+    assertThat(api.objects().list(EVENTS)).hasSize(2);
   }
 
   @Test
@@ -90,7 +89,7 @@ class EventsTest {
 
   @Test
   void withoutTheRightToCreateEventsTheMessageNamesIt() {
-    api.forbids("create events");
+    api.forbidding("create events");
     assertThat(add())
         .isInstanceOfSatisfying(
             Outcome.Refused.class,
@@ -104,7 +103,7 @@ class EventsTest {
   @ValueSource(strings = {"get", "patch"})
   void withoutTheRightToReadOrPatchEventsTheMessageNamesIt(String verb) {
     add();
-    api.forbids(verb + " events");
+    api.forbidding(verb + " events");
     assertThat(add())
         .isInstanceOfSatisfying(
             Outcome.Refused.class,
@@ -118,7 +117,7 @@ class EventsTest {
   }
 
   private JsonNode only() {
-    assertThat(api.below(EVENTS)).hasSize(1);
-    return api.below(EVENTS).getFirst();
+    assertThat(api.objects().list(EVENTS)).hasSize(1);
+    return api.objects().list(EVENTS).getFirst();
   }
 }

@@ -10,12 +10,13 @@ import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.kubernetes.history.StoredHistory;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.testkit.FakeApi;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,14 +26,8 @@ class HistoryStoreTest {
   private static final SetScope SCOPE =
       new SetScope("default", "mongo", Map.of(), "mongo", "cluster.local", 27017);
 
-  private final FakeApi api = new FakeApi();
-  private final KubernetesClient client = api.client();
-
-  @AfterEach
-  void close() {
-    client.close();
-    api.close();
-  }
+  @AutoClose private final FakeApi api = FakeApi.withStore();
+  @AutoClose private final KubernetesClient client = ReadingProgram.client(api);
 
   /** This node's clock stands in 1970. */
   private Outcome write() {
@@ -56,9 +51,10 @@ class HistoryStoreTest {
 
     assertThat(write()).isEqualTo(new Outcome.Done());
 
-    assertThat(Leases.read(Optional.of((ObjectNode) api.object(LEASE))))
-        .isEqualTo(new LeaseView.Free());
-    assertThat(HistoryAnnotation.read(Meta.annotation(api.object(LEASE), HistoryAnnotation.KEY)))
+    assertThat(Leases.read(Optional.of(api.objects().get(LEASE)))).isEqualTo(new LeaseView.Free());
+    assertThat(
+            HistoryAnnotation.read(
+                Meta.annotation(api.objects().get(LEASE), HistoryAnnotation.KEY)))
         .isInstanceOfSatisfying(
             StoredHistory.Valid.class, it -> assertThat(it.history().until()).isAfter(before));
   }
@@ -68,7 +64,7 @@ class HistoryStoreTest {
     has("1:???");
 
     assertThat(write()).isEqualTo(new Outcome.Done());
-    assertThat(api.requests()).containsExactly("get leases", "update leases");
+    assertThat(api.permissions()).containsExactly("get leases", "update leases");
   }
 
   @Test
@@ -76,13 +72,13 @@ class HistoryStoreTest {
     has("2:anything");
 
     assertThat(write().toString()).contains("format 2", "kubectl annotate");
-    assertThat(api.requests()).containsExactly("get leases");
+    assertThat(api.permissions()).containsExactly("get leases");
   }
 
   @Test
   void aMissingRightIsNamed() {
     has("");
-    api.forbids("update leases");
+    api.forbidding("update leases");
 
     assertThat(write().toString()).contains("may not update leases", "give it a Role");
   }
@@ -92,7 +88,7 @@ class HistoryStoreTest {
     has("1:kept");
 
     ObjectNode taken =
-        Leases.taken(SCOPE, Optional.of((ObjectNode) api.object(LEASE)), "mongo-0", Instant.EPOCH);
+        Leases.taken(SCOPE, Optional.of(api.objects().get(LEASE)), "mongo-0", Instant.EPOCH);
 
     assertThat(Meta.annotation(taken, HistoryAnnotation.KEY)).isEqualTo("1:kept");
   }

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.state.Claim;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that the set's claims are either all found or unknown. */
 class ListerTest {
   @Test
-  void claimsWithoutLabelsAreFoundOnEveryPageAndAtAnyOrdinal() throws IOException {
+  void claimsWithoutLabelsAreFoundOnEveryPageAndAtAnyOrdinal() {
     assertThat(claims(CrowdedApi.Lists.IN_PAGES, Duration.ofMinutes(1)))
         .containsExactly(
             new Claim("data-mongo-0", 0, "uid-data-mongo-0"),
@@ -29,7 +28,7 @@ class ListerTest {
     "CUT_OFF, Unexpected end-of-input",
     "ENDLESS_ERROR, 502 xxx"
   })
-  void aListThatFailsLeavesTheClaimsUnknown(CrowdedApi.Lists lists, String why) throws IOException {
+  void aListThatFailsLeavesTheClaimsUnknown(CrowdedApi.Lists lists, String why) {
     assertUnknown(claims(lists, Duration.ofMinutes(1)), why);
   }
 
@@ -50,7 +49,7 @@ class ListerTest {
     assertThat(claims.getFirst().name()).contains("list persistentvolumeclaims", why);
   }
 
-  private static List<Claim> claims(CrowdedApi.Lists lists, Duration timeout) throws IOException {
+  private static List<Claim> claims(CrowdedApi.Lists lists, Duration timeout) {
     try (CrowdedApi api = new CrowdedApi((int) Lister.PAGE, lists);
         KubernetesClient client = ReadingProgram.client(api.port(), timeout)) {
       return new ClusterReader(client, ReadingProgram.SCOPE).read().claims();

@@ -3,23 +3,18 @@ package io.setkeeper.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.testkit.FakeApi;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of how a pod's replica set is found, and of the messages if it has none. */
 class OwnerResolverTest {
-  private final FakeApi api = new FakeApi();
-  private final KubernetesClient client = api.client();
-
-  @AfterEach
-  void stop() {
-    client.close();
-    api.close();
-  }
+  @AutoClose private final FakeApi api = FakeApi.withStore();
+  @AutoClose private final KubernetesClient client = ReadingProgram.client(api);
 
   private static final String MONGOD =
       "{\"name\": \"mongo\", \"image\": \"mongo:7.0\", \"command\": [\"mongod\", \"--replSet\", \"rs0\"]}";
@@ -70,7 +65,7 @@ class OwnerResolverTest {
 
   @Test
   void aForbiddenRequestIsReportedAndMayWorkLater() {
-    api.forbids("get pods");
+    api.forbidding("get pods");
     assertThat(of("{}", Map.of()))
         .isInstanceOfSatisfying(
             OwnerResolver.NotYet.class,

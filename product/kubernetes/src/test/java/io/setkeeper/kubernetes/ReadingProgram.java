@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.setkeeper.core.state.Claim;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.testkit.FakeApi;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -31,6 +32,11 @@ final class ReadingProgram {
       System.out.println("claims " + fresh.claims().stream().map(Claim::name).toList());
     }
     System.exit(0);
+  }
+
+  /** A client like the sidecar's, but without retries. */
+  static KubernetesClient client(FakeApi api) {
+    return client(api.port(), Duration.ofMinutes(1));
   }
 
   static KubernetesClient client(int port, Duration timeout) {

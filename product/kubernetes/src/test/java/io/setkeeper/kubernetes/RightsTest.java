@@ -12,6 +12,8 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.kubernetes.ApiResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -20,7 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,8 +42,9 @@ class RightsTest {
   private static final String NOT_LISTED =
       "ServiceAccount mongo of namespace default may not list persistentvolumeclaims in namespace default: give it a Role with the rule {apiGroups: [\"\"], resources: [persistentvolumeclaims], verbs: [list]}";
 
+  @AutoClose
   private final FakeApi api =
-      new FakeApi()
+      FakeApi.withStore()
           .has(
               STATEFUL_SETS + "/mongo",
               """
@@ -57,13 +60,8 @@ class RightsTest {
               {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "node-0",
                "labels": {"topology.kubernetes.io/zone": "b"}}}
               """);
-  private final KubernetesClient client = api.client();
 
-  @AfterEach
-  void stop() {
-    client.close();
-    api.close();
-  }
+  @AutoClose private final KubernetesClient client = ReadingProgram.client(api);
 
   @Test
   void withAllRightsEverythingIsKnown() {
@@ -79,7 +77,7 @@ class RightsTest {
   void aCommandExpectsNoZoneThatOnlyItsUserMayRead() {
     ClusterView view = ClusterReader.withoutNodes(client, SCOPE).read();
     assertThat(view.pods()).extracting(Pod::zone).containsOnly(Optional.empty());
-    assertThat(api.requests()).doesNotContain("get nodes");
+    assertThat(api.permissions()).doesNotContain("get nodes");
   }
 
   @Test
@@ -87,12 +85,12 @@ class RightsTest {
     ClusterReader cluster = new ClusterReader(client, SCOPE);
     cluster.read();
     cluster.read();
-    assertThat(api.requests()).filteredOn("get nodes"::equals).hasSize(1);
+    assertThat(api.permissions()).filteredOn("get nodes"::equals).hasSize(1);
   }
 
   @Test
   void aZoneThatAFreshReadFindsIsCachedThoughNoPodHasChanged() {
-    api.failsOnce("get nodes");
+    api.once("get nodes", ApiResponse.failure(503, "ServiceUnavailable", "try again"));
     try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
       await().atMost(Duration.ofMinutes(1)).until(() -> !cluster.cached().pods().isEmpty());
       assertThat(cluster.cached().pods()).extracting(Pod::zone).containsOnly(Optional.empty());
@@ -103,16 +101,16 @@ class RightsTest {
 
   @Test
   void withoutTheRightToReadNodesOnlyTheZonesAreMissing() {
-    api.forbids("get nodes");
+    api.forbidding("get nodes");
     ClusterReader cluster = new ClusterReader(client, SCOPE);
     assertThat(cluster.read().pods()).extracting(Pod::zone).containsOnly(Optional.empty());
     cluster.read();
-    assertThat(api.requests()).filteredOn("get nodes"::equals).hasSize(1);
+    assertThat(api.permissions()).filteredOn("get nodes"::equals).hasSize(1);
   }
 
   @Test
   void withoutTheRightToListClaimsOnlyTheClaimsAreMissing() {
-    api.forbids("list persistentvolumeclaims");
+    api.forbidding("list persistentvolumeclaims");
     ClusterView view = new ClusterReader(client, SCOPE).read();
     assertThat(view.claims()).containsExactly(Claim.unlisted(NOT_LISTED));
     assertThat(view.statefulSet()).isInstanceOf(StatefulSetView.Known.class);
@@ -121,7 +119,7 @@ class RightsTest {
 
   @Test
   void withoutTheRightToReadTheLeaseOnlyTheLeaseIsUnknown() {
-    api.forbids("get leases");
+    api.forbidding("get leases");
     ClusterView view = new ClusterReader(client, SCOPE).read();
     assertThat(view.lease())
         .isInstanceOfSatisfying(
@@ -135,7 +133,7 @@ class RightsTest {
 
   @Test
   void withoutTheRightToListPodsNothingIsKnown() {
-    api.forbids("list pods");
+    api.forbidding("list pods");
     assertThat(new ClusterReader(client, SCOPE).read().statefulSet())
         .isInstanceOfSatisfying(
             StatefulSetView.Unknown.class,
@@ -145,7 +143,7 @@ class RightsTest {
 
   @Test
   void theCachedViewReportsThatPodsCantBeWatched() {
-    api.forbids("list pods");
+    api.forbidding("list pods");
     try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
       WAIT.until(
           () ->
@@ -157,7 +155,7 @@ class RightsTest {
 
   @Test
   void withoutTheRightToWatchTheRecordOnlyTheRecordIsUnknown() {
-    api.forbids("list configmaps");
+    api.forbidding("list configmaps");
     try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
       WAIT.until(() -> cluster.cached().statefulSet() instanceof StatefulSetView.Known);
       WAIT.until(
@@ -170,7 +168,7 @@ class RightsTest {
 
   @Test
   void theCachedViewReportsThatTheStatefulSetCantBeListed() {
-    api.forbids("list statefulsets");
+    api.forbidding("list statefulsets");
     try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
       WAIT.until(
           () ->
@@ -182,7 +180,7 @@ class RightsTest {
   @ParameterizedTest
   @EnumSource(names = {"STATEFUL_SET", "POD", "CONFIG_MAP"})
   void anInformerReportsThatItMayListButNotWatch(Kind kind) {
-    api.forbids("watch " + kind.plural());
+    api.forbidding("watch " + kind.plural());
     NamespacedApi namespace = new NamespacedApi(client, "default");
     var objects =
         kind == Kind.POD ? namespace.informer(SCOPE.pods()) : namespace.informer(kind, "mongo");
@@ -199,7 +197,7 @@ class RightsTest {
 
   @Test
   void withoutTheRightToReadTheRecordOnlyTheRecordIsUnknown() {
-    api.forbids("get configmaps");
+    api.forbidding("get configmaps");
     ClusterView view = new ClusterReader(client, SCOPE).read();
     assertThat(view.record())
         .isInstanceOfSatisfying(
@@ -211,22 +209,22 @@ class RightsTest {
 
   @Test
   void withoutTheRightToCreateTheRecordTheRefusalNamesIt() {
-    api.forbids("create configmaps");
+    api.forbidding("create configmaps");
     assertThat(written(writes -> writes.record(new SetRecord.None(), BEGUN)))
         .contains("may not create configmaps mongo-setkeeper", "verbs: [create]");
-    assertThat(api.below("/api/v1/namespaces/default/configmaps")).isEmpty();
+    assertThat(api.objects().list("/api/v1/namespaces/default/configmaps")).isEmpty();
   }
 
   @Test
   void withoutTheRightToUpdateTheRecordTheRefusalNamesIt() {
-    api.forbids("update configmaps");
+    api.forbidding("update configmaps");
     assertThat(written(writes -> writes.record(BEGUN, new SetRecord.Initiated("1", "id", 0))))
         .contains("may not update configmaps mongo-setkeeper", "verbs: [update]");
   }
 
   @Test
   void withoutTheRightToUpdateTheRecordNoSetIsInitiated() {
-    api.forbids("update configmaps");
+    api.forbidding("update configmaps");
     assertThat(written(writes -> writes.initiate(BEGUN, Outcome.Done::new)))
         .contains(
             "the state ConfigMap can't be written", "may not update configmaps mongo-setkeeper");
@@ -234,7 +232,7 @@ class RightsTest {
 
   @Test
   void withoutTheRightToCreateTheLeaseTheRefusalNamesIt() {
-    api.forbids("create leases");
+    api.forbidding("create leases");
     assertThat(written(StateWriter::takeLease))
         .contains("may not create leases.coordination.k8s.io", "verbs: [create]");
   }
@@ -248,7 +246,7 @@ class RightsTest {
              "metadata": {"name": "mongo-setkeeper", "namespace": "default",
                "resourceVersion": "1"}, "spec": {}}
             """)
-        .forbids("update leases");
+        .forbidding("update leases");
     assertThat(written(StateWriter::takeLease))
         .contains("may not update leases.coordination.k8s.io mongo-setkeeper", "verbs: [update]");
   }
@@ -275,7 +273,7 @@ class RightsTest {
 
   @Test
   void withoutTheRightToPatchThePodTheRefusalNamesIt() {
-    api.forbids("patch pods");
+    api.forbidding("patch pods");
     assertThat(
             new OwnPod(client, "default", "mongo-0")
                 .publish(
@@ -288,7 +286,7 @@ class RightsTest {
 
   @Test
   void withoutTheRightToReadTheStatefulSetTheErrorNamesIt() {
-    api.forbids("get statefulsets");
+    api.forbidding("get statefulsets");
     assertThatThrownBy(() -> SetScopes.of(client, "default", "mongo"))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("may not get statefulsets.apps mongo in namespace default");

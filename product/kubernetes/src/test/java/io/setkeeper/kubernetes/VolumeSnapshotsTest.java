@@ -7,11 +7,12 @@ import io.setkeeper.core.backup.SnapshotAnswer;
 import io.setkeeper.core.backup.SnapshotAnswer.State;
 import io.setkeeper.core.backup.SnapshotRequest;
 import io.setkeeper.kubernetes.snapshot.VolumeSnapshots;
+import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.kubernetes.ApiResponse;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The steps of a copy from a VolumeSnapshot, with a fake API server. */
 class VolumeSnapshotsTest {
@@ -21,8 +22,8 @@ class VolumeSnapshotsTest {
   private static final String SNAPSHOT =
       "/apis/snapshot.storage.k8s.io/v1/namespaces/default/volumesnapshots/mongo-snapshot";
 
-  private final FakeApi api = new FakeApi();
-  private final KubernetesClient client = api.client();
+  @AutoClose private final FakeApi api = FakeApi.withStore();
+  @AutoClose private final KubernetesClient client = ReadingProgram.client(api);
 
   VolumeSnapshotsTest() {
     for (String pod : List.of("mongo-1", "mongo-2")) {
@@ -40,12 +41,6 @@ class VolumeSnapshotsTest {
     }
   }
 
-  @AfterEach
-  void close() {
-    client.close();
-    api.close();
-  }
-
   private SnapshotAnswer take(String pod, String request) {
     return new VolumeSnapshots(client, "default", pod)
         .take(SnapshotRequest.parse(request).orElseThrow());
@@ -56,11 +51,11 @@ class VolumeSnapshotsTest {
   }
 
   private void status(String path, String yaml) {
-    ((ObjectNode) api.object(path)).set("status", Yaml.object("status: " + yaml).path("status"));
+    api.objects().get(path).set("status", Yaml.object("status: " + yaml).path("status"));
   }
 
   private List<String> existing() {
-    return Stream.of(SNAPSHOT, CLAIM, POD).filter(path -> !api.object(path).isEmpty()).toList();
+    return Stream.of(SNAPSHOT, CLAIM, POD).filter(api.stored()::contains).toList();
   }
 
   private void started() {
@@ -122,7 +117,7 @@ class VolumeSnapshotsTest {
 
   @Test
   void aMissingRightIsFoundBeforeTheLock() {
-    api.forbids("create pods");
+    api.forbidding("create pods");
 
     SnapshotAnswer answer = take("PREPARE a class");
 
@@ -132,7 +127,7 @@ class VolumeSnapshotsTest {
 
   @Test
   void aClusterWithoutSnapshotsIsFoundBeforeTheLock() {
-    api.lacks("volumesnapshots");
+    api.with("create volumesnapshots", ApiResponse.NOT_FOUND);
 
     SnapshotAnswer answer = take("PREPARE a class");
 
@@ -187,6 +182,6 @@ class VolumeSnapshotsTest {
       assertThat(take("START a 0 snapshot").state()).isEqualTo(State.WAITING);
     }
     assertThat(existing()).hasSize(3);
-    return api.object(CLAIM).at("/spec/resources/requests/storage").asString();
+    return api.objects().get(CLAIM).at("/spec/resources/requests/storage").asString();
   }
 }

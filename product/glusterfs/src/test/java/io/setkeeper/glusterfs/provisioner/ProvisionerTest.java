@@ -10,22 +10,16 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.VersionInfo;
-import io.fabric8.kubernetes.client.server.mock.KubernetesMixedDispatcher;
-import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
-import io.fabric8.mockwebserver.Context;
-import io.fabric8.mockwebserver.MockWebServer;
-import io.fabric8.mockwebserver.ServerRequest;
-import io.fabric8.mockwebserver.ServerResponse;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.setkeeper.glusterfs.provisioner.Provisioner.FormerPlugin;
+import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
-import java.text.ParseException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -36,29 +30,28 @@ import org.junit.jupiter.api.Test;
 class ProvisionerTest {
   private static final ConditionFactory WAIT = await().atMost(Duration.ofMinutes(5));
 
-  private KubernetesMockServer server;
+  private FakeApi api;
   private KubernetesClient client;
   private FakeVolumeService service;
   private Provisioner provisioner;
   private Thread loop;
 
   @BeforeEach
-  void start() throws IOException, ParseException {
+  void start() throws IOException {
     startOnKubernetes("26");
   }
 
-  private void startOnKubernetes(String minor) throws IOException, ParseException {
-    Map<ServerRequest, Queue<ServerResponse>> responses = new HashMap<>();
-    server =
-        new KubernetesMockServer(
-            new Context(),
-            new MockWebServer(),
-            responses,
-            new KubernetesMixedDispatcher(responses),
-            false);
-    server.setVersionInfo(new VersionInfo.Builder().withMajor("1").withMinor(minor).build());
-    server.init();
-    client = server.createClient();
+  private void startOnKubernetes(String minor) throws IOException {
+    api =
+        FakeApi.withStore()
+            .with("GET /version", "{\"major\": \"1\", \"minor\": \"%s\"}".formatted(minor));
+    client =
+        new KubernetesClientBuilder()
+            .withConfig(
+                new ConfigBuilder(Config.empty())
+                    .withMasterUrl("http://127.0.0.1:" + api.port())
+                    .build())
+            .build();
     service = new FakeVolumeService();
     create(Recipe.storageClass(service.address()));
     provisioner = new Provisioner(client, Set.of(FormerPlugin.NAME, "example.org/g"));
@@ -80,7 +73,7 @@ class ProvisionerTest {
     provisioner.close();
     client.close();
     service.close();
-    server.destroy();
+    api.close();
   }
 
   @Test
@@ -132,7 +125,7 @@ class ProvisionerTest {
         new TaskRunner(client, java.net.http.HttpClient.newHttpClient(), Duration.ofMinutes(5));
     runner.run(task);
     // As if the provisioner had ended after the service's answer.
-    var _ = client.persistentVolumes().delete();
+    var _ = client.resource(volumeOf(claim)).delete();
     WAIT.until(() -> client.persistentVolumes().list().getItems().isEmpty());
     loop.start();
     assertThat(volumeOf(claim).getSpec().getCsi().getVolumeHandle())

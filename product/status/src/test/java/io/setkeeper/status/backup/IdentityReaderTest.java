@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,20 +32,14 @@ class IdentityReaderTest {
           """
           {"metadata": {"namespace": "shop"}, "spec": {"template": {"spec": {"containers": [%s]}}}}"""
               .formatted(CONTAINER.formatted("")));
-  private final FakeApi api;
-  private final Kube kube;
+  @AutoClose private final FakeApi api;
+  @AutoClose private final Kube kube;
   private final IdentityReader reader;
 
   IdentityReaderTest(@TempDir Path folder) throws IOException {
     api = new FakeApi();
     kube = Kube.open(api.kubeconfig(folder));
     reader = new IdentityReader(kube);
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
   }
 
   private void hasSecret(String repository, String key) {
