@@ -4,46 +4,40 @@ import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.kubernetes.SetScopes;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.cluster.ClusterTarget;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.ApiRefusal;
-import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.MongoWire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The sharded cluster {@code db} in {@code shop}, behind a fake API server and MongoDB's wire
- * protocol. Each StatefulSet has one healthy pod, which follows its template at once.
+ * The sharded cluster {@code db} in a {@link Trial}, whose servers speak MongoDB's wire protocol.
+ * Each part is a {@link FakeSet} with one pod.
  */
 public final class FakeShardedCluster implements AutoCloseable {
-  private static final String SETS = "/apis/apps/v1/namespaces/shop/statefulsets";
-  private static final String CORE = "/api/v1/namespaces/shop/";
   private static final String ID = "65aa00000000000000000001";
 
   /** The new StatefulSets, new templates and writing commands, each after its StatefulSet. */
@@ -57,20 +51,22 @@ public final class FakeShardedCluster implements AutoCloseable {
 
   public volatile boolean isBalancing = true;
 
-  private final FakeApi api = new FakeApi();
-  private final Map<String, ObjectNode> statefulSets = new ConcurrentHashMap<>();
+  private final Trial trial = new Trial();
   private final List<ServerSocket> servers = new CopyOnWriteArrayList<>();
   private final List<String> databases = new CopyOnWriteArrayList<>();
-  private final Kube kube;
   private volatile String features = "7.0";
 
   /** Starts without StatefulSets. */
-  public FakeShardedCluster(Path directory) throws IOException {
-    kube = Kube.open(api.reacting(this::react).kubeconfig(directory));
-    for (String resource : List.of("persistentvolumeclaims", "services", "events")) {
-      list(CORE + resource, List.of());
-    }
-    list("/apis/networking.k8s.io/v1/namespaces/shop/networkpolicies", List.of());
+  public FakeShardedCluster() {
+    trial.api().reacting((_, _) -> trial.controller().settle());
+    trial
+        .objects()
+        .after(
+            "create statefulsets",
+            set -> {
+              start(Json.name(set));
+              changes.add(Json.name(set) + " created");
+            });
   }
 
   /** Adds config servers, a shard and a router. */
@@ -86,27 +82,18 @@ public final class FakeShardedCluster implements AutoCloseable {
    * Adds a StatefulSet of MongoDB 7.0. It has the cluster's label if the command gives it a role.
    */
   public void add(String name, String command) {
-    ObjectNode set =
-        Json.parse(
-            """
-        {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "%1$s", "namespace": "shop"},
-         "spec": {"replicas": 1, "serviceName": "%1$s", "selector": {"matchLabels": {"app": "%1$s"}},
-          "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": {"resources": {"requests": {"storage": "1Gi"}}}}],
-          "template": {"metadata": {"labels": {"app": "%1$s"}}, "spec": {"containers": [
-            {"name": "mongo", "image": "mongo:7.0", "command": ["%2$s"], "readinessProbe": {},
-             "volumeMounts": [{"name": "data", "mountPath": "/data/db"}]},
-            {"name": "setkeeper", "image": "setkeeper/keeper", "readinessProbe": {}}]}}}}
-        """
-                .formatted(name, command.replace(" ", "\", \"")));
-    if (new StatefulSetObject(set).template(ConfigMaps.NONE).role().isPresent()) {
-      set.withObject("/metadata/labels").put(ClusterAnnotations.LABEL, "db");
+    FakeSet set = new FakeSet(trial, name, 1).withClaims("1Gi");
+    set.mongod().put("image", "mongo:7.0").putObject("readinessProbe");
+    set.command(command);
+    if (PodTemplate.of(set.statefulSet).role().isPresent()) {
+      set.statefulSet.withObject("/metadata/labels").put(ClusterAnnotations.LABEL, "db");
     }
-    start(set);
+    start(name);
   }
 
   public OperationTarget target(String name) {
     return new OperationTarget(
-        kube,
+        trial.kube(),
         new Loopback(),
         MongoSet.of(statefulSet(name)).orElseThrow(),
         () -> MongodAccess.OPEN,
@@ -115,107 +102,52 @@ public final class FakeShardedCluster implements AutoCloseable {
 
   public ClusterTarget target() {
     return new ClusterTarget(
-        target("db-config"), ShardedCluster.find(kube, "shop", "db").orElseThrow());
+        target("db-config"), ShardedCluster.find(trial.kube(), "shop", "db").orElseThrow());
   }
 
   public Map<String, String> annotations(String name) {
     return Fields.strings(statefulSet(name), "metadata", "annotations");
   }
 
-  /** Changes a StatefulSet as another client would. */
-  public void edit(String name, Consumer<ObjectNode> change) {
-    change.accept(statefulSet(name));
-    publish();
+  /** A stored StatefulSet. */
+  public ObjectNode statefulSet(String name) {
+    return trial.objects().get(path(name));
   }
 
-  private ObjectNode statefulSet(String name) {
-    return Objects.requireNonNull(statefulSets.get(name));
+  private static String path(String name) {
+    return Ref.to(Kind.STATEFUL_SET, "shop", name).path();
   }
 
-  private static ObjectNode server(ObjectNode statefulSet) {
-    return statefulSet.withObject("/spec/template/spec/containers/0");
+  /** The container of mongod or mongos. */
+  public ObjectNode server(String name) {
+    return statefulSet(name).withObject("/spec/template/spec/containers/0");
   }
 
-  private void react(String request, String body) {
-    String path = request.replaceFirst("\\?.*", "");
-    if (request.startsWith("PATCH " + SETS)) {
-      String name = path.replaceFirst(".*/", "");
-      edit(name, it -> merge(it, Json.parse(body)));
-      if (Json.parse(body).has("spec")) {
-        changes.add(name + " " + Json.text(server(statefulSet(name)), "image"));
-      }
-    } else if (request.startsWith("POST " + SETS) && !request.contains("dryRun")) {
-      start(Json.parse(body));
-      changes.add(Json.name(Json.parse(body)) + " created");
-    }
-    if (!request.startsWith("GET")) {
-      api.with(path, body);
-    }
-  }
-
-  /** Applies a patch that changes no other container than the server's. */
-  private static void merge(ObjectNode object, JsonNode patch) {
-    patch.forEachEntry(
-        (key, value) -> {
-          if (value.isNull()) {
-            object.remove(key);
-          } else if (value.isObject()) {
-            merge(object.withObjectProperty(key), value);
-          } else if (key.equals("containers")) {
-            merge(object.withObject("/containers/0"), value.path(0));
-          } else {
-            object.set(key, value);
-          }
-        });
-  }
-
-  private void start(ObjectNode set) {
-    String name = Json.name(set);
-    server(set)
+  /** Starts the server of a new StatefulSet, and stores what its sidecar would. */
+  private void start(String name) {
+    server(name)
         .putArray("env")
         .addObject()
         .put("name", "MONGO_PORT")
         .put("value", Integer.toString(listen(name)));
-    set.withObject("/metadata").put("uid", name).put("resourceVersion", "1");
-    set.putObject("status")
-        .put("currentRevision", "a")
-        .put("updateRevision", "a")
-        .put("updatedReplicas", 1);
-    api.with(
-        "GET " + CORE + "configmaps/" + name + "-setkeeper",
-        """
-        {"metadata": {"name": "%s-setkeeper", "resourceVersion": "1"},
+    trial
+        .api()
+        .has(
+            "/api/v1/namespaces/shop/configmaps/" + name + "-setkeeper",
+            """
+        {"metadata": {"name": "%s-setkeeper"},
          "data": {"state": "initiated", "replicaSetId": "%s", "highestId": "0", "configsFrom": "1"}}
         """
-            .formatted(name, ID));
-    statefulSets.put(name, set);
-    publish();
-  }
-
-  private void publish() {
-    statefulSets.forEach((name, set) -> api.with("GET " + SETS + "/" + name, set.toString()));
-    list(SETS, List.copyOf(statefulSets.values()));
-    list(CORE + "pods", statefulSets.values().stream().map(FakeShardedCluster::pod).toList());
-  }
-
-  private void list(String path, List<ObjectNode> items) {
-    api.with("GET " + path, "{\"metadata\": {}, \"items\": %s}".formatted(items));
-  }
-
-  private static ObjectNode pod(ObjectNode set) {
-    ObjectNode pod =
-        Json.parse(
-            """
-        {"metadata": {"name": "%1$s-0", "namespace": "shop", "uid": "%1$s-0",
-           "labels": {"controller-revision-hash": "a"}, "annotations": {"setkeeper.io/capabilities": "shards"},
-           "ownerReferences": [{"kind": "StatefulSet", "name": "%1$s", "uid": "%1$s", "controller": true}]},
-         "status": {"phase": "Running", "podIP": "127.0.0.1", "conditions": [{"type": "Ready", "status": "True"}],
-           "containerStatuses": [{"name": "%2$s", "ready": true, "state": {"running": {}}},
-                                 {"name": "setkeeper", "ready": true, "state": {"running": {}}}]}}
-        """
-                .formatted(Json.name(set), Json.text(server(set), "name")));
-    merge(pod.withObject("/metadata"), set.at("/spec/template/metadata"));
-    return pod.set("spec", set.at("/spec/template/spec"));
+                .formatted(name, ID));
+    trial
+        .objects()
+        .after(
+            "PATCH " + path(name),
+            patch -> {
+              if (patch.has("spec")) {
+                changes.add(name + " " + Json.text(server(name), "image"));
+              }
+            });
   }
 
   private int listen(String name) {
@@ -252,8 +184,7 @@ public final class FakeShardedCluster implements AutoCloseable {
       case "hello", "isMaster", "ismaster" ->
           "{isWritablePrimary: true, ismaster: true, maxWireVersion: 21}";
       case "buildInfo" ->
-          "{version: '%s.1'}"
-              .formatted(Json.text(server(statefulSet(name)), "image").replace("mongo:", ""));
+          "{version: '%s.1'}".formatted(Json.text(server(name), "image").replace("mongo:", ""));
       case "replSetGetStatus" ->
           "{term: 1, members: [{_id: 0, self: true, health: 1, stateStr: 'PRIMARY'}]}";
       case "replSetGetConfig" ->
@@ -314,8 +245,7 @@ public final class FakeShardedCluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    kube.close();
-    api.close();
+    trial.close();
     for (ServerSocket server : servers) {
       server.close();
     }

@@ -1,16 +1,11 @@
 package io.setkeeper.operations;
 
-import static io.setkeeper.operations.upgrade.ObedientSet.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.StuckPod;
-import io.setkeeper.operations.upgrade.ObedientSet;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.setkeeper.manifests.json.Json;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -18,15 +13,18 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The stuck pod of a set whose pods are being replaced, from revision a to c. */
 class ObservedSetTest {
-  private final Trial trial = new Trial();
-
-  @AfterEach
-  void close() {
-    trial.close();
+  private static ObjectNode pod(int ordinal, String revision, boolean isReady) {
+    return Json.parse(
+        """
+        {"metadata": {"name": "db-%d", "uid": "pod-%d", "ownerReferences": [{"uid": "db"}],
+                      "labels": {"controller-revision-hash": "%s"}},
+         "status": {"conditions": [{"type": "Ready", "status": "%s"}]}}
+        """
+            .formatted(ordinal, ordinal, revision, isReady ? "True" : "False"));
   }
 
-  private ObservedSet with(JsonNode... pods) {
-    ObservedSet seen = new ObedientSet(trial.api()).read();
+  private static ObservedSet with(JsonNode... pods) {
+    ObservedSet seen = FakeSet.example();
     seen.statefulSet().withObject("/status").put("updateRevision", "c");
     return new ObservedSet(
         seen.statefulSet(), seen.container(), seen.snapshot(), seen.status(), List.of(pods));
@@ -66,15 +64,15 @@ class ObservedSetTest {
   }
 
   @Test
-  void theDeletionNamesThePodThatWasReadSoItsSuccessorStays(@TempDir Path folder)
-      throws IOException {
+  void theDeletionNamesThePodThatWasReadSoItsSuccessorStays() {
     String request = "DELETE /api/v1/namespaces/shop/pods/db-1";
-    trial.api().with(request, "{}");
+    try (Trial trial = new Trial()) {
+      trial.api().with(request, "{}");
 
-    trial.patches(folder).deletePod(with(pod(0, "a", true), pod(1, "b", false)), "db-1");
+      trial.patches().deletePod(with(pod(0, "a", true), pod(1, "b", false)), "db-1");
 
-    assertThat(trial.api().requests())
-        .filteredOn(it -> it.startsWith("DELETE"))
-        .containsExactly(request + " {\"preconditions\":{\"uid\":\"pod-1\"}}");
+      assertThat(trial.requests("DELETE"))
+          .containsExactly(request + " {\"preconditions\":{\"uid\":\"pod-1\"}}");
+    }
   }
 }

@@ -3,20 +3,23 @@ package io.setkeeper.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.operations.upgrade.ObedientSet;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.ApiRefusal;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class OperationTest {
   private static final StepResult DONE = new StepResult.Done(List.of());
+  private static final ObservedSet SET = FakeSet.example();
 
-  private final Trial trial = new Trial();
   private final Operation operation = new Operation(Scripted::new);
   private Supplier<StepResult> step = () -> DONE;
+  private Supplier<ObservedSet> reader = () -> SET;
+  private final Queue<StepResult> urgent = new ArrayDeque<>();
   private int progress;
   private int steps;
   private boolean isClosed;
@@ -24,7 +27,12 @@ class OperationTest {
   private final class Scripted implements SetProcedure {
     @Override
     public ObservedSet read() {
-      return new ObedientSet(trial.api()).read();
+      return reader.get();
+    }
+
+    @Override
+    public Optional<StepResult> urgentStep() {
+      return Optional.ofNullable(urgent.poll());
     }
 
     @Override
@@ -47,11 +55,6 @@ class OperationTest {
     public void close() {
       isClosed = true;
     }
-  }
-
-  @AfterEach
-  void close() {
-    trial.close();
   }
 
   private void failsWith(RuntimeException e) {
@@ -126,5 +129,23 @@ class OperationTest {
       assertThat(blocked.step()).isEqualTo(refused.blocked());
       assertThat(blocked.advice()).isEmpty();
     }
+  }
+
+  @Test
+  void anOperationDoesNotReadTheSetUntilItsUrgentStepsAreOver() {
+    StepResult waiting = new StepResult.Waiting(OperationReason.CONFLICT.with());
+    urgent.add(waiting);
+    reader =
+        () -> {
+          throw new Refusal("gone", "create it");
+        };
+
+    assertThat(operation.step()).isEqualTo(waiting);
+    assertThat(operation.isUrgent()).isTrue();
+
+    assertThat(operation.step())
+        .isEqualTo(StepResult.Blocked.refused(OperationReason.NO_ACCESS.with("gone", "create it")));
+    assertThat(operation.isUrgent()).isFalse();
+    assertThat(steps).isZero();
   }
 }

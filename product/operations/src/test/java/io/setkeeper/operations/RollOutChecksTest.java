@@ -3,16 +3,11 @@ package io.setkeeper.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
-import io.setkeeper.core.state.Snapshot;
-import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.status.SetStatus;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RollOutChecksTest {
@@ -28,18 +23,13 @@ class RollOutChecksTest {
           "readinessProbe": {"httpGet": {"path": "/readyz", "port": %d}}}]}
         """
             .formatted(probedPort);
-    Snapshot nothing =
-        new Snapshot(
-            "db-0",
-            new StatefulSetView.Absent(),
-            List.of(),
-            List.of(),
-            new SetRecord.None(),
-            new LeaseView.Free(),
-            Map.of());
     return RollOutChecks.obstacles(
         new ObservedSet(
-            Json.parse(statefulSet), "mongo", nothing, SetStatus.unknown("rs0"), List.of()),
+            Json.parse(statefulSet),
+            "mongo",
+            FakeSet.NO_MEMBERS,
+            SetStatus.unknown("rs0"),
+            List.of()),
         new PodTemplate(Json.parse(pod), ConfigMaps.NONE));
   }
 

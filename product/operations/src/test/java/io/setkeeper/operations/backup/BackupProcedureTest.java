@@ -12,25 +12,19 @@ import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.restore.ShardedRestoreTest;
 import io.setkeeper.operations.wording.Wording;
-import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
-import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A requested backup, with a fake API server and a manual clock. */
@@ -38,31 +32,18 @@ class BackupProcedureTest {
   private static final List<ObjectNode> CLUSTER =
       ShardedRestoreTest.created(Optional.of(new NewSet.Sharding(1, 2)));
 
-  private final List<ObjectNode> objects = new ArrayList<>(CLUSTER);
-  private final FakeApi api;
+  @AutoClose private final Trial trial = new Trial();
+  @AutoClose private final KubeSession session = KubeSession.open(trial.context(), "prod");
   private final MongoDeployment cluster;
   private final Wording wording;
   private Instant now = Instant.ofEpochSecond(1000);
 
-  BackupProcedureTest(@TempDir Path directory) throws IOException {
-    api = new FakeApi();
-    ShardedRestoreTest.serve(api, objects);
-    KubeSession session =
-        KubeSession.open(
-            KubeContext.read(Optional.of(api.kubeconfig(directory)), Optional.empty()), "prod");
+  BackupProcedureTest() {
+    trial.store("prod", CLUSTER);
     cluster =
         new MongoDeployment.Sharded(
             session.kube(), session.place(), ShardedCluster.in(session.kube(), "prod").getFirst());
     wording = new Wording(session.place(), cluster.replicaSets().getFirst());
-    for (MongoSet set : cluster.replicaSets()) {
-      var _ = api.with("PATCH " + set.ref().path(), "{}");
-    }
-  }
-
-  @AfterEach
-  void close() {
-    cluster.kube().close();
-    api.close();
   }
 
   @Test
@@ -143,7 +124,6 @@ class BackupProcedureTest {
             List.of());
     ObjectNode pod = Meta.create("v1", "Pod", "prod", set + "-2");
     Json.with(pod, "metadata", "annotations").put(OwnPod.BACKUP, report.json());
-    objects.add(pod);
-    ShardedRestoreTest.serve(api, objects);
+    trial.store("prod", List.of(pod));
   }
 }

@@ -11,17 +11,12 @@ import io.setkeeper.mongodb.tls.MemberCertificate;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
-import io.setkeeper.remote.cluster.Kube;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The way to a certificate, with a fake API server whose conditions are those of cert-manager. */
@@ -36,31 +31,17 @@ class IssuanceTest {
   private static final CertificateSource NAMED =
       new CertificateSource.Issuer("ClusterIssuer", "vault");
 
-  private final Trial trial = new Trial();
-  private final Kube kube;
-
-  IssuanceTest(@TempDir Path folder) throws IOException {
-    kube = trial.patches(folder).kube();
-    Stream.of(SECRETS, CERTIFICATES, API + "/namespaces/shop/issuers")
-        .forEach(path -> trial.api().with("POST " + path, "{}"));
-  }
-
-  @AfterEach
-  void close() {
-    trial.close();
-  }
+  @AutoClose private final Trial trial = new Trial();
 
   /** Each call has a new one, like a command that was killed after each step. */
   private Issuance by(CertificateSource source) {
-    return new Issuance(kube, NAMES, source, InstantSource.system());
+    return new Issuance(trial.kube(), NAMES, source, InstantSource.system());
   }
 
   private ObjectNode create(CertificateSource source) {
     assertThat(by(source).step()).containsInstanceOf(StepResult.Applied.class);
     String[] request = trial.api().requests().getLast().split(" ", 3);
-    ObjectNode object = Json.parse(request[2]);
-    trial.api().with("GET " + request[1] + "/" + Json.name(object), request[2]);
-    return object;
+    return Json.parse(request[2]);
   }
 
   private static String with(ObjectNode object, String type, String status, String message) {

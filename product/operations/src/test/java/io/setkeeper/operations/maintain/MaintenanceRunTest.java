@@ -18,14 +18,11 @@ import io.setkeeper.operations.resize.Scaling;
 import io.setkeeper.operations.restore.VolumeSizes;
 import io.setkeeper.operations.rotate.OwnCertificate;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,9 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Runs on a set whose pods are all down, with a fake API server. */
@@ -56,24 +52,15 @@ class MaintenanceRunTest {
                "volumeMounts": [{"name": "tls", "mountPath": "/tls"}, {"name": "data", "mountPath": "/data/db"}]}]}}}}
           """);
   private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-  private final FakeApi api = new FakeApi().storing();
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeApi api = trial.api();
   private final MongoSet set = MongoSet.of(statefulSet).orElseThrow();
   private final List<String> lines = new ArrayList<>();
-  private final KubeSession session;
-  private final Kube kube;
+  @AutoClose private final KubeSession session = KubeSession.open(trial.context(), "shop");
+  private final Kube kube = session.kube();
 
-  MaintenanceRunTest(@TempDir Path folder) throws IOException {
-    session =
-        KubeSession.open(
-            KubeContext.read(Optional.of(api.kubeconfig(folder)), Optional.empty()), "shop");
-    kube = session.kube();
+  MaintenanceRunTest() {
     kube.create(set.ref(), statefulSet);
-  }
-
-  @AfterEach
-  void close() {
-    session.close();
-    api.close();
   }
 
   @Test

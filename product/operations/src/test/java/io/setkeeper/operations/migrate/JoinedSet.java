@@ -2,18 +2,14 @@ package io.setkeeper.operations.migrate;
 
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.Annotations;
-import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Join.Phase;
-import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
-import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
@@ -25,6 +21,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.ConnectedClient;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.ProofResult;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
@@ -103,24 +100,13 @@ final class JoinedSet implements MigrateClient {
         AnnotationSpec.NONE.with(
             new Join.Request(List.of(), Optional.empty(), requested, OptionalInt.empty()));
     Snapshot snapshot =
-        new Snapshot(
-            "db-0",
-            new StatefulSetView.Known("shop", "db", 1, 0, false, true, annotations),
-            List.of(
-                new Pod(
-                    "db-0",
-                    0,
-                    "uid",
-                    NEW,
-                    Optional.empty(),
-                    true,
-                    Optional.empty(),
-                    Optional.empty())),
-            List.of(),
-            new SetRecord.Initiated("1", "65aa", 1)
-                .with(new Join(phase, List.of(OLD), List.of(), Set.of(0))),
-            new LeaseView.Free(),
-            Map.of("db-0", mongod()));
+        FakeSet.NO_MEMBERS
+            .with(new StatefulSetView.Known("shop", "db", 1, 0, false, true, annotations))
+            .withPods(List.of(FakeSet.pod(0, "uid", NEW)))
+            .recorded(
+                new SetRecord.Initiated("1", "65aa", 1)
+                    .with(new Join(phase, List.of(OLD), List.of(), Set.of(0))))
+            .withMongods(Map.of("db-0", mongod()));
     return new ObservedSet(object, "mongo", snapshot, SetStatus.unknown("rs0"), List.of(pod));
   }
 
@@ -140,19 +126,11 @@ final class JoinedSet implements MigrateClient {
                         true,
                         new OpTime(1, 1000, 1)))
             .toList();
-    ReplicaSetConfig config =
-        new ReplicaSetConfig("rs0", new ConfigVersion(1, 1), members, Optional.of("65aa"))
-            .without(it -> phase == Phase.FINISHED && it.id() == 0);
-    return new Mongod.InSet(
+    return FakeSet.mongod(
         1,
         peers.getLast().state(),
-        phase.takesOver(),
-        1,
-        config,
-        true,
-        peers,
-        Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
-        true);
+        phase == Phase.FINISHED ? members.subList(1, 2) : members,
+        peers);
   }
 
   @Override

@@ -5,51 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.plan.migration.Migration.Goal;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Join.Phase;
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.ConnectedClient;
 import io.setkeeper.mongodb.backup.CopyOrder;
 import io.setkeeper.mongodb.backup.ProofResult;
 import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.Trial;
-import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.node.ObjectNode;
 
 class MigrateProcedureTest {
   private static final ConnectedClient REPORTS = new ConnectedClient("10.0.0.7", "reports", 1);
 
-  private FakeApi api;
-  private Kube kube;
-  private JoinedSet set;
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeApi api = trial.api();
+  private final JoinedSet set = new JoinedSet(trial.kube());
   private Instant now = Instant.EPOCH;
-
-  @BeforeEach
-  void open(@TempDir Path directory) throws IOException {
-    api = new FakeApi().storing();
-    kube = Kube.open(api.kubeconfig(directory));
-    set = new JoinedSet(kube);
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
-  }
 
   private Instant tick() {
     now = now.plus(ClientCheck.DISCOVERY.dividedBy(2));
@@ -59,13 +37,7 @@ class MigrateProcedureTest {
   private Operation operation(Goal goal, boolean skipsChecks) {
     MigrateRequest request = new MigrateRequest(goal, skipsChecks, skipsChecks);
     return new Operation(
-        () ->
-            new MigrateProcedure(
-                set,
-                new StatefulSetPatches(kube, JoinedSet.REF),
-                " --context prod",
-                this::tick,
-                request));
+        () -> new MigrateProcedure(set, trial.patches(), " --context prod", this::tick, request));
   }
 
   private String run(Goal goal) {
@@ -76,14 +48,8 @@ class MigrateProcedureTest {
     return Trial.results(operation(goal, true)).toString();
   }
 
-  private void create(Kind kind, String namespace, String name, String json) {
-    ObjectNode object = Json.parse(json.replace('\'', '"'));
-    Json.with(object, "metadata").put("namespace", namespace).put("name", name);
-    kube.create(Ref.to(kind, namespace, name), object);
-  }
-
   private void policy(String peer) {
-    create(
+    trial.create(
         Kind.NETWORK_POLICY,
         "shop",
         "db-join",
@@ -109,7 +75,7 @@ class MigrateProcedureTest {
 
   @Test
   void aClientThatDoesNotConnectToTheNewMembersIsNamedByItsPodAndStopsTheTakeOver() {
-    create(Kind.POD, "legacy", "reports-1", "{'status': {'podIP': '10.0.0.7'}}");
+    trial.create(Kind.POD, "legacy", "reports-1", "{'status': {'podIP': '10.0.0.7'}}");
     set.oldClients.add(REPORTS);
 
     assertThat(run(Goal.NEW_MEMBERS))
@@ -178,7 +144,7 @@ class MigrateProcedureTest {
 
   @Test
   void aHelmReleaseIsStoppedWithItsArbiterBeforeOnlyItsOwnClaimsAreDeleted() {
-    create(
+    trial.create(
         Kind.STATEFUL_SET,
         "legacy",
         "old",
@@ -186,13 +152,13 @@ class MigrateProcedureTest {
         {'metadata': {'annotations': {'meta.helm.sh/release-name': 'mongodb'}},
          'spec': {'volumeClaimTemplates': [{'metadata': {'name': 'datadir'}}]}}
         """);
-    create(
+    trial.create(
         Kind.STATEFUL_SET,
         "legacy",
         "old-arbiter",
         "{'metadata': {'annotations': {'meta.helm.sh/release-name': 'mongodb'}}}");
-    create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-0", "{}");
-    create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-new-0", "{}");
+    trial.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-0", "{}");
+    trial.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "datadir-old-new-0", "{}");
 
     assertThat(run(Goal.NEW_MEMBERS) + run(Goal.FINISH))
         .containsSubsequence(
@@ -211,7 +177,7 @@ class MigrateProcedureTest {
 
   @Test
   void aSetkeeperSourceMustStillBePaused() {
-    create(
+    trial.create(
         Kind.STATEFUL_SET,
         "legacy",
         "old",

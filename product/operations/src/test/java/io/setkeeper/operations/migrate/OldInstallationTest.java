@@ -5,75 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.plan.migration.Migration.Goal;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.operations.StatefulSetPatches;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.wording.Wording;
-import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The removal steps that {@code migrate --finish} prints for each kind of source. */
 class OldInstallationTest {
-  private static final MongoSet SET =
-      new MongoSet(
-          "shop",
-          "db",
-          "rs0",
-          1,
-          0,
-          "db",
-          "cluster.local",
-          "mongo",
-          27017,
-          false,
-          false,
-          List.of());
+  private static final MongoSet SET = FakeSet.described("db", "rs0", 1);
   private static final String HELM =
       "'metadata': {'annotations': {'meta.helm.sh/release-name': 'mongodb'}}";
   private static final String TEMPLATES =
       "'volumeClaimTemplates': [{'metadata': {'name': 'data'}}]";
 
-  private final FakeApi api;
-  private final Kube kube;
-  private final Place place;
-  private final JoinedSet set;
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeApi api = trial.api();
+  private final Kube kube = trial.kube();
+  private final JoinedSet set = new JoinedSet(kube);
 
-  OldInstallationTest(@TempDir Path directory) throws IOException {
-    api = new FakeApi().storing();
-    Path kubeconfig = api.kubeconfig(directory);
-    kube = Kube.open(kubeconfig);
-    place = new ClusterPlace(KubeContext.read(Optional.of(kubeconfig), Optional.empty()));
-    set = new JoinedSet(kube);
+  OldInstallationTest() {
     for (String claim : List.of("data-old-0", "data", "config", "backups")) {
-      create(Kind.PERSISTENT_VOLUME_CLAIM, claim, "{}");
+      trial.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", claim, "{}");
     }
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
-  }
-
-  private void create(Kind kind, String name, String json) {
-    ObjectNode object = Json.parse(json.replace('\'', '"'));
-    Json.with(object, "metadata").put("namespace", "legacy").put("name", name);
-    kube.create(Ref.to(kind, "legacy", name), object);
   }
 
   private void annotate(String key, String value) {
@@ -103,13 +65,13 @@ class OldInstallationTest {
     MigrateProcedure procedure =
         new MigrateProcedure(
             set,
-            new StatefulSetPatches(kube, JoinedSet.REF),
+            trial.patches(),
             " --context prod",
             () -> Instant.EPOCH,
             new MigrateRequest(Goal.FINISH, false, false));
     StepResult.Done done = (StepResult.Done) Trial.results(procedure).getLast();
     return done.summary().stream()
-        .map(new Wording(place, SET)::of)
+        .map(new Wording(trial.place(), SET)::of)
         .collect(Collectors.joining("\n"));
   }
 
@@ -127,12 +89,12 @@ class OldInstallationTest {
 
   @Test
   void aStatefulSetIsStoppedBeforeItsClaimsAndOnlyTheMigrationsPolicyIsDeleted() {
-    create(Kind.STATEFUL_SET, "old", "{'spec': {%s}}".formatted(TEMPLATES));
+    trial.create(Kind.STATEFUL_SET, "legacy", "old", "{'spec': {%s}}".formatted(TEMPLATES));
     String policy =
         "{'spec': {'ingress': [{'from': [{'podSelector': {'matchLabels': {'app': 'db'}}}]}]}}";
-    create(Kind.NETWORK_POLICY, "db-join-old", policy);
-    create(Kind.NETWORK_POLICY, "old", policy);
-    String where = " -n legacy" + place.kubectlOptions() + "\n";
+    trial.create(Kind.NETWORK_POLICY, "legacy", "db-join-old", policy);
+    trial.create(Kind.NETWORK_POLICY, "legacy", "old", policy);
+    String where = " -n legacy" + trial.place().kubectlOptions() + "\n";
 
     assertThat(finish())
         .containsSubsequence(
@@ -145,13 +107,16 @@ class OldInstallationTest {
 
   @Test
   void theArbiterAndTheHiddenMembersAreRemovedToo() {
-    create(Kind.STATEFUL_SET, "old", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
-    create(
+    trial.create(
+        Kind.STATEFUL_SET, "legacy", "old", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
+    trial.create(
         Kind.STATEFUL_SET,
+        "legacy",
         "old-arbiter",
         "{'metadata': {'labels': {'app.kubernetes.io/instance': 'mongodb'}}}");
-    create(Kind.STATEFUL_SET, "old-hidden", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
-    create(Kind.PERSISTENT_VOLUME_CLAIM, "data-old-hidden-0", "{}");
+    trial.create(
+        Kind.STATEFUL_SET, "legacy", "old-hidden", "{%s, 'spec': {%s}}".formatted(HELM, TEMPLATES));
+    trial.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "data-old-hidden-0", "{}");
 
     assertThat(finish())
         .containsSubsequence(
@@ -161,17 +126,18 @@ class OldInstallationTest {
 
   @Test
   void aStatefulSetThatOnlyHasASimilarNameIsKept() {
-    create(Kind.STATEFUL_SET, "old", "{'spec': {%s}}".formatted(TEMPLATES));
-    create(Kind.STATEFUL_SET, "old-hidden", "{'spec': {%s}}".formatted(TEMPLATES));
-    create(Kind.PERSISTENT_VOLUME_CLAIM, "data-old-hidden-0", "{}");
+    trial.create(Kind.STATEFUL_SET, "legacy", "old", "{'spec': {%s}}".formatted(TEMPLATES));
+    trial.create(Kind.STATEFUL_SET, "legacy", "old-hidden", "{'spec': {%s}}".formatted(TEMPLATES));
+    trial.create(Kind.PERSISTENT_VOLUME_CLAIM, "legacy", "data-old-hidden-0", "{}");
 
     assertThat(finish()).contains("pvc/data-old-0").doesNotContain("old-hidden");
   }
 
   @Test
   void aRetentionPolicyThatDeletesClaimsGetsAWarningFirst() {
-    create(
+    trial.create(
         Kind.STATEFUL_SET,
+        "legacy",
         "old",
         "{'spec': {%s, 'persistentVolumeClaimRetentionPolicy': {'whenScaled': 'Delete'}}}"
             .formatted(TEMPLATES));
@@ -205,8 +171,9 @@ class OldInstallationTest {
   @Test
   void anOperatorsStatefulSetIsRemovedThroughItsOwner() {
     String owner = "{'kind': 'PerconaServerMongoDB', 'name': 'orders', 'controller': true}";
-    create(
+    trial.create(
         Kind.STATEFUL_SET,
+        "legacy",
         "old",
         "{'metadata': {'ownerReferences': [%s]}, 'spec': {%s}}".formatted(owner, TEMPLATES));
 
@@ -220,8 +187,9 @@ class OldInstallationTest {
 
   @Test
   void aSetkeeperSourceStaysPausedAndKeepsTheClaimOfItsBackups() {
-    create(
+    trial.create(
         Kind.STATEFUL_SET,
+        "legacy",
         "old",
         """
         {'metadata': {'annotations': {'setkeeper.io/paused': 'true'}},

@@ -1,26 +1,24 @@
 package io.setkeeper.operations.replace;
 
+import static io.setkeeper.operations.FakeSet.host;
+
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.StoredData;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Trial;
-import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.Problem;
 import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.kubernetes.FakeObjects;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -30,10 +28,7 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * A set {@code db} of three whose pod db-2 is on the dead node c. Before each read, it reacts to
- * the requests since the last one, as Kubernetes and the sidecars would.
- */
+/** A {@link FakeSet} of three whose pod db-2 is on the dead node c, and what its members report. */
 final class DeadNodeSet implements ReplaceClient {
   static final String POD = "/api/v1/namespaces/shop/pods/db-2";
   static final String CLAIMS = "/api/v1/namespaces/shop/persistentvolumeclaims";
@@ -44,26 +39,41 @@ final class DeadNodeSet implements ReplaceClient {
   static final String DEADLINE = "2027-01-01T00:00:00Z";
   private static final Duration LONG = Duration.ofMinutes(5);
 
-  final ObjectNode annotations = Json.object();
-  final List<ObjectNode> pods = List.of(pod(0, "a"), pod(1, "b"), pod(2, "c"));
-  String storageClass = "local";
+  final ObjectNode annotations;
   long bytes = 1L << 30;
   List<Problem> problems = List.of();
-  private final FakeApi api;
-  private final ObjectNode claim =
-      Json.parse(
-          """
-          {"metadata": {"name": "data-db-2", "uid": "old-claim"}, "status": {"capacity": {"storage": "35Gi"}},
-           "spec": {"volumeName": "pv-old", "resources": {"requests": {"storage": "35Gi"}}}}
-          """);
-  private int handled;
-  private boolean runs;
+  private final FakeSet set;
+  private final FakeObjects objects;
 
-  DeadNodeSet(FakeApi api) {
-    this.api = api;
-    api.with("DELETE " + POD, "{}").with("DELETE " + CLAIM, "{}").with("POST " + CLAIMS, "{}");
-    api.with(NODE, node("Unknown")).with("GET /api/v1/nodes/a", node("True"));
+  DeadNodeSet(Trial trial) {
+    objects = trial.objects();
+    set = new FakeSet(trial, "db", 3).withClaims("10Gi");
+    annotations = set.annotations();
+    useStorageClass("local");
+    ObjectNode pod = set.pod(2);
+    Json.with(pod, "metadata").put("uid", "pod-2");
+    Json.with(pod, "spec").put("nodeName", "c");
+    ObjectNode claim = objects.get(CLAIM);
+    Json.with(claim, "metadata").put("uid", "old-claim");
+    Json.with(claim, "spec")
+        .put("volumeName", "pv-old")
+        .withObject("/resources/requests")
+        .put("storage", "35Gi");
+    // No kubelet stops the pod, so only a forced deletion removes it.
+    trial.controller().holding(it -> it.equals("db-2") && objects.list(Trial.PODS).contains(pod));
+    objects.after(
+        "DELETE " + POD, _ -> Json.with(pod, "metadata").put("deletionTimestamp", DEADLINE));
+    FakeApi api = trial.api();
+    api.with(NODE, node("Unknown")).with("GET /api/v1/nodes/node-2", node("True"));
     api.with(VOLUME, volume("kubernetes.io/hostname")).with(CLASS + "local", "{}");
+  }
+
+  ObjectNode pod(int ordinal) {
+    return set.pod(ordinal);
+  }
+
+  void useStorageClass(String name) {
+    set.statefulSet.withObject("/spec/volumeClaimTemplates/0/spec").put("storageClassName", name);
   }
 
   static String node(String ready) {
@@ -86,80 +96,27 @@ final class DeadNodeSet implements ReplaceClient {
 
   @Override
   public ObservedSet read() {
-    List<String> requests = List.copyOf(api.requests());
-    requests.subList(handled, requests.size()).forEach(this::react);
-    handled = requests.size();
-    api.with("GET " + CLAIM, claim.toString()).with("GET " + POD, pods.get(2).toString());
-    ObjectNode statefulSet =
-        Json.parse(
-            """
-            {"metadata": {"name": "db", "namespace": "shop", "annotations": %s},
-             "spec": {"replicas": 3, "volumeClaimTemplates": [
-               {"metadata": {"name": "data"}, "spec": {"storageClassName": "%s",
-                "resources": {"requests": {"storage": "10Gi"}}}}]}}
-            """
-                .formatted(annotations, storageClass));
-    SetStatus unknown = SetStatus.unknown("rs0");
-    SetStatus status =
-        new SetStatus(
-            "rs0",
-            runs && votes(),
-            List.of(),
-            Optional.of("db-0"),
-            Optional.empty(),
-            List.of(),
-            unknown.keeper(),
-            List.of(),
-            unknown.mongodb(),
-            problems,
-            Optional.empty());
+    List<ObjectNode> pods = IntStream.range(0, 3).mapToObj(set::pod).toList();
+    boolean runs = !Json.uid(pods.getLast()).equals("pod-2");
+    ObjectNode claim = objects.get(CLAIM);
+    Json.preset(Json.with(claim, "status", "capacity"), "storage", runs ? "10Gi" : "35Gi");
+    set.isHealthy = runs && votes();
+    ObservedSet seen = set.read(snapshot(pods, runs));
     return new ObservedSet(
-        statefulSet,
+        seen.statefulSet(),
         "mongo",
-        snapshot(),
-        status,
-        pods.stream().<JsonNode>map(ObjectNode::deepCopy).toList());
-  }
-
-  private void react(String request) {
-    ObjectNode pod = Json.with(pods.get(2), "metadata");
-    if (request.startsWith("PATCH " + Trial.SET)) {
-      JsonNode patch = Json.parse(request.substring(request.indexOf('{')));
-      for (var it : Json.at(patch, "metadata", "annotations").properties()) {
-        if (it.getValue().isNull()) {
-          annotations.remove(it.getKey());
-        } else {
-          annotations.set(it.getKey(), it.getValue());
-        }
-      }
-    } else if (runs && request.startsWith("PATCH " + CLAIM)) {
-      claim.set("spec", Json.parse(request.substring(request.indexOf('{'))).path("spec"));
-    } else if (request.startsWith("DELETE " + CLAIM)) {
-      Json.with(claim, "metadata").put("deletionTimestamp", DEADLINE);
-    } else if (request.startsWith("DELETE " + POD) && request.contains("gracePeriodSeconds")) {
-      Json.with(claim, "metadata").put("uid", "new-claim").remove("deletionTimestamp");
-      pod.put("uid", "new-pod").remove("deletionTimestamp");
-      Json.with(pods.get(2), "spec").put("nodeName", "a");
-      Json.with(claim, "spec", "resources", "requests").put("storage", "10Gi");
-      Json.with(claim, "status", "capacity").put("storage", "10Gi");
-      runs = true;
-    } else if (request.startsWith("DELETE " + POD)) {
-      pod.put("deletionTimestamp", DEADLINE);
-    }
+        seen.snapshot(),
+        seen.status().with(problems),
+        seen.podObjects());
   }
 
   private boolean votes() {
     return !Json.text(annotations, "setkeeper.io/member-2").contains("\"votes\":0");
   }
 
-  private Snapshot snapshot() {
+  private Snapshot snapshot(List<ObjectNode> pods, boolean runs) {
     Member last = votes() ? Member.voter(2, host(2)) : Member.newcomer(2, host(2));
-    ReplicaSetConfig config =
-        new ReplicaSetConfig(
-            "rs0",
-            new ConfigVersion(1, 1),
-            List.of(Member.voter(0, host(0)), Member.voter(1, host(1)), last),
-            Optional.of("65aa"));
+    List<Member> members = List.of(Member.voter(0, host(0)), Member.voter(1, host(1)), last);
     List<PeerView> peers =
         List.of(
             PeerView.of(0, MemberState.PRIMARY, true, OpTime.NONE),
@@ -169,24 +126,15 @@ final class DeadNodeSet implements ReplaceClient {
                 : new PeerView(2, MemberState.DOWN, false, OpTime.NONE, LONG, LONG));
     Map<String, Mongod> mongods = new HashMap<>();
     for (PeerView it : peers.stream().filter(PeerView::healthy).toList()) {
-      Duration interval = Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL;
-      mongods.put(
-          "db-" + it.id(),
-          new Mongod.InSet(
-              it.id(), it.state(), it.id() == 0, 1, config, true, peers, interval, true));
+      mongods.put("db-" + it.id(), FakeSet.mongod(it.id(), it.state(), members, peers));
     }
-    return new Snapshot(
-        "db-0",
-        new StatefulSetView.Known("shop", "db", 3, 0, false, true, AnnotationSpec.NONE),
-        IntStream.range(0, 3).mapToObj(this::seen).toList(),
-        List.of(),
-        new SetRecord.None(),
-        new LeaseView.Free(),
-        mongods);
+    return FakeSet.NO_MEMBERS
+        .with(new StatefulSetView.Known("shop", "db", 3, 0, false, true, AnnotationSpec.NONE))
+        .withPods(IntStream.range(0, 3).mapToObj(i -> seen(i, pods.get(i))).toList())
+        .withMongods(mongods);
   }
 
-  private Pod seen(int ordinal) {
-    JsonNode pod = pods.get(ordinal);
+  private static Pod seen(int ordinal, JsonNode pod) {
     return new Pod(
         Json.name(pod),
         ordinal,
@@ -196,18 +144,5 @@ final class DeadNodeSet implements ReplaceClient {
         true,
         Optional.of(LONG).filter(_ -> Json.terminating(pod)),
         Optional.empty());
-  }
-
-  private static HostPort host(int ordinal) {
-    return new HostPort("db-" + ordinal + ".db", HostPort.DEFAULT_PORT);
-  }
-
-  private static ObjectNode pod(int ordinal, String node) {
-    return Json.parse(
-        """
-        {"metadata": {"name": "db-%1$d", "uid": "pod-%1$d"}, "spec": {"nodeName": "%2$s"},
-         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}
-        """
-            .formatted(ordinal, node));
   }
 }

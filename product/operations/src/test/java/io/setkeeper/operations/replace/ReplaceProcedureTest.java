@@ -19,16 +19,12 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.resize.VolumeReason;
 import io.setkeeper.status.problem.Problem;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,20 +41,10 @@ class ReplaceProcedureTest {
               + DeadNodeSet.POD
               + " {\"gracePeriodSeconds\":0,\"preconditions\":{\"uid\":\"pod-2\"}}");
 
-  private final Trial trial = new Trial();
-  private final DeadNodeSet set = new DeadNodeSet(trial.api());
-  private StatefulSetPatches patches;
+  @AutoClose private final Trial trial = new Trial();
+  private final DeadNodeSet set = new DeadNodeSet(trial);
+  private final StatefulSetPatches patches = trial.patches();
   private Instant now = Instant.parse(DeadNodeSet.DEADLINE);
-
-  @BeforeEach
-  void connect(@TempDir Path folder) throws IOException {
-    patches = trial.patches(folder);
-  }
-
-  @AfterEach
-  void close() {
-    trial.close();
-  }
 
   @Test
   void theMemberOfADeadNodeGetsANewVolumeAndItsSettingsBack() {
@@ -66,8 +52,7 @@ class ReplaceProcedureTest {
 
     assertThat(run(false)).endsWith(DONE);
 
-    assertThat(deletions()).isEqualTo(DELETIONS);
-    set.read();
+    assertThat(trial.requests("DELETE")).isEqualTo(DELETIONS);
     assertThat(set.annotations).isEqualTo(Json.object().put(MEMBER, "{\"priority\":2}"));
   }
 
@@ -81,7 +66,7 @@ class ReplaceProcedureTest {
     }
 
     assertThat(run(false)).endsWith(DONE);
-    assertThat(deletions()).isEqualTo(DELETIONS);
+    assertThat(trial.requests("DELETE")).isEqualTo(DELETIONS);
   }
 
   @Test
@@ -100,7 +85,7 @@ class ReplaceProcedureTest {
 
   @Test
   void rollbackFilesOfAnyAgeAreNamedBeforeTheFirstStep() {
-    Json.with(set.pods.get(2), "metadata", "annotations")
+    Json.with(set.pod(2), "metadata", "annotations")
         .put(
             RollbackAnnotation.KEY,
             """
@@ -148,7 +133,7 @@ class ReplaceProcedureTest {
 
   @Test
   void aVolumeStaysIfItsStorageClassIsGone() {
-    set.storageClass = "removed";
+    set.useStorageClass("removed");
 
     isRefused(VolumeReason.UNKNOWN_CLASS);
   }
@@ -172,14 +157,14 @@ class ReplaceProcedureTest {
         {"conditions": [{"type": "ContainersReady", "status": "True"},
           {"type": "Ready", "status": "False", "lastTransitionTime": "2026-12-31T23:00:00Z"}]}
         """;
-    set.pods.get(2).set("status", Json.parse(status));
+    set.pod(2).set("status", Json.parse(status));
 
     assertThat(run(false)).endsWith(DONE);
   }
 
   @Test
   void aPodThatKubernetesWouldNotCreateAgainStays() {
-    set.pods.get(1).remove("status");
+    set.pod(1).remove("status");
 
     isRefused(ReplaceReason.LOWER_POD_NOT_READY);
   }
@@ -203,13 +188,12 @@ class ReplaceProcedureTest {
     try (Operation operation = operation()) {
       operation.step();
       operation.step();
-      set.read();
       set.annotations.remove(MEMBER);
 
       assertThat(operation.step())
           .isEqualTo(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
     }
-    assertThat(deletions()).isEmpty();
+    assertThat(trial.requests("DELETE")).isEmpty();
   }
 
   @Test
@@ -217,7 +201,6 @@ class ReplaceProcedureTest {
     set.annotations.put(MEMBER, "{\"votes\":0}").put("resize.setkeeper.io/former-member-2", "none");
 
     assertThat(run(false)).endsWith(DONE);
-    set.read();
     assertThat(set.annotations).isEmpty();
   }
 
@@ -226,10 +209,7 @@ class ReplaceProcedureTest {
     set.bytes = 20L << 30;
     set.annotations.put(ExpandedStorage.KEY, "data=35Gi");
     List<String> requests = new CopyOnWriteArrayList<>();
-    trial
-        .api()
-        .with("PATCH " + DeadNodeSet.CLAIM, "{}")
-        .reacting((request, body) -> requests.add(request + body));
+    trial.api().reacting((request, body) -> requests.add(request + body));
 
     assertThat(run(false)).endsWith(DONE);
 
@@ -250,7 +230,7 @@ class ReplaceProcedureTest {
     trial.api().forbidding("PATCH " + DeadNodeSet.CLAIM, refusal);
 
     assertThat(run(false)).singleElement().asString().contains(code);
-    assertThat(deletions()).isEmpty();
+    assertThat(trial.requests("DELETE")).isEmpty();
   }
 
   @Test
@@ -283,7 +263,6 @@ class ReplaceProcedureTest {
 
     patches.annotate(set.read(), new RebuildRecord(set.read(), 2).cancelled());
 
-    set.read();
     assertThat(set.annotations).isEqualTo(Json.object().put(MEMBER, "{\"priority\":2}"));
   }
 
@@ -309,10 +288,6 @@ class ReplaceProcedureTest {
         .isInstanceOfSatisfying(
             StepResult.Blocked.class, it -> assertThat(it.why().code()).isEqualTo(code));
     assertThat(trial.api().requests()).noneMatch(it -> it.matches("(PATCH|DELETE) .*"));
-  }
-
-  private List<String> deletions() {
-    return trial.api().requests().stream().filter(it -> it.startsWith("DELETE")).toList();
   }
 
   private List<StepResult> run(boolean discardsVolume) {

@@ -1,23 +1,14 @@
 package io.setkeeper.operations.resize;
 
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
-import io.setkeeper.core.state.MemberState;
-import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
-import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.status.SetStatus;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,49 +33,12 @@ final class AnySet {
                "volumeClaimTemplates": [%s]}}
             """
                 .formatted(annotations, members.size(), claim("data")));
-    ReplicaSetConfig config =
-        new ReplicaSetConfig("rs0", new ConfigVersion(1, 1), members, Optional.of("65aa"));
-    Mongod.InSet primary =
-        new Mongod.InSet(
-            0,
-            MemberState.PRIMARY,
-            true,
-            1,
-            config,
-            true,
-            List.of(),
-            Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
-            true);
-    Snapshot snapshot =
-        new Snapshot(
-            "db-0",
-            new StatefulSetView.Absent(),
-            IntStream.range(0, members.size()).mapToObj(AnySet::pod).toList(),
-            List.of(),
-            new SetRecord.None(),
-            new LeaseView.Free(),
-            Map.of("db-0", primary));
+    Snapshot snapshot = FakeSet.snapshot(members);
     return new ObservedSet(statefulSet, "mongo", snapshot, SetStatus.unknown("rs0"), List.of());
   }
 
   static ObservedSet ofVoters(int size) {
-    return of(IntStream.range(0, size).mapToObj(i -> Member.voter(i, host(i))).toList(), "{}");
-  }
-
-  static HostPort host(int ordinal) {
-    return new HostPort("db-" + ordinal, HostPort.DEFAULT_PORT);
-  }
-
-  private static Pod pod(int ordinal) {
-    return new Pod(
-        "db-" + ordinal,
-        ordinal,
-        "uid-" + ordinal,
-        host(ordinal),
-        Optional.empty(),
-        true,
-        Optional.empty(),
-        Optional.empty());
+    return of(FakeSet.voters(size), "{}");
   }
 
   /** The set's volumes, with a StorageClass {@code disks}. */

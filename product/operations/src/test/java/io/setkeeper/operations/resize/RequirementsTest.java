@@ -10,6 +10,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
 import java.time.Instant;
 import java.util.List;
@@ -74,12 +75,12 @@ class RequirementsTest {
 
   private static ObservedSet withThird(Member third, String annotations) {
     return AnySet.of(
-        List.of(Member.voter(0, AnySet.host(0)), Member.voter(1, AnySet.host(1)), third),
+        List.of(Member.voter(0, FakeSet.host(0)), Member.voter(1, FakeSet.host(1)), third),
         annotations);
   }
 
   private static Member third(int votes, double priority, boolean hidden, long delay) {
-    return new Member(2, AnySet.host(2), votes, priority, hidden, delay, false, false, Map.of());
+    return new Member(2, FakeSet.host(2), votes, priority, hidden, delay, false, false, Map.of());
   }
 
   @Test
@@ -125,13 +126,13 @@ class RequirementsTest {
     ObservedSet set =
         AnySet.of(
             List.of(
-                Member.voter(0, AnySet.host(0)),
-                Member.voter(1, AnySet.host(1)),
-                Member.arbiter(2, AnySet.host(2))),
+                Member.voter(0, FakeSet.host(0)),
+                Member.voter(1, FakeSet.host(1)),
+                Member.arbiter(2, FakeSet.host(2))),
             "{}");
 
     assertThat(renewal(set, Optional.empty()))
-        .containsExactly(VolumeReason.HAS_ARBITER.with(AnySet.host(2)));
+        .containsExactly(VolumeReason.HAS_ARBITER.with(FakeSet.host(2)));
   }
 
   @Test

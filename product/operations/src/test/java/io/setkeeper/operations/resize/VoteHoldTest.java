@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.state.Annotations;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ class VoteHoldTest {
   private static final String MEMBER = Annotations.MEMBER + 0;
 
   private static ObservedSet set(ObjectNode annotations) {
-    return AnySet.of(List.of(Member.voter(0, AnySet.host(0))), annotations.toString());
+    return AnySet.of(List.of(Member.voter(0, FakeSet.host(0))), annotations.toString());
   }
 
   /** The annotations after a change, as the API server merges it. */

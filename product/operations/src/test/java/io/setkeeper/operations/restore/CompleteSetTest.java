@@ -28,6 +28,7 @@ import io.setkeeper.manifests.users.Declarations;
 import io.setkeeper.manifests.users.SecretData;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.mongodb.tls.CertificateText;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.certificate.SetNames;
 import io.setkeeper.operations.create.SetFiles;
 import io.setkeeper.operations.restore.RestoreRequest.BackupMode;
@@ -45,9 +46,6 @@ import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.status.backup.BackupVariables;
-import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -56,9 +54,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,23 +68,12 @@ class CompleteSetTest {
   private static final String ADDRESS = "rest:http://127.0.0.1/shop";
   private static final List<ObjectNode> CREATED = ShardedRestoreTest.created(Optional.empty());
 
-  private final FakeApi api;
-  private final Kube kube;
+  @AutoClose private final Trial trial = new Trial();
+  private final Kube kube = trial.kube();
   private List<ObjectNode> original = CREATED;
   private List<ObjectNode> given = List.of();
   private boolean hasRelated = true;
   private String address = ADDRESS;
-
-  CompleteSetTest(@TempDir Path directory) throws IOException {
-    api = new FakeApi();
-    kube = Kube.open(api.kubeconfig(directory));
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
-  }
 
   @Test
   void aLostSetGetsEveryObjectOfCreate() {
@@ -140,7 +126,7 @@ class CompleteSetTest {
         .filteredOn(it -> Meta.kind(it).equals("PersistentVolumeClaim"))
         .map(it -> Json.name(it) + " " + VolumeSizes.size(it))
         .containsExactly("data-shop-0 3Ti", "data-shop-1 3Ti", "data-shop-2 3Ti");
-    ShardedRestoreTest.serve(api, restored);
+    trial.store("prod", restored);
     assertThat(RestoredFiles.of(kube, List.of(MongoSet.of(statefulSet).orElseThrow())).manifests())
         .noneMatch(it -> it.text().contains("3Ti"));
   }
@@ -276,7 +262,7 @@ class CompleteSetTest {
   @Test
   void theWrittenManifestsPassTheChecksAndHaveNoRestore() {
     List<ObjectNode> restored = lost(BackupMode.ON);
-    ShardedRestoreTest.serve(api, restored);
+    trial.store("prod", restored);
     MongoSet set = MongoSet.of(find(restored, "StatefulSet/shop")).orElseThrow();
 
     SetFiles files = RestoredFiles.of(kube, List.of(set));
@@ -371,21 +357,13 @@ class CompleteSetTest {
   }
 
   private List<ObjectNode> live(BackupMode mode) {
-    ShardedRestoreTest.serve(api, original);
+    trial.store("prod", original);
     MongoSet set = MongoSet.of(find(original, "StatefulSet/shop")).orElseThrow();
     return restore(new LiveSource(kube, set, new Environment(Map.of()), _ -> {}), "past", mode);
   }
 
   private static List<ObjectNode> restore(RestoreSource source, String namespace, BackupMode mode) {
-    RestoreRequest request =
-        Requests.of(
-                new RestoreTarget.Second(TIME),
-                false,
-                Optional.empty(),
-                Optional.of(namespace),
-                Optional.empty(),
-                Optional.empty())
-            .withBackups(mode);
+    RestoreRequest request = Requests.into(TIME, namespace).withBackups(mode);
     Original from =
         new RestoredCertificate(source.read(), namespace)
             .issue(_ -> Optional.empty(), List.of(), Instant.now());

@@ -10,21 +10,19 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.restore.state.Invocation;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
@@ -50,26 +48,16 @@ class DestinationTest {
   private final RestoreManifests restored =
       new RestoreManifests(
           "mine", statefulSet, List.of(copy(Kind.SECRET, "key"), copy(Kind.NETWORK_POLICY, "all")));
-  private final FakeApi api;
-  private final Kube kube;
-  private final Destination destination;
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeApi api = trial.api();
+  private final Kube kube = trial.kube();
+  private final Destination destination = new Destination(Optional.of(kube), into("mine"));
 
-  DestinationTest(@TempDir Path folder) throws IOException {
-    api =
-        new FakeApi()
-            .storing()
-            .with("GET " + CORE, object("mine", "theirs"))
-            .with("GET " + CORE + "/secrets/key", object("key", "theirs"));
-    kube = Kube.open(api.kubeconfig(folder));
-    destination = new Destination(Optional.of(kube), into("mine"));
+  DestinationTest() {
+    api.with("GET " + CORE, object("mine", "theirs"))
+        .with("GET " + CORE + "/secrets/key", object("key", "theirs"));
     assertThat(open(destination, restored))
         .isEqualTo(new StepResult.Applied(RestoreReason.NAMESPACE_KEPT.with("mine")));
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
   }
 
   private static Manifest copy(Kind kind, String name) {

@@ -17,6 +17,13 @@ public final class Requests {
         Optional.empty());
   }
 
+  /** A restore into a namespace that the user names. */
+  static RestoreRequest into(Instant to, String namespace) {
+    Optional<String> none = Optional.empty();
+    return of(
+        new RestoreTarget.Second(to), false, none, Optional.of(namespace), none, Optional.empty());
+  }
+
   public static RestoreRequest of(
       RestoreTarget to,
       boolean readOnly,

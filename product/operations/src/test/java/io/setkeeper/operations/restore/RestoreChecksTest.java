@@ -7,18 +7,16 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,21 +40,11 @@ class RestoreChecksTest {
                              {"name": "ca", "mountPath": "/etc/dir/", "subPath": "tls/"}]}],
          "volumes": [{"name": "ca", VOLUME}]}}}}""";
 
-  private final FakeApi api;
-  private final Kube kube;
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeApi api = trial.api();
+  private final Kube kube = trial.kube();
   private final Map<String, String> variables =
       new HashMap<>(Map.of("RESTIC_REPOSITORY", "s3:example.org/shop"));
-
-  RestoreChecksTest(@TempDir Path folder) throws IOException {
-    api = new FakeApi();
-    kube = Kube.open(api.kubeconfig(folder));
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
-  }
 
   /** Starts a restore, and returns why it is refused. An empty option is not given. */
   private Optional<StepReason> refusal(String volume, String into, String account)

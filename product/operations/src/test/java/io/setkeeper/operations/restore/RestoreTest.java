@@ -12,6 +12,7 @@ import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.restore.repository.RebuiltSet;
 import io.setkeeper.operations.restore.repository.RepositorySource;
 import io.setkeeper.operations.restore.state.Invocation;
@@ -23,8 +24,6 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,15 +34,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A restore from its start to its end, with a fake API server. */
 class RestoreTest {
   private static final Instant NOW = Instant.parse("2026-12-17T14:04:00Z");
   private static final Instant SECOND = Instant.parse("2026-12-17T14:03:07Z");
+  private static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
+  private static final RestoreRequest REQUEST = Requests.of(SECOND, false, Optional.empty());
   private static final String COPY = "mongo-20261217-140307";
   private static final String NAMESPACE = "/api/v1/namespaces/" + COPY;
   static final String SET =
@@ -63,30 +63,17 @@ class RestoreTest {
   private static final String RUNNING = "'state': {'running': {}}";
   private static final String DONE = "'state': {'terminated': {'exitCode': 0}}";
 
-  private final FakeApi api;
-  private final Kube kube;
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeApi api = trial.api();
+  private final Kube kube = trial.kube();
   private final MongoSet set = MongoSet.of(Json.parse(SET)).orElseThrow();
-  private final RestoreProcedure procedure;
-  private final Operation restore;
+  private final Operation restore = new Operation(() -> restore(kube, set, REQUEST));
 
-  RestoreTest(@TempDir Path folder) throws IOException {
-
-    api =
-        new FakeApi()
-            .with("GET /apis/apps/v1/namespaces/shop/statefulsets/mongo", SET)
-            .with(
-                "GET /api/v1/namespaces/shop/services",
-                "{\"items\": [{\"metadata\": {\"name\": \"mongo\"}}]}")
-            .storing();
-    kube = Kube.open(api.kubeconfig(folder));
-    procedure = restore(kube, set, Requests.of(SECOND, false, Optional.empty()));
-    restore = new Operation(() -> procedure);
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
+  RestoreTest() {
+    api.with("GET /apis/apps/v1/namespaces/shop/statefulsets/mongo", SET)
+        .with(
+            "GET /api/v1/namespaces/shop/services",
+            "{\"items\": [{\"metadata\": {\"name\": \"mongo\"}}]}");
   }
 
   static RestoreProcedure restore(Kube kube, MongoSet set, RestoreRequest request) {
@@ -94,7 +81,7 @@ class RestoreTest {
         Optional.of(kube),
         new LiveSource(kube, set, new Environment(Map.of()), _ -> {}),
         request,
-        Clock.fixed(NOW, ZoneOffset.UTC));
+        CLOCK);
   }
 
   private static String namespace(String uid, String more) {
@@ -156,12 +143,8 @@ class RestoreTest {
   }
 
   private Operation resumed() {
-    RestoreRequest request = Requests.of(SECOND, false, Optional.empty());
     Operation again =
-        new Operation(
-            () ->
-                RestoreProcedure.resume(
-                    started(), request, Invocation.NONE, Clock.fixed(NOW, ZoneOffset.UTC)));
+        new Operation(() -> RestoreProcedure.resume(started(), REQUEST, Invocation.NONE, CLOCK));
     assertThat(again.step()).isInstanceOf(StepResult.Begun.class);
     assertThat(again.step()).isEqualTo(logged(ResumeReason.RESUMING.with(COPY, SECOND)));
     return again;
@@ -236,14 +219,7 @@ class RestoreTest {
 
   @Test
   void ctrlCKeepsASetThatHasItsDataInANamespaceThatTheUserNamed() throws Exception {
-    RestoreRequest request =
-        Requests.of(
-            new RestoreTarget.Second(SECOND),
-            false,
-            Optional.empty(),
-            Optional.of(COPY),
-            Optional.empty(),
-            Optional.empty());
+    RestoreRequest request = Requests.into(SECOND, COPY);
     Operation into = new Operation(() -> restore(kube, set, request));
     createTheCopy(into);
     hasPod(DONE);
@@ -312,12 +288,7 @@ class RestoreTest {
   @Test
   void theUsersCredentialsAreDeletedOrReportedAsLeft() throws Exception {
     RestoreSource source = stored(NOW);
-    RestoreProcedure from =
-        new RestoreProcedure(
-            Optional.of(kube),
-            source,
-            Requests.of(SECOND, false, Optional.empty()),
-            Clock.fixed(NOW, ZoneOffset.UTC));
+    RestoreProcedure from = new RestoreProcedure(Optional.of(kube), source, REQUEST, CLOCK);
     createTheCopy(new Operation(() -> from));
     var _ =
         new RestoreStore(kube)
@@ -388,15 +359,11 @@ class RestoreTest {
 
   @Test
   void aPlanNeedsNeitherARunningSandboxNorTheLastMinuteOfTheOplog() {
-    RestoreRequest request = Requests.of(SECOND, false, Optional.empty());
     Plan plan =
         new Operation(
                 () ->
                     new RestoreProcedure(
-                        Optional.empty(),
-                        stored(SECOND.minusSeconds(9)),
-                        request,
-                        Clock.fixed(NOW, ZoneOffset.UTC)))
+                        Optional.empty(), stored(SECOND.minusSeconds(9)), REQUEST, CLOCK))
             .plan();
 
     assertThat(plan.steps())
@@ -421,12 +388,11 @@ class RestoreTest {
   void itStopsWaitingIfNoPodAppearsForAQuarterOfAnHour() throws Exception {
     AtomicReference<Instant> now = new AtomicReference<>(NOW);
     InstantSource clock = now::get;
-    RestoreRequest request = Requests.of(SECOND, false, Optional.empty());
     Operation slow =
         new Operation(
             () ->
                 new RestoreProcedure(
-                    Optional.of(kube), stored(NOW), request, clock.withZone(ZoneOffset.UTC)));
+                    Optional.of(kube), stored(NOW), REQUEST, clock.withZone(ZoneOffset.UTC)));
     createTheCopy(slow);
     assertThat(slow.step()).isEqualTo(WAITING);
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodAuthentication;
 import io.setkeeper.manifests.sharding.ClusterParts;
@@ -17,6 +16,7 @@ import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.restore.repository.LostSet;
 import io.setkeeper.operations.restore.repository.Overrides;
@@ -27,7 +27,6 @@ import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.testkit.ExpectedFile;
 import io.setkeeper.testkit.FakeApi;
@@ -51,8 +50,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -68,6 +67,10 @@ class RestoredObjectsTest {
           "set", ShardedRestoreTest.created(Optional.empty()),
           "sharded", ShardedRestoreTest.created(Optional.of(new NewSet.Sharding(1, 2))));
 
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeApi api = trial.api();
+  private final Kube kube = trial.kube();
+
   @ParameterizedTest
   @CsvSource({
     "set, restore",
@@ -82,68 +85,53 @@ class RestoredObjectsTest {
     "sharded, from",
     "sharded, from-sandbox"
   })
-  void theObjectsAreTheExpectedOnes(String kind, String command, @TempDir Path directory)
-      throws Exception {
+  void theObjectsAreTheExpectedOnes(String kind, String command) throws Exception {
     List<ObjectNode> objects =
         kind.equals("recipe") ? recipe() : CREATED.getOrDefault(kind, List.of());
     RestoreRequest request = Requests.of(TIME, command.equals("at"), Optional.empty());
     String namespace =
         request.namespace(
             kind.equals("recipe") ? "mongo" : "shop", new RestorePoint(TIME), ZoneOffset.UTC);
-    try (FakeApi api = new FakeApi();
-        Kube kube = Kube.open(api.kubeconfig(directory))) {
-      ShardedRestoreTest.serve(api, objects);
-      for (Kind type : Kind.values()) {
-        var _ =
-            api.with("POST " + Ref.to(type, namespace, "x").path().replaceFirst("/x$", ""), "{}");
-      }
-      RestoreSource source = source(kube, objects, command, namespace);
-      Operation restore =
-          new Operation(
-              () ->
-                  new RestoreProcedure(
-                      Optional.of(kube), source, request, CLOCK.withZone(ZoneOffset.UTC)));
-      assertThat(restore.plan().blocked()).isEmpty();
-      assertThat(api.requests()).allMatch(it -> it.startsWith("GET"));
-      assertThat(restore.step()).isInstanceOf(StepResult.Begun.class);
-      assertThat(restore.step()).isInstanceOf(StepResult.Applied.class);
-      var _ = api.with("GET /api/v1/namespaces/" + namespace, "{}");
-      assertThat(restore.step()).isInstanceOf(StepResult.Applied.class);
+    trial.store("prod", objects);
+    RestoreSource source = source(objects, command, namespace);
+    Operation restore =
+        new Operation(
+            () ->
+                new RestoreProcedure(
+                    Optional.of(kube), source, request, CLOCK.withZone(ZoneOffset.UTC)));
+    assertThat(restore.plan().blocked()).isEmpty();
+    assertThat(api.requests()).allMatch(it -> it.startsWith("GET"));
+    assertThat(restore.step()).isInstanceOf(StepResult.Begun.class);
+    assertThat(restore.step()).isInstanceOf(StepResult.Applied.class);
+    assertThat(restore.step()).isInstanceOf(StepResult.Applied.class);
 
-      ExpectedFile.check(
-          "restore/%s-%s.txt".formatted(kind, command),
-          api.requests().stream()
-              .filter(it -> it.startsWith("POST") && !it.contains("\"name\":\"setkeeper-restore-"))
-              .distinct()
-              .map(it -> stable(Json.parse(it.substring(it.indexOf('{')))))
-              .collect(Collectors.joining("\n", "", "\n")));
-    }
+    ExpectedFile.check(
+        "restore/%s-%s.txt".formatted(kind, command),
+        api.requests().stream()
+            .filter(it -> it.startsWith("POST") && !it.contains("\"name\":\"setkeeper-restore-"))
+            .distinct()
+            .map(it -> stable(Json.parse(it.substring(it.indexOf('{')))))
+            .collect(Collectors.joining("\n", "", "\n")));
   }
 
   @Test
-  void aShardThatIsAddedAfterARestoreIntoASandboxCanReadItsKeyFile(@TempDir Path directory)
-      throws IOException {
+  void aShardThatIsAddedAfterARestoreIntoASandboxCanReadItsKeyFile() throws IOException {
     List<ObjectNode> objects = CREATED.getOrDefault("sharded", List.of());
-    try (FakeApi api = new FakeApi();
-        Kube kube = Kube.open(api.kubeconfig(directory))) {
-      ShardedRestoreTest.serve(api, objects);
-      Original restored =
-          source(kube, objects, "from-sandbox", "back")
-              .shards(List.of(new Topology.Shard("shop-shard-0", "shop-shard-0", 0)))
-              .getFirst();
+    trial.store("prod", objects);
+    Original restored =
+        source(objects, "from-sandbox", "back")
+            .shards(List.of(new Topology.Shard("shop-shard-0", "shop-shard-0", 0)))
+            .getFirst();
 
-      PodTemplate added =
-          PodTemplate.of(
-              new ClusterParts("back", "shop", restored.statefulSet(), ConfigMaps.NONE)
-                  .shard(1, 1));
+    PodTemplate added =
+        PodTemplate.of(
+            new ClusterParts("back", "shop", restored.statefulSet(), ConfigMaps.NONE).shard(1, 1));
 
-      assertThat(PodAuthentication.keyOf(added)).isPresent();
-      assertThat(new KeyFileAccess(added.spec(), added.member().orElseThrow()).fault()).isEmpty();
-    }
+    assertThat(PodAuthentication.keyOf(added)).isPresent();
+    assertThat(new KeyFileAccess(added.spec(), added.member().orElseThrow()).fault()).isEmpty();
   }
 
-  private static RestoreSource source(
-      Kube kube, List<ObjectNode> objects, String command, String namespace) {
+  private RestoreSource source(List<ObjectNode> objects, String command, String namespace) {
     List<ObjectNode> sets =
         objects.stream().filter(it -> BackupContainer.in(it).isPresent()).toList();
     Optional<LiveShardedSource> cluster =

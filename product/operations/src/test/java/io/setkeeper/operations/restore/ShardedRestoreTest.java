@@ -28,6 +28,7 @@ import io.setkeeper.mongodb.backup.CopyProgress;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.create.NewSet;
 import io.setkeeper.operations.create.Platform;
@@ -48,23 +49,19 @@ import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -89,12 +86,11 @@ public class ShardedRestoreTest {
 
   private final List<ObjectNode> objects =
       new ArrayList<>(CREATED.stream().map(ObjectNode::deepCopy).toList());
-  private final FakeApi api;
-  private final Kube kube;
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeApi api = trial.api();
+  private final Kube kube = trial.kube();
 
-  ShardedRestoreTest(@TempDir Path folder) throws IOException {
-    api = new FakeApi();
-    kube = Kube.open(api.kubeconfig(folder));
+  ShardedRestoreTest() {
     for (String set : List.of("shop-config", "shop-shard-0", "shop-shard-1")) {
       ObjectNode pod = Meta.create("v1", "Pod", "prod", set + "-2");
       BackupReport report =
@@ -113,12 +109,6 @@ public class ShardedRestoreTest {
       Json.with(pod, "metadata", "annotations").put(OwnPod.BACKUP, report.json());
       objects.add(pod);
     }
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
   }
 
   @Test
@@ -363,7 +353,6 @@ public class ShardedRestoreTest {
   @Test
   void aClusterIsResumedOnlyOnceItsRoutersExistAndNeedsAShardForWrites() {
     List<RestoredPart> parts = plan(request(1500));
-    var _ = api.storing();
     RestoreState state =
         StartedRestore.describe(parts, new RestorePoint(Instant.EPOCH), Invocation.NONE);
     StartedRestore restore = new StartedRestore(kube, state);
@@ -404,24 +393,8 @@ public class ShardedRestoreTest {
     return planner.parts(windows, windows.choose(request.to()).orElseThrow());
   }
 
-  public static void serve(FakeApi api, List<ObjectNode> objects) {
-    Map<String, ObjectNode> lists = new HashMap<>();
-    for (ObjectNode object : objects) {
-      String path = Ref.of(object, "prod").orElseThrow().path();
-      var _ = api.with("GET " + path, object.toString());
-      Json.list(
-              lists.computeIfAbsent(path.substring(0, path.lastIndexOf('/')), _ -> Json.object()),
-              "items")
-          .add(object);
-    }
-    lists.forEach(
-        (path, list) -> {
-          var _ = api.with("GET " + path, list.toString());
-        });
-  }
-
   private LiveShardedSource live() {
-    serve(api, objects);
+    trial.store("prod", objects);
     return new LiveShardedSource(
         kube, ShardedCluster.in(kube, "prod").getFirst(), InstantSource.fixed(NOW), _ -> {});
   }

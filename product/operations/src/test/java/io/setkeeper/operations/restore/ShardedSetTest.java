@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.RestoreProtocol;
-import io.setkeeper.testkit.FakeApi;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,7 +21,6 @@ class ShardedSetTest {
       """
       {"metadata": {"name": "conf"},
        "data": {"mongod.conf": "sharding:\\n  clusterRole: shardsvr\\n"}}""";
-  @TempDir private Path folder = Path.of("");
 
   private static String statefulSet(String option) {
     return """
@@ -46,18 +42,20 @@ class ShardedSetTest {
   })
   void aRoleInTheManifestsIsRefusedBeforeAnythingIsCreated(
       String option, boolean readOnly, String role) throws Exception {
-    try (FakeApi api = new FakeApi();
-        Kube kube = Kube.open(api.kubeconfig(folder))) {
+    try (Trial trial = new Trial()) {
       var _ =
-          api.with("GET /apis/apps/v1/namespaces/shop/statefulsets/mongo", statefulSet(option))
+          trial
+              .api()
+              .with("GET /apis/apps/v1/namespaces/shop/statefulsets/mongo", statefulSet(option))
               .with("GET /api/v1/namespaces/shop/configmaps", "{\"items\": [" + CONFIG_MAP + "]}");
       MongoSet set = MongoSet.of(Json.parse(statefulSet(option))).orElseThrow();
       RestoreProcedure restore =
-          RestoreTest.restore(kube, set, Requests.of(Instant.EPOCH, readOnly, Optional.empty()));
+          RestoreTest.restore(
+              trial.kube(), set, Requests.of(Instant.EPOCH, readOnly, Optional.empty()));
 
       assertThat(new Operation(() -> restore).step())
           .isEqualTo(StepResult.Blocked.refused(RestoreReason.SHARDED_ROLE.with(role)));
-      assertThat(api.requests()).allMatch(request -> request.startsWith("GET"));
+      assertThat(trial.api().requests()).allMatch(request -> request.startsWith("GET"));
     }
   }
 

@@ -9,25 +9,13 @@ import io.setkeeper.operations.ClusterReason;
 import io.setkeeper.operations.FakeShardedCluster;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.OperationTarget;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ClusterMembersTest {
-  private final FakeShardedCluster cluster;
-
-  ClusterMembersTest(@TempDir Path directory) throws IOException {
-    cluster = new FakeShardedCluster(directory).complete();
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    cluster.close();
-  }
+  @AutoClose private final FakeShardedCluster cluster = new FakeShardedCluster().complete();
 
   private ClusterMembers members(boolean lacksNames) {
     OperationTarget config = cluster.target("db-config");

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.MemberCertificate;
 import io.setkeeper.observe.CertificateCheck;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.SetProcedure;
@@ -20,14 +19,8 @@ import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.certificate.CertificateAuthority;
 import io.setkeeper.operations.certificate.CertificateSecrets;
 import io.setkeeper.operations.certificate.SetNames;
-import io.setkeeper.remote.cluster.ClusterPlace;
-import io.setkeeper.remote.cluster.KubeContext;
-import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.Commands;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,9 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,47 +41,16 @@ class RenewalTest {
   private static final String CA = "/api/v1/namespaces/shop/secrets/db-ca";
   private static final SetNames NAMES =
       new SetNames("shop", "db", "db", "cluster.local", List.of("*.db.example.org"));
-  private static final ObjectNode SET =
-      Json.parse(
-          """
-          {"metadata": {"name": "db", "namespace": "shop"}, "spec": {"template": {"spec": {"containers": [
-            {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"]},
-            {"name": "keeper", "image": "setkeeper/keeper", "readinessProbe": {"httpGet": {"port": 1}}}]}}}}
-          """);
 
   private final Instant now = Instant.now();
   private final CertificateText clientsCa = CertificateAuthority.create(now).certificate();
-  private final Trial trial = new Trial();
-  private final OperationTarget target;
-  private final CertificateEntries files;
-
-  RenewalTest(@TempDir Path folder) throws IOException {
-    Place place =
-        new ClusterPlace(
-            KubeContext.read(Optional.of(trial.api().kubeconfig(folder)), Optional.empty()));
-    target =
-        new OperationTarget(
-            trial.patches(folder).kube(),
-            place,
-            MongoSet.of(SET).orElseThrow(),
-            () -> MongodAccess.OPEN,
-            InstantSource.fixed(now));
-    files =
-        new CertificateEntries(
-            target.kube(),
-            "shop",
-            new SecretEntry("access", "tls.pem"),
-            new SecretEntry("access", "ca.crt"),
-            false);
-  }
-
-  @AfterEach
-  void close() {
-    trial.close();
-  }
+  @AutoClose private final Trial trial = new Trial();
+  private final OperationTarget target =
+      trial.target(FakeSet.described("db", "rs0", 1), InstantSource.fixed(now));
+  private final CertificateEntries files = RotatingMembers.certificateEntries(trial.kube());
 
   /** A set whose CA and certificate are this many days old. */
-  private ObedientObjects aged(int caDays, int certificateDays) {
+  private RotatingMembers aged(int caDays, int certificateDays) {
     CertificateAuthority ca = CertificateAuthority.create(now.minus(Duration.ofDays(caDays)));
     CertificateText certificate =
         ca.issue(
@@ -99,9 +60,9 @@ class RenewalTest {
     Map<String, String> texts = new HashMap<>(CertificateSecrets.apart(certificate));
     texts.put("tls.pem", certificate.text());
     texts.put("ca.crt", ca.certificate().with(clientsCa).text());
-    ObedientObjects objects = new ObedientObjects(trial.api(), texts);
+    RotatingMembers objects = new RotatingMembers(trial, texts);
     objects.annotateSecret(CertificateSecrets.CA_SECRET, "db-ca");
-    objects.add(CA, CertificateSecrets.ofCa(NAMES, ca));
+    trial.objects().put(CA, CertificateSecrets.ofCa(NAMES, ca));
     return objects;
   }
 
@@ -109,14 +70,13 @@ class RenewalTest {
     return CaSecret.of(files.read().certificateSecret(), NAMES);
   }
 
-  private SetProcedure call(ObedientObjects objects, boolean newCa) {
-    objects.read();
+  private SetProcedure call(RotatingMembers objects, boolean newCa) {
     Renewal renewal =
         Renewal.of(files.read(), stored(), newCa, CertificateAuthority.CERTIFICATE_LIFE, now);
     RotationProcedure<?, ?> rotation =
         new RotationProcedure<>(
             target,
-            MongoSet.template(target.kube(), SET),
+            objects.template(),
             objects,
             new CertificateRotator(
                 files,
@@ -129,13 +89,12 @@ class RenewalTest {
         renewal, stored(), files, rotation, new Commands(target.place(), "shop"));
   }
 
-  private void run(ObedientObjects objects) {
+  private void run(RotatingMembers objects) {
     assertThat(Trial.results(call(objects, false))).last().isInstanceOf(StepResult.Done.class);
-    objects.read();
   }
 
   /** Each call is killed after one change. */
-  private void runInPieces(ObedientObjects objects, boolean newCa) {
+  private void runInPieces(RotatingMembers objects, boolean newCa) {
     Stream<StepResult> results =
         Stream.generate(
             () -> {
@@ -145,7 +104,6 @@ class RenewalTest {
               }
             });
     assertThat(results.limit(10).anyMatch(StepResult.Done.class::isInstance)).isTrue();
-    objects.read();
   }
 
   private void assertUsable() {
@@ -166,7 +124,7 @@ class RenewalTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 700})
   void aRenewalAddsOutsideNamesAndTheSidecarsLoadIt(int days) {
-    ObedientObjects objects = aged(days, days);
+    RotatingMembers objects = aged(days, days);
     CertificateEntries.Read before = files.read();
 
     run(objects);
@@ -185,7 +143,7 @@ class RenewalTest {
   @ParameterizedTest
   @CsvSource({"3000, false", "10, true"})
   void anotherCaPausesForTheClientsHoweverOftenTheCommandIsKilled(int days, boolean newCa) {
-    ObedientObjects objects = aged(days, 10);
+    RotatingMembers objects = aged(days, 10);
     CertificateEntries.Read before = files.read();
 
     runInPieces(objects, newCa);
@@ -202,7 +160,7 @@ class RenewalTest {
   @ParameterizedTest
   @CsvSource({"3000, true", "3700, false"})
   void anExpiredCertificateIsReplacedAlthoughTheSetIsDown(int days, boolean keepsCa) {
-    ObedientObjects objects = aged(days, 731);
+    RotatingMembers objects = aged(days, 731);
     CertificateAuthority before = stored().authority();
     objects.fallIll();
 
@@ -216,7 +174,7 @@ class RenewalTest {
 
   @Test
   void neitherAPlanNorASetThatIsNotHealthyGetsANewCa() {
-    ObedientObjects objects = aged(3000, 10);
+    RotatingMembers objects = aged(3000, 10);
     assertThat(new Operation(() -> call(objects, false)).plan().steps()).hasSize(3);
     objects.fallIll();
 
@@ -226,8 +184,8 @@ class RenewalTest {
 
   @Test
   void aCertificateThatTheCaCantRenewIsRefusedWithTheCause() {
-    ObedientObjects objects = aged(10, 10);
-    objects.add(CA, CertificateSecrets.ofCa(NAMES, CertificateAuthority.create(now)));
+    RotatingMembers objects = aged(10, 10);
+    trial.objects().put(CA, CertificateSecrets.ofCa(NAMES, CertificateAuthority.create(now)));
     assertRefused(objects, RenewalReason.OTHER_CA.with("access", "db-ca"));
     objects.annotateSecret(CertificateSecrets.CA_SECRET, "gone");
     assertRefused(objects, RenewalReason.NO_CA.with("gone"));
@@ -237,11 +195,13 @@ class RenewalTest {
 
   @Test
   void aSecretThatWasOverwrittenIsRepairedAlthoughTheSetIsNotHealthy() {
-    ObedientObjects objects = aged(10, 10);
+    RotatingMembers objects = aged(10, 10);
     objects.fallIll();
-    objects.add(
-        "/api/v1/namespaces/shop/secrets/db-tls",
-        CertificateSecrets.ofMembers(NAMES, CertificateAuthority.create(now), now));
+    trial
+        .objects()
+        .put(
+            "/api/v1/namespaces/shop/secrets/db-tls",
+            CertificateSecrets.ofMembers(NAMES, CertificateAuthority.create(now), now));
     CertificateAuthority ca = stored().authority();
     SetSecret damaged = SetSecret.read(target.kube(), "shop", "db-tls");
     assertThat(SecretRepair.isIntact(damaged, ca)).isFalse();
@@ -254,7 +214,6 @@ class RenewalTest {
             CertificateSecrets.ofMembers(NAMES, ca, now));
 
     assertThat(Trial.results(repair)).last().isInstanceOf(StepResult.Done.class);
-    objects.read();
 
     assertThat(SecretRepair.isIntact(SetSecret.read(target.kube(), "shop", "db-tls"), ca)).isTrue();
     assertThat(Trial.results(repair))
@@ -279,7 +238,7 @@ class RenewalTest {
         .isEmpty();
   }
 
-  private void assertRefused(ObedientObjects objects, StepReason why) {
+  private void assertRefused(RotatingMembers objects, StepReason why) {
     assertThatThrownBy(() -> call(objects, false))
         .isInstanceOfSatisfying(
             BlockedException.class, e -> assertThat(e.blocked().why()).isEqualTo(why));

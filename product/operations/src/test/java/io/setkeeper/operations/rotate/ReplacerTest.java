@@ -1,19 +1,16 @@
 package io.setkeeper.operations.rotate;
 
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.Trial;
-import io.setkeeper.operations.upgrade.ObedientSet;
 import io.setkeeper.testkit.ExpectedFile;
-import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ReplacerTest {
   @Test
-  void aRotationChangesOnlyAnAnnotationOfThePods(@TempDir Path directory) throws IOException {
+  void aRotationChangesOnlyAnAnnotationOfThePods() {
     try (Trial trial = new Trial()) {
-      new Replacer(trial.patches(directory), PasswordEntry.MARK)
-          .replace(new ObedientSet(trial.api()).read(), "mark");
+      new Replacer(trial.patches(), PasswordEntry.MARK)
+          .replace(new FakeSet(trial, "db", 1).read(), "mark");
       ExpectedFile.check("patches/rotate.txt", trial.api().requests().getLast() + "\n");
     }
   }

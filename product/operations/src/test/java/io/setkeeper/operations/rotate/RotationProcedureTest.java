@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.plan.SecretRotationReason;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.CertificateText;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.OperationTarget;
@@ -18,96 +15,48 @@ import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
-import io.setkeeper.remote.cluster.ClusterPlace;
-import io.setkeeper.remote.cluster.KubeContext;
-import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.testkit.TestCertificate;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Rotations in a set whose Kubernetes does at once what it is asked for. */
 class RotationProcedureTest {
-  private static final PodTemplate TEMPLATE =
-      new PodTemplate(
-          Json.parse(
-              """
-              {"containers": [
-                 {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"]},
-                 {"name": "keeper", "image": "setkeeper/keeper", "readinessProbe": {"httpGet": {"port": 1}}}]}
-              """),
-          ConfigMaps.NONE);
   private static final SecretEntry KEY = new SecretEntry("access", "key");
 
-  private final Trial trial = new Trial();
-  private final OperationTarget target;
+  @AutoClose private final Trial trial = new Trial();
+  private final OperationTarget target =
+      trial.target(FakeSet.described("db", "rs0", 1), InstantSource.system());
 
-  RotationProcedureTest(@TempDir Path folder) throws IOException {
-    target =
-        new OperationTarget(
-            trial.patches(folder).kube(),
-            new ClusterPlace(
-                KubeContext.read(Optional.of(trial.api().kubeconfig(folder)), Optional.empty())),
-            new MongoSet(
-                "shop",
-                "db",
-                "rs0",
-                1,
-                0,
-                "db",
-                "cluster.local",
-                "mongo",
-                27017,
-                false,
-                true,
-                List.of()),
-            () -> MongodAccess.OPEN,
-            InstantSource.system());
+  private RotatingMembers with(String key, String text) {
+    return new RotatingMembers(trial, Map.of(key, text));
   }
 
-  @AfterEach
-  void close() {
-    trial.close();
-  }
-
-  private ObedientObjects with(String key, String text) {
-    return new ObedientObjects(trial.api(), Map.of(key, text));
-  }
-
-  private SetProcedure keyRotation(ObedientObjects objects, Optional<String> wanted) {
+  private SetProcedure keyRotation(RotatingMembers objects, Optional<String> wanted) {
     KeyFileEntry file = new KeyFileEntry(target.kube(), "shop", KEY);
     return new RotationProcedure<>(
-        target, TEMPLATE, objects, new KeyRotator(file, wanted, target.patches()));
+        target, objects.template(), objects, new KeyRotator(file, wanted, target.patches()));
   }
 
-  private SetProcedure passwordRotation(ObedientObjects objects) {
+  private SetProcedure passwordRotation(RotatingMembers objects) {
     PasswordEntry password =
         new PasswordEntry(
             target.kube(), "shop", new SecretEntry("access", "password"), "keeper", "admin");
     return new RotationProcedure<>(
         target,
-        TEMPLATE,
+        objects.template(),
         objects,
         new PasswordRotator(
             password, Optional.of("staple"), objects, target.patches(), target.clock()));
   }
 
   private SetProcedure certificateRotation(
-      ObedientObjects objects, TestCertificate next, boolean isCaOnly) throws Exception {
-    CertificateEntries files =
-        new CertificateEntries(
-            target.kube(),
-            "shop",
-            new SecretEntry("access", "tls.pem"),
-            new SecretEntry("access", "ca.crt"),
-            false);
+      RotatingMembers objects, TestCertificate next, boolean isCaOnly) throws Exception {
+    CertificateEntries files = RotatingMembers.certificateEntries(trial.kube());
     CertificateText ca = new CertificateText("ca.pem", next.pem());
     Optional<NewCertificate> certificate =
         Optional.of(
@@ -115,15 +64,15 @@ class RotationProcedureTest {
             .filter(_ -> !isCaOnly);
     return new RotationProcedure<>(
         target,
-        TEMPLATE,
+        objects.template(),
         objects,
         new CertificateRotator(files, ca, certificate, objects, target.patches(), target.clock()));
   }
 
-  private ObedientObjects withCertificate() throws Exception {
+  private RotatingMembers withCertificate() throws Exception {
     TestCertificate former = TestCertificate.of("db", "db");
-    return new ObedientObjects(
-        trial.api(), Map.of("tls.pem", former.pem() + former.keyPem(), "ca.crt", former.pem()));
+    return new RotatingMembers(
+        trial, Map.of("tls.pem", former.pem() + former.keyPem(), "ca.crt", former.pem()));
   }
 
   private static Stream<StepReason.Code> applied(List<StepResult> results) {
@@ -137,7 +86,7 @@ class RotationProcedureTest {
 
   @Test
   void theMembersHaveBothKeysBeforeTheFormerOneGoes() {
-    ObedientObjects objects = with("key", "b2xk\n");
+    RotatingMembers objects = with("key", "b2xk\n");
 
     List<StepResult> results = Trial.results(keyRotation(objects, Optional.of("bmV3")));
 
@@ -145,14 +94,15 @@ class RotationProcedureTest {
         .containsExactly("{key=- b2xk\n- bmV3\n}", "pods", "{key=bmV3\n}", "pods");
     assertThat(results.getLast()).isInstanceOf(StepResult.Done.class);
     assertThat(results.toString()).doesNotContain("bmV3", "b2xk");
-    assertThat(trial.api().requests())
-        .filteredOn(request -> request.startsWith("PATCH /api/v1"))
-        .allMatch(request -> request.contains("\"resourceVersion\":\"7\""));
+    assertThat(trial.requests("PATCH /api/v1"))
+        .satisfiesExactly(
+            first -> assertThat(first).contains("\"resourceVersion\":\"7\""),
+            second -> assertThat(second).contains("\"resourceVersion\":\"8\""));
   }
 
   @Test
   void aPlanHasTheStepsAndChangesNothing() {
-    ObedientObjects objects = with("key", "b2xk\n");
+    RotatingMembers objects = with("key", "b2xk\n");
 
     Plan plan = new Operation(() -> keyRotation(objects, Optional.empty())).plan();
 
@@ -168,7 +118,7 @@ class RotationProcedureTest {
 
   @Test
   void aRotationThatHasBegunIsFinishedAndNoOtherBegins() {
-    ObedientObjects objects = with("key", "- b2xk\n- bmV3\n");
+    RotatingMembers objects = with("key", "- b2xk\n- bmV3\n");
     SetProcedure rotation = keyRotation(objects, Optional.empty());
 
     assertThat(rotation.plan(rotation.read()).state())
@@ -180,7 +130,7 @@ class RotationProcedureTest {
 
   @Test
   void aSetThatHasTheWantedKeyNeedNotBeHealthy() {
-    ObedientObjects objects = with("key", "bmV3\n");
+    RotatingMembers objects = with("key", "bmV3\n");
     objects.fallIll();
 
     assertThat(Trial.results(keyRotation(objects, Optional.of("bmV3"))).getLast())
@@ -189,7 +139,7 @@ class RotationProcedureTest {
 
   @Test
   void noRotationBeginsOnASetThatIsNotHealthy() {
-    ObedientObjects objects = with("key", "b2xk\n");
+    RotatingMembers objects = with("key", "b2xk\n");
     objects.fallIll();
 
     assertThat(Trial.results(keyRotation(objects, Optional.empty())))
@@ -202,7 +152,7 @@ class RotationProcedureTest {
 
   @Test
   void aSecretThatHelmWouldWriteBackIsNotChanged() {
-    ObedientObjects objects = with("key", "b2xk\n");
+    RotatingMembers objects = with("key", "b2xk\n");
     objects.labelSecret("app.kubernetes.io/managed-by", "Helm");
     StepReason owned =
         RotationReason.SECRET_OWNED.with("Helm", "access", RotationReason.KEY_BY_HAND.with());
@@ -217,7 +167,7 @@ class RotationProcedureTest {
 
   @Test
   void theSecretHasTheNextPasswordBeforeTheUser() {
-    ObedientObjects objects = with("password", "old");
+    RotatingMembers objects = with("password", "old");
     objects.answer(new Outcome.Unknown("no answer"), new Outcome.Done());
 
     List<StepResult> results = Trial.results(passwordRotation(objects));
@@ -235,7 +185,7 @@ class RotationProcedureTest {
 
   @Test
   void aUserThatCantBeChangedKeepsItsPassword() {
-    ObedientObjects objects = with("password", "old");
+    RotatingMembers objects = with("password", "old");
     objects.answer(new Outcome.Refused("11 UserNotFound"));
 
     assertThat(Trial.results(passwordRotation(objects)).getLast())
@@ -248,7 +198,7 @@ class RotationProcedureTest {
 
   @Test
   void theMembersTrustBothCasWhileTheyGetTheNewCertificate() throws Exception {
-    ObedientObjects objects = withCertificate();
+    RotatingMembers objects = withCertificate();
     TestCertificate next = TestCertificate.of("db", "db");
 
     List<StepResult> results = Trial.results(certificateRotation(objects, next, false));

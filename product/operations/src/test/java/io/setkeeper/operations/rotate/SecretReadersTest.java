@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.SecretEntry;
-import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.operations.FakeSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,19 +17,7 @@ class SecretReadersTest {
 
   private final SecretReaders readers =
       new SecretReaders(
-          new MongoSet(
-              "shop",
-              "db",
-              "rs0",
-              1,
-              0,
-              "db",
-              "cluster.local",
-              "mongo",
-              27017,
-              false,
-              true,
-              List.of()),
+          FakeSet.described("db", "rs0", 1),
           List.of(
               Json.parse(POD.formatted("db-0", PASSWORD, FILES)),
               Json.parse(POD.formatted("web", PASSWORD, "")),

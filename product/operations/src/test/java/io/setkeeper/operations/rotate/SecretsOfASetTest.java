@@ -6,13 +6,10 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The search for the secrets of a set in its manifests. */
 class SecretsOfASetTest {
@@ -22,19 +19,8 @@ class SecretsOfASetTest {
   private static final String KEY_FILE =
       "{\"name\": \"SETKEEPER_KEY_FILE\", \"value\": \"/etc/key\"}";
 
-  private final FakeApi api;
-  private final Kube kube;
-
-  SecretsOfASetTest(@TempDir Path folder) throws IOException {
-    api = new FakeApi();
-    kube = Kube.open(api.kubeconfig(folder));
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
-  }
+  @AutoClose private final Trial trial = new Trial();
+  private final Kube kube = trial.kube();
 
   private static PodTemplate template(String argument, String... variables) {
     return new PodTemplate(

@@ -11,27 +11,18 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.SidecarContract;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.progress.ConversionReason;
-import io.setkeeper.operations.upgrade.ObedientSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 class ConversionChecksTest {
-  private final ObservedSet seen;
-  private final ObjectNode pod = ObedientSet.pod(0, "a", true);
+  private final ObservedSet seen = FakeSet.example();
+  private final ObjectNode pod = seen.podObjects().getFirst().asObject();
   private List<Member> further = List.of();
-
-  ConversionChecksTest() {
-    try (Trial trial = new Trial()) {
-      seen = new ObedientSet(trial.api()).read();
-    }
-    Json.with(pod, "metadata", "annotations")
-        .put(SidecarContract.CAPABILITIES, "drain-writes,shards");
-  }
 
   private List<String> obstacles(int release, int features, boolean isSuspended) {
     Compatibility versions =

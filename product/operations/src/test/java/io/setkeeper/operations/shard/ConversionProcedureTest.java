@@ -10,26 +10,19 @@ import io.setkeeper.operations.FakeShardedCluster;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.progress.ConversionReason;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ConversionProcedureTest {
-  private final FakeShardedCluster cluster;
+  @AutoClose private final FakeShardedCluster cluster = new FakeShardedCluster();
   private final Path manifests;
 
-  ConversionProcedureTest(@TempDir Path directory) throws IOException {
-    cluster = new FakeShardedCluster(directory);
+  ConversionProcedureTest(@TempDir Path directory) {
     cluster.add("db", "mongod --replSet db");
     manifests = directory.resolve("manifests");
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    cluster.close();
   }
 
   private StepResult convert() {

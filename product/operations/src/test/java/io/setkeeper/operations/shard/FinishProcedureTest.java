@@ -7,27 +7,18 @@ import io.setkeeper.core.sharding.ClusterAnnotations;
 import io.setkeeper.operations.FakeShardedCluster;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class FinishProcedureTest {
-  private final FakeShardedCluster cluster;
+  @AutoClose private final FakeShardedCluster cluster = new FakeShardedCluster().complete();
 
-  FinishProcedureTest(@TempDir Path directory) throws IOException {
-    cluster = new FakeShardedCluster(directory).complete();
-    cluster.edit(
-        "db-shard",
-        it ->
-            it.withObject("/metadata/annotations").put(ClusterAnnotations.DIRECT_CLIENTS, "true"));
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    cluster.close();
+  FinishProcedureTest() {
+    cluster
+        .statefulSet("db-shard")
+        .withObject("/metadata/annotations")
+        .put(ClusterAnnotations.DIRECT_CLIENTS, "true");
   }
 
   private StepResult finish(String... ignored) {

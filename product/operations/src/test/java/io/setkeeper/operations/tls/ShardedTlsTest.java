@@ -13,26 +13,14 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.certificate.CertificateSource;
 import io.setkeeper.operations.certificate.IssuanceReason;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ShardedTlsTest {
-  private final FakeShardedCluster cluster;
-
-  ShardedTlsTest(@TempDir Path directory) throws IOException {
-    cluster = new FakeShardedCluster(directory).complete();
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    cluster.close();
-  }
+  @AutoClose private final FakeShardedCluster cluster = new FakeShardedCluster().complete();
 
   private static TlsRequest on() {
     return new TlsRequest.On(Optional.empty(), new CertificateSource.OwnCa(), false, false, false);
@@ -65,9 +53,7 @@ class ShardedTlsTest {
 
   @Test
   void anObstacleOfTheRoutersStopsTheFirstStep() {
-    cluster.edit(
-        "db-router",
-        it -> it.withObject("/spec/template/spec/containers/0").remove("readinessProbe"));
+    cluster.server("db-router").remove("readinessProbe");
     assertRefused(
         ClusterPlanReason.IN_PART.with("db-router", OperationReason.NO_ROUTER_PROBE.with()));
   }

@@ -11,10 +11,9 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.progress.OperationProgress;
-import io.setkeeper.operations.upgrade.ObedientSet;
 import io.setkeeper.status.SetStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,19 +30,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A set {@code db} of three pods. A test changes its objects as an operation would. */
 class UnfinishedOperationsTest {
-  private final ObjectNode set;
-  private final SetStatus healthy;
+  private final ObservedSet example = FakeSet.example();
+  private final ObjectNode set = example.statefulSet();
+  private final SetStatus healthy = example.status();
   private final List<JsonNode> pods = new ArrayList<>();
   private final List<JsonNode> claims = new ArrayList<>();
-  private Snapshot snapshot;
+  private Snapshot snapshot = example.snapshot();
 
   UnfinishedOperationsTest() {
-    try (Trial trial = new Trial()) {
-      ObservedSet seen = new ObedientSet(trial.api()).read();
-      set = seen.statefulSet();
-      healthy = seen.status();
-      snapshot = seen.snapshot();
-    }
     set.withObject("/spec")
         .put("replicas", 3)
         .withArray("volumeClaimTemplates")
@@ -63,7 +57,8 @@ class UnfinishedOperationsTest {
     pods.clear();
     set.withObject("/status").put("updateRevision", "a").put("updatedReplicas", 3);
     for (int i = 0; i < 3; i++) {
-      ObjectNode pod = ObedientSet.pod(i, "a", true);
+      ObjectNode pod = example.podObjects().getFirst().deepCopy().asObject();
+      pod.withObject("/metadata").put("name", "db-" + i);
       pod.set("spec", set.at("/spec/template/spec").deepCopy());
       pod.withObject("/metadata")
           .set("annotations", set.withObject("/spec/template/metadata/annotations").deepCopy());

@@ -9,8 +9,8 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.ClusterRegistry;
 import io.setkeeper.operations.ClusterReason;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.cluster.UnmanagedParts;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.util.List;
@@ -23,31 +23,11 @@ class ClusterChecksTest {
   private static final UpgradeStep PODS = new UpgradeStep.ReplacePods(V83);
   private static final UpgradeStep FEATURES = new UpgradeStep.RaiseFeatures(V83);
   private static final List<MongoSet> OWN =
-      List.of(set("mongo", "rs0"), set("mongo-router", "mongo-router"));
+      List.of(
+          FakeSet.described("mongo", "rs0", 2),
+          FakeSet.described("mongo-router", "mongo-router", 2));
 
-  private final ObservedSet config;
-
-  ClusterChecksTest() {
-    try (Trial trial = new Trial()) {
-      config = new ObedientSet(trial.api()).read();
-    }
-  }
-
-  private static MongoSet set(String name, String setName) {
-    return new MongoSet(
-        "shop",
-        name,
-        setName,
-        2,
-        0,
-        name,
-        "cluster.local",
-        "mongo",
-        27017,
-        false,
-        false,
-        List.of());
-  }
+  private final ObservedSet config = FakeSet.example();
 
   private List<StepReason> obstacles(ClusterRegistry registry, UpgradeStep... left) {
     return new ClusterChecks(List.of(config))
@@ -109,10 +89,10 @@ class ClusterChecksTest {
   @Test
   void routersThatKeepTheirImageAreNamed() {
     ClusterChecks checks = new ClusterChecks(List.of(config));
-    MongoSet replaced = set(config.name(), "");
+    MongoSet replaced = FakeSet.described(config.name(), "", 2);
 
     assertThat(checks.idleRouters(List.of(replaced))).isEmpty();
-    assertThat(checks.idleRouters(List.of(replaced, set("spare", ""))))
+    assertThat(checks.idleRouters(List.of(replaced, FakeSet.described("spare", "", 2))))
         .contains(ClusterUpgradeReason.IDLE_ROUTERS.with(List.of("spare")));
   }
 }

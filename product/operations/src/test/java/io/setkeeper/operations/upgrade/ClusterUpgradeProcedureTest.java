@@ -9,26 +9,14 @@ import io.setkeeper.operations.FakeShardedCluster;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The upgrade of a sharded cluster, with its {@link HeldCluster}. */
 class ClusterUpgradeProcedureTest {
-  private final FakeShardedCluster cluster;
-
-  ClusterUpgradeProcedureTest(@TempDir Path directory) throws IOException {
-    cluster = new FakeShardedCluster(directory).complete();
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    cluster.close();
-  }
+  @AutoClose private final FakeShardedCluster cluster = new FakeShardedCluster().complete();
 
   private Operation upgrade(boolean finish) {
     UpgradeTarget target = new UpgradeTarget(new MongoVersion(8, 0), "8.0", Optional.empty());
@@ -90,9 +78,10 @@ class ClusterUpgradeProcedureTest {
   void removingTheHoldStopsTheUpgrade() {
     try (Operation operation = upgrade(true)) {
       stepUntil(operation, "db-router balancerStop");
-      cluster.edit(
-          "db-config",
-          it -> it.withObject("/metadata/annotations").remove(ClusterAnnotations.HOLD));
+      cluster
+          .statefulSet("db-config")
+          .withObject("/metadata/annotations")
+          .remove(ClusterAnnotations.HOLD);
       assertThat(operation.step()).isEqualTo(HeldCluster.takenBack().blocked());
     }
   }

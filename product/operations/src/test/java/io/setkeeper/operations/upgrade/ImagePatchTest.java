@@ -1,17 +1,23 @@
 package io.setkeeper.operations.upgrade;
 
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.create.ExampleSet;
+import io.setkeeper.status.SetStatus;
 import io.setkeeper.testkit.ExpectedFile;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ImagePatchTest {
   @Test
   void everyContainerWithMongodsImageGetsTheNewOne() {
-    try (Trial trial = new Trial()) {
-      ObservedSet set = new ObedientSet(trial.api()).with(ExampleSet.REFERENCE.statefulSet());
-      ExpectedFile.check("patches/upgrade.jsonl", ExampleSet.line(set.imagePatch("mongo:8.2")));
-    }
+    ObservedSet set =
+        new ObservedSet(
+            ExampleSet.REFERENCE.statefulSet(),
+            "mongo",
+            FakeSet.NO_MEMBERS,
+            SetStatus.unknown("rs0"),
+            List.of());
+    ExpectedFile.check("patches/upgrade.jsonl", ExampleSet.line(set.imagePatch("mongo:8.2")));
   }
 }

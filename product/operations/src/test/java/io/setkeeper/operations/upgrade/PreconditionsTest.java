@@ -6,10 +6,9 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.operations.Trial;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,14 +20,8 @@ class PreconditionsTest {
   private static final MongoVersion V6 = new MongoVersion(6, 0);
   private static final MongoVersion V8 = new MongoVersion(8, 0);
 
-  private final Trial trial = new Trial();
-  private final ObservedSet set = new ObedientSet(trial.api()).read();
+  private final ObservedSet set = FakeSet.example();
   private final ObjectNode pod = set.statefulSet().withObject("/spec/template/spec");
-
-  @AfterEach
-  void close() {
-    trial.close();
-  }
 
   private Preconditions on(String... kernels) {
     PodTemplate template = new PodTemplate(pod, ConfigMaps.NONE);

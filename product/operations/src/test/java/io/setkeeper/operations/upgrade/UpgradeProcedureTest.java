@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UpgradePlanReason;
-import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.MongoVersion;
-import io.setkeeper.core.state.SetRecord;
-import io.setkeeper.core.state.Snapshot;
-import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.operations.BlockedException;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
@@ -20,46 +17,36 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.Trial;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.Problem;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An upgrade of a set whose Kubernetes does at once what it is asked for. */
 class UpgradeProcedureTest {
-  private static final String PODS = "/api/v1/namespaces/shop/pods";
   private static final String MONGO = "registry:5000/mongo:";
   private static final MongoVersion V5 = new MongoVersion(5, 0);
   private static final MongoVersion V6 = new MongoVersion(6, 0);
   private static final MongoVersion V7 = new MongoVersion(7, 0);
 
-  @TempDir private Path folder = Path.of("");
-  private final Trial trial = new Trial();
-  private final ObedientSet set = new ObedientSet(trial.api());
+  @AutoClose private final Trial trial = new Trial();
+  private final UpgradingSet mongods = new UpgradingSet(trial);
+  private final FakeSet set = mongods.set;
   private Supplier<ObservedSet> reader = set::read;
   private Map<MongoVersion, String> via = Map.of();
 
-  @AfterEach
-  void close() {
-    trial.close();
-  }
-
-  private UpgradeProcedure procedure(String to, boolean finish) throws IOException {
+  private UpgradeProcedure procedure(String to, boolean finish) {
     Optional<UpgradeTarget> target =
         MongoVersion.parse(to).map(it -> new UpgradeTarget(it, to, Optional.empty(), via));
     return new UpgradeProcedure(
-        ObedientSet.client(reader, trial.patches(folder)),
-        new UpgradeRequest(target, finish, (_, _) -> {}));
+        mongods.client(reader), new UpgradeRequest(target, finish, (_, _) -> {}));
   }
 
-  private List<StepResult> upgrade(String to, boolean finish) throws IOException {
+  private List<StepResult> upgrade(String to, boolean finish) {
     return Trial.results(procedure(to, finish));
   }
 
@@ -68,7 +55,7 @@ class UpgradeProcedureTest {
   }
 
   @Test
-  void eachMajorReleaseIsRunAndItsFeaturesAreSetBeforeTheNextOne() throws IOException {
+  void eachMajorReleaseIsRunAndItsFeaturesAreSetBeforeTheNextOne() {
     assertThat(upgrade("7.0", false))
         .containsExactly(
             new StepResult.Begun(List.of()),
@@ -76,29 +63,28 @@ class UpgradeProcedureTest {
             new StepResult.Applied(UpgradeReason.RAISING_FEATURES.with(V6)),
             new StepResult.Applied(UpgradeReason.REPLACING_PODS.with(MONGO + "7.0")),
             new StepResult.Done(List.of(UpgradeReason.UNFINISHED.with(V7))));
-    assertThat(set.history()).containsExactly(MONGO + "6.0", "features 6.0", MONGO + "7.0");
+    assertThat(mongods.history).containsExactly(MONGO + "6.0", "features 6.0", MONGO + "7.0");
   }
 
   @Test
-  void aSetOnAMinorReleaseRunsTheLastOneBeforeTheNextMajorReleaseWithItsSuffix()
-      throws IOException {
+  void aSetOnAMinorReleaseRunsTheLastOneBeforeTheNextMajorReleaseWithItsSuffix() {
     String server = "mongodb/mongodb-community-server:";
-    set.running(server + "8.2.6-ubi9", new MongoVersion(8, 2));
+    mongods.running(server + "8.2.6-ubi9", new MongoVersion(8, 2));
 
     upgrade("9.0", false);
 
-    assertThat(set.history())
+    assertThat(mongods.history)
         .containsExactly(server + "8.3-ubi9", "features 8.3", server + "9.0-ubi9");
   }
 
   @Test
-  void aReleaseOnTheWayGetsTheImageThatTheUserNamesAndThePlanSaysSo() throws IOException {
+  void aReleaseOnTheWayGetsTheImageThatTheUserNamesAndThePlanSaysSo() {
     via = Map.of(V6, "ours/db:6.0.9-fips");
 
     List<Plan.Step> planned = procedure("7.0", false).plan(set.read()).steps();
     upgrade("7.0", false);
 
-    assertThat(set.history())
+    assertThat(mongods.history)
         .containsExactly("ours/db:6.0.9-fips", "features 6.0", "ours/db:7.0-fips");
     assertThat(planned.getFirst().what().facts()).containsEntry("image", "ours/db:6.0.9-fips");
     assertThat(planned.getLast().what().facts()).containsEntry("image", "ours/db:7.0-fips");
@@ -106,7 +92,7 @@ class UpgradeProcedureTest {
   }
 
   @Test
-  void anImageForAReleaseThatIsNotOnTheWayIsRefused() throws IOException {
+  void anImageForAReleaseThatIsNotOnTheWayIsRefused() {
     MongoVersion minor = new MongoVersion(6, 2);
     via = Map.of(minor, MONGO + minor);
 
@@ -116,8 +102,8 @@ class UpgradeProcedureTest {
   }
 
   @Test
-  void thePlanWarnsIfTheRepositoryHasTagsOfItsOwn() throws IOException {
-    set.running("ours/db:1.3", V5);
+  void thePlanWarnsIfTheRepositoryHasTagsOfItsOwn() {
+    mongods.running("ours/db:1.3", V5);
 
     assertThat(procedure("6.0", false).plan(set.read()).steps().getFirst().notes())
         .containsExactly(UpgradeReason.GUESSED_IMAGE.with("ours/db:6.0", "ours/db:1.3", V5));
@@ -132,14 +118,14 @@ class UpgradeProcedureTest {
     "ours/db:1.3, ours/db:1.3"
   })
   void theWayBackLeadsToThePresentImageUnlessItsNameFloats(String present, String noted) {
-    set.running(present, new MongoVersion(8, 2));
+    mongods.running(present, new MongoVersion(8, 2));
 
     assertThat(FormerRelease.of(set.read())).containsEntry(FormerRelease.IMAGE, Optional.of(noted));
   }
 
   @Test
-  void thePlanHasEachStepWithItsObstaclesAndChangesNothing() throws IOException {
-    set.withArgument("--journal");
+  void thePlanHasEachStepWithItsObstaclesAndChangesNothing() {
+    set.mongod().withArray("command").add("--journal");
 
     Plan plan = procedure("7.0", false).plan(set.read());
 
@@ -151,27 +137,27 @@ class UpgradeProcedureTest {
   }
 
   @Test
-  void theLastFeaturesAreSetOnlyToFinishTheUpgrade() throws IOException {
+  void theLastFeaturesAreSetOnlyToFinishTheUpgrade() {
     upgrade("6.0", false);
-    assertThat(set.history()).containsExactly(MONGO + "6.0");
+    assertThat(mongods.history).containsExactly(MONGO + "6.0");
 
     assertThat(upgrade("", true).getLast())
         .isInstanceOfSatisfying(
             StepResult.Done.class,
             done -> assertThat(done.summary()).startsWith(UpgradeReason.FINISHED.with(V6)));
-    assertThat(set.history()).containsExactly(MONGO + "6.0", "features 6.0");
+    assertThat(mongods.history).containsExactly(MONGO + "6.0", "features 6.0");
   }
 
   @Test
-  void aFormerReleaseIsNoTarget() throws IOException {
+  void aFormerReleaseIsNoTarget() {
     assertThat(upgrade("4.4", true))
         .containsExactly(
             refused(UpgradePlanReason.NEWER_THAN_TARGET.with(V5, new MongoVersion(4, 4))));
   }
 
   @Test
-  void anUpgradeThatWouldSetTheFeaturesOfAShardIsRefusedBeforeItsFirstStep() throws IOException {
-    set.asShard();
+  void anUpgradeThatWouldSetTheFeaturesOfAShardIsRefusedBeforeItsFirstStep() {
+    mongods.asShard();
     StepResult refusal =
         refused(UpgradePlanReason.SHARDED.with(UpgradePlanReason.ONE_RELEASE_AT_A_TIME.with()));
 
@@ -181,8 +167,8 @@ class UpgradeProcedureTest {
   }
 
   @Test
-  void aShardGetsTheNextReleaseAndIsFinishedThroughMongos() throws IOException {
-    set.asShard();
+  void aShardGetsTheNextReleaseAndIsFinishedThroughMongos() {
+    mongods.asShard();
 
     StepResult last = upgrade("6.0", false).getLast();
 
@@ -197,18 +183,18 @@ class UpgradeProcedureTest {
         .containsExactly(
             refused(
                 UpgradePlanReason.SHARDED.with(UpgradePlanReason.RAISE_THROUGH_MONGOS.with(how))));
-    assertThat(set.history()).containsExactly(MONGO + "6.0");
+    assertThat(mongods.history).containsExactly(MONGO + "6.0");
   }
 
   @Test
-  void aVersionOfTheSameSeriesTakesOneStep() throws IOException {
+  void aVersionOfTheSameSeriesTakesOneStep() {
     upgrade("5.0.31", false);
 
-    assertThat(set.history()).containsExactly(MONGO + "5.0.31");
+    assertThat(mongods.history).containsExactly(MONGO + "5.0.31");
   }
 
   @Test
-  void everyChangeNamesTheStateThatItWasBasedOn() throws IOException {
+  void everyChangeNamesTheStateThatItWasBasedOn() {
     upgrade("6.0", false);
 
     assertThat(trial.api().requests())
@@ -219,8 +205,8 @@ class UpgradeProcedureTest {
   }
 
   @Test
-  void anOptionThatTheNextReleaseRefusesStopsTheUpgradeBeforeIt() throws IOException {
-    set.withArgument("--journal");
+  void anOptionThatTheNextReleaseRefusesStopsTheUpgradeBeforeIt() {
+    set.mongod().withArray("command").add("--journal");
 
     StepResult.Blocked blocked = (StepResult.Blocked) upgrade("7.0", false).getLast();
 
@@ -229,38 +215,24 @@ class UpgradeProcedureTest {
         .asString()
         .contains("REFUSED_OPTION", "option=--journal,", "release=7.0");
     assertThat(blocked.advice()).containsExactly(OperationReason.SET_STAYS.with());
-    assertThat(set.history()).containsExactly(MONGO + "6.0", "features 6.0");
+    assertThat(mongods.history).containsExactly(MONGO + "6.0", "features 6.0");
   }
 
   /** The pods are being replaced, from revision a to c. No node takes a pod of this revision. */
   private void stopsAtAPodOf(String revision, boolean forGood) {
-    trial.api().with("DELETE " + PODS + "/db-0", "{}");
-    ObservedSet seen = set.read();
-    seen.statefulSet().withObject("/status").put("updateRevision", "c");
-    Problem problem =
-        new Problem(
-            "pod/db-0",
-            Optional.empty(),
-            "the pod can't be scheduled",
-            "Add a node",
-            List.of(),
-            forGood);
-    ObservedSet stuck =
-        new ObservedSet(
-            seen.statefulSet(),
-            seen.container(),
-            seen.snapshot(),
-            seen.status().with(List.of(problem)),
-            List.of(ObedientSet.pod(0, revision, false)));
-    reader = () -> isDeleted() ? set.read() : stuck;
+    set.fail(revision, "the pod can't be scheduled", forGood);
+    for (String cache : List.of("1", "2")) {
+      set.command("mongod --replSet rs0 --wiredTigerCacheSizeGB " + cache);
+      trial.controller().settle();
+    }
   }
 
   private boolean isDeleted() {
-    return trial.api().requests().stream().anyMatch(it -> it.startsWith("DELETE " + PODS));
+    return !trial.requests("DELETE " + Trial.PODS).isEmpty();
   }
 
   @Test
-  void anUpgradeThatWaitsKnowsWhyThePodDoesNotStart() throws IOException {
+  void anUpgradeThatWaitsKnowsWhyThePodDoesNotStart() {
     stopsAtAPodOf("c", false);
     UpgradeProcedure procedure = procedure("6.0", false);
 
@@ -278,7 +250,7 @@ class UpgradeProcedureTest {
   }
 
   @Test
-  void aFailingPodOfTheFormerReleaseKeepsThatRelease() throws IOException {
+  void aFailingPodOfTheFormerReleaseKeepsThatRelease() {
     stopsAtAPodOf("a", true);
 
     assertThat(upgrade("6.0", false).getLast())
@@ -291,7 +263,7 @@ class UpgradeProcedureTest {
   }
 
   @Test
-  void afterTheStatefulSetWasFixedThePodThatDidNotStartIsReplaced() throws IOException {
+  void afterTheStatefulSetWasFixedThePodThatDidNotStartIsReplaced() {
     stopsAtAPodOf("b", false);
 
     assertThat(upgrade("6.0", false))
@@ -302,20 +274,20 @@ class UpgradeProcedureTest {
   }
 
   @Test
-  void anImageWithAnotherReleaseThanItsTagSaysIsNamed() throws IOException {
-    set.withWrongImages();
+  void anImageWithAnotherReleaseThanItsTagSaysIsNamed() {
+    mongods.hasWrongImages = true;
 
     assertThat(upgrade("6.0", false))
         .endsWith(refused(UpgradeReason.WRONG_IMAGE.with(MONGO + "6.0", V5, V6)));
   }
 
   @Test
-  void anUpgradeStopsWhenSomebodyElseGoesBack() throws IOException {
+  void anUpgradeStopsWhenSomebodyElseGoesBack() {
     String former = set.read().image();
     reader =
         () -> {
           ObservedSet seen = set.read();
-          if (!set.history().isEmpty()) {
+          if (!mongods.history.isEmpty()) {
             seen.statefulSet().withObject("/metadata/annotations").put(FormerRelease.IMAGE, former);
             seen.statefulSet().withObject("/spec/template/spec/containers/0").put("image", former);
           }
@@ -324,24 +296,19 @@ class UpgradeProcedureTest {
 
     assertThat(upgrade("6.0", true))
         .endsWith(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
-    assertThat(set.history()).containsExactly(MONGO + "6.0");
+    assertThat(mongods.history).containsExactly(MONGO + "6.0");
   }
 
   @Test
-  void aSetWithoutAPrimaryIsRefusedUnlessThePlanHasSeenOne() throws IOException {
+  void aSetWithoutAPrimaryIsRefusedUnlessThePlanHasSeenOne() {
     ObservedSet seen = set.read();
-    Snapshot nobody =
-        new Snapshot(
-            "db-0",
-            new StatefulSetView.Absent(),
-            List.of(),
-            List.of(),
-            new SetRecord.None(),
-            new LeaseView.Free(),
-            Map.of());
     ObservedSet electing =
         new ObservedSet(
-            seen.statefulSet(), seen.container(), nobody, SetStatus.unknown("rs0"), List.of());
+            seen.statefulSet(),
+            seen.container(),
+            FakeSet.NO_MEMBERS,
+            SetStatus.unknown("rs0"),
+            List.of());
     UpgradeProcedure procedure = procedure("6.0", false);
 
     assertThatThrownBy(() -> procedure.begin(electing)).isInstanceOf(BlockedException.class);

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,19 +23,13 @@ class KubeOutageTest {
   private static final Ref SECRET = Ref.to(Kind.SECRET, "shop", "key");
   private static final Ref POD = Ref.to(Kind.POD, "shop", "mongo-0");
 
-  private final FakeApi api = new FakeApi().storing();
+  @AutoClose private final FakeApi api = new FakeApi().storing();
   private final List<String> notices = new CopyOnWriteArrayList<>();
-  private final Kube kube;
+  @AutoClose private final Kube kube;
 
   KubeOutageTest(@TempDir Path directory) throws IOException {
     kube = Kube.open(api.kubeconfig(directory));
     kube.outage().rideOut(notices::add);
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
   }
 
   private static ObjectNode secret(String value) {

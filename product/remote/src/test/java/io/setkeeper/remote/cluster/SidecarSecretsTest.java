@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +31,7 @@ class SidecarSecretsTest {
           {"name": "setkeeper", "image": "setkeeper/keeper:1", "envFrom": [{"secretRef": {"name": "all"}}]}]}}}}
       """;
 
-  private final FakeApi api;
+  @AutoClose private final FakeApi api;
   @TempDir private Path folder = Path.of("");
 
   SidecarSecretsTest() throws IOException {
@@ -42,11 +42,6 @@ class SidecarSecretsTest {
                 """
                 {"stringData": {"MONGODB_USERNAME": "keeper", "MONGODB_PASSWORD": "its", "key": "abcdefgh", "ca": "BEGIN CERTIFICATE", "pem": "PEM"}}
                 """);
-  }
-
-  @AfterEach
-  void stop() {
-    api.close();
   }
 
   private MongodAccess complete(String option, MongodAccess given) throws IOException {

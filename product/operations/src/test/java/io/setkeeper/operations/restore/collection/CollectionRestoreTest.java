@@ -10,15 +10,14 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.restore.LiveSource;
 import io.setkeeper.operations.restore.Requests;
 import io.setkeeper.operations.restore.ShardedRestoreTest;
 import io.setkeeper.operations.restore.state.RestoreStore;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.ClusterPlace;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Place;
@@ -27,8 +26,6 @@ import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -37,9 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,9 +45,10 @@ class CollectionRestoreTest {
   private static final List<ObjectNode> SET = ShardedRestoreTest.created(Optional.empty());
   private static final String RUNNING = "{\"running\": {}}";
 
-  private final FakeApi api;
-  private final Kube kube;
-  private final Place place;
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeApi api = trial.api();
+  private final Kube kube = trial.kube();
+  private final Place place = trial.place();
   private final List<String> before;
   private final Set<String> collections = new HashSet<>();
 
@@ -68,23 +65,12 @@ class CollectionRestoreTest {
     }
   }
 
-  CollectionRestoreTest(@TempDir Path directory) throws IOException {
-    api = new FakeApi().storing();
-    KubeContext context =
-        KubeContext.read(Optional.of(api.kubeconfig(directory)), Optional.empty());
-    kube = Kube.open(api.kubeconfig(directory));
-    place = new ClusterPlace(context, Optional.empty());
+  CollectionRestoreTest() {
     kube.create(Ref.to(Kind.NAMESPACE, "", "prod"), Meta.create("v1", "Namespace", "", "prod"));
     SET.stream()
         .filter(it -> Meta.kind(it).equals("StatefulSet"))
         .forEach(it -> kube.create(Ref.of(it, "prod").orElseThrow(), it));
     before = api.stored();
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
   }
 
   @Test

@@ -7,39 +7,39 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Part;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Side;
 import io.setkeeper.remote.cluster.MongoSet;
-import java.util.ArrayList;
+import io.setkeeper.testkit.kubernetes.ApiResponse;
+import io.setkeeper.testkit.kubernetes.FakeObjects;
+import io.setkeeper.testkit.kubernetes.StatefulSetController;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A model of the API server, and of the controllers for StatefulSets and volumes. It deletes a
- * released PV with its data, and fails as soon as a pod starts in an unsafe way.
+ * The sets of an in-place restore among {@link FakeObjects}, with a model of the volume controller.
+ * It deletes a released PV with its data, and fails as soon as a pod starts in an unsafe way.
  */
 final class ModelCluster {
   static final String ID = "a1b2c3";
-  private static final String PROTECTION = "kubernetes.io/pvc-protection";
   private static final String EMPTY = "empty";
   private static final Kind PV = Kind.PERSISTENT_VOLUME;
   private static final Kind PVC = Kind.PERSISTENT_VOLUME_CLAIM;
 
   private final List<MongoSet> sets;
   private final List<MongoSet> routers;
-  private final Map<Kind, Map<String, ObjectNode>> objects = new HashMap<>();
+  private final FakeObjects objects = new FakeObjects();
+  private final StatefulSetController controller = new StatefulSetController(objects, "shop");
   private int counter;
   Optional<InPlaceState> state;
 
@@ -47,9 +47,11 @@ final class ModelCluster {
   ModelCluster(boolean isSharded) {
     sets =
         isSharded
-            ? List.of(set("config", 1, "data"), set("db", 2, "data"))
-            : List.of(set("db", 3, "data"));
-    routers = isSharded ? List.of(set("router", 1)) : List.of();
+            ? List.of(
+                FakeSet.described("config", "config", 1, "data"),
+                FakeSet.described("db", "db", 2, "data"))
+            : List.of(FakeSet.described("db", "db", 3, "data"));
+    routers = isSharded ? List.of(FakeSet.described("router", "router", 1)) : List.of();
     List<Part> parts =
         parts().map(it -> new Part(Side.RESTORED, it.name(), it.replicas(), "", Map.of())).toList();
     InPlaceState staging =
@@ -64,16 +66,19 @@ final class ModelCluster {
             Epoch.NONE,
             Epoch.NONE);
     state = Optional.of(staging);
-    parts()
-        .forEach(
-            it ->
-                add(Kind.STATEFUL_SET, it.name())
-                    .set(
-                        "spec",
-                        Json.parse(
-                            """
-        {"selector": {"matchLabels": {"app": "db"}}, "volumeClaimTemplates": [{"metadata": {"name": "data"}}]}
-        """)));
+    controller.admitting(this::start);
+    for (MongoSet part : parts().toList()) {
+      ObjectNode spec = add(Kind.STATEFUL_SET, part.name()).putObject("spec");
+      spec.withObject("/selector/matchLabels").put("app", "db");
+      spec.putObject("persistentVolumeClaimRetentionPolicy").put("whenScaled", "Delete");
+      part.claimTemplates()
+          .forEach(
+              it ->
+                  spec.withArray("volumeClaimTemplates")
+                      .addObject()
+                      .putObject("metadata")
+                      .put("name", it));
+    }
     for (MongoSet set : sets) {
       IntStream.rangeClosed(0, set.replicas())
           .forEach(i -> provision(newClaim(set.name() + "-" + i, "app", "db"), "previous"));
@@ -88,36 +93,29 @@ final class ModelCluster {
     settle();
   }
 
-  private static MongoSet set(String name, int replicas, String... claims) {
-    return new MongoSet(
-        "shop",
-        name,
-        name,
-        replicas,
-        0,
-        name,
-        "cluster.local",
-        "mongo",
-        27017,
-        false,
-        false,
-        List.of(claims));
-  }
-
   private Stream<MongoSet> parts() {
     return Stream.concat(sets.stream(), routers.stream());
   }
 
-  Map<String, ObjectNode> all(Kind kind) {
-    return objects.computeIfAbsent(kind, _ -> new TreeMap<>());
+  private static String collection(Kind kind) {
+    return "/" + kind.path("shop");
+  }
+
+  private static String path(Kind kind, String name) {
+    return collection(kind) + "/" + name;
+  }
+
+  List<ObjectNode> all(Kind kind) {
+    return objects.list(collection(kind));
   }
 
   ObjectNode get(Kind kind, String name) {
-    return find(kind, name).orElseThrow();
+    return objects.get(path(kind, name));
   }
 
-  private Optional<ObjectNode> find(Kind kind, String name) {
-    return Optional.ofNullable(all(kind).get(name));
+  /** Removes an object at once, whatever its finalizers. */
+  void remove(Kind kind, String name) {
+    objects.remove(path(kind, name));
   }
 
   private ObjectNode add(Kind kind, String name) {
@@ -125,13 +123,12 @@ final class ModelCluster {
   }
 
   private ObjectNode add(Kind kind, ObjectNode object) {
-    Json.with(object, "metadata").put("uid", "uid-" + ++counter);
     if (kind == PVC) {
-      finalizers(object).add(PROTECTION);
+      Json.list(Json.with(object, "metadata"), "finalizers")
+          .add(StatefulSetController.PVC_PROTECTION);
       phase(object, "Pending");
     }
-    all(kind).put(Json.name(object), object);
-    return object;
+    return objects.create(collection(kind), object);
   }
 
   private ObjectNode newClaim(String pod, String label, String value) {
@@ -142,7 +139,7 @@ final class ModelCluster {
 
   /** Gives a PVC a new PV with this data. */
   void provision(ObjectNode claim, String data) {
-    ObjectNode volume = add(PV, "pv-" + counter).put("content", data);
+    ObjectNode volume = add(PV, "pv-" + ++counter).put("content", data);
     Json.with(volume, "spec").put("persistentVolumeReclaimPolicy", "Delete");
     bind(claim, volume);
   }
@@ -154,10 +151,10 @@ final class ModelCluster {
 
   Observed observe() {
     Map<String, JsonNode> maps = new HashMap<>();
-    sets.forEach(
-        set ->
-            find(Kind.CONFIG_MAP, DeclaredSet.recordName(set.name()))
-                .ifPresent(it -> maps.put(set.name(), it.deepCopy())));
+    for (MongoSet set : sets) {
+      String path = path(Kind.CONFIG_MAP, DeclaredSet.recordName(set.name()));
+      objects.find(path).ifPresent(_ -> maps.put(set.name(), objects.read(path)));
+    }
     return new Observed(
         sets,
         routers,
@@ -169,31 +166,30 @@ final class ModelCluster {
   }
 
   private List<JsonNode> list(Kind kind) {
-    List<JsonNode> copies = new ArrayList<>();
-    for (ObjectNode object : all(kind).values()) {
-      ObjectNode copy = object.deepCopy();
-      Json.with(copy, "metadata").put("resourceVersion", object.hashCode());
-      copies.add(copy);
-    }
-    return copies;
+    return objects.readAll(collection(kind));
   }
 
   /** Applies a write, unless its precondition fails. */
   void send(Write write) {
     switch (write) {
       case Write.Create(Kind kind, ObjectNode object) -> {
-        if (find(kind, Json.name(object)).isEmpty()) {
+        if (accepts("create", path(kind, Json.name(object)), object)) {
           add(kind, object);
         }
       }
-      case Write.Patch(Kind kind, String name, ObjectNode patch) ->
-          find(kind, name)
-              .filter(it -> it.hashCode() == Json.version(patch))
-              .ifPresent(it -> merge(it, patch));
-      case Write.Delete(Kind kind, JsonNode seen) ->
-          find(kind, Json.name(seen))
-              .filter(it -> Json.uid(it).equals(Json.uid(seen)))
-              .ifPresent(it -> delete(kind, it));
+      case Write.Patch(Kind kind, String name, ObjectNode patch) -> {
+        assertThat(Json.text(patch, "metadata", "resourceVersion")).isNotEmpty();
+        if (accepts("patch", path(kind, name), patch)) {
+          objects.patch(path(kind, name), patch);
+        }
+      }
+      case Write.Delete(Kind kind, JsonNode seen) -> {
+        String path = path(kind, Json.name(seen));
+        objects
+            .find(path)
+            .filter(it -> Json.uid(it).equals(Json.uid(seen)))
+            .ifPresent(_ -> objects.delete(path));
+      }
       case Write.Scale(String name, int replicas) ->
           Json.with(get(Kind.STATEFUL_SET, name), "spec").put("replicas", replicas);
       case Write.Save(InPlaceState next) ->
@@ -203,87 +199,57 @@ final class ModelCluster {
     }
   }
 
-  private static void merge(ObjectNode object, JsonNode patch) {
-    for (String name : patch.propertyNames()) {
-      JsonNode value = patch.path(name);
-      if (name.equals("finalizers")) {
-        assertThat(object.has("deletionTimestamp"))
-            .as("a new finalizer of a deleted object")
-            .isFalse();
-        Json.list(object, name).add(value.path(0));
-      } else if (name.equals("$deleteFromPrimitiveList/finalizers")) {
-        Json.list(object, "finalizers").removeIf(value.path(0)::equals);
-      } else if (value.isObject()) {
-        merge(Json.with(object, name), value);
-      } else if (value.isNull()) {
-        object.remove(name);
-      } else {
-        object.set(name, value);
-      }
-    }
-  }
-
-  void delete(Kind kind, ObjectNode object) {
-    Json.with(object, "metadata").put("deletionTimestamp", "2026-01-01T00:00:00Z");
-    if (kind != PVC && kind != Kind.POD) {
-      all(kind).remove(Json.name(object));
-    }
+  /** A write may come too late, but it must be valid. */
+  private boolean accepts(String verb, String path, JsonNode body) {
+    Optional<ApiResponse> refusal = objects.refusal(verb, path, body);
+    refusal.ifPresent(it -> assertThat(it.code()).as(it.body()).isIn(404, 409));
+    return refusal.isEmpty();
   }
 
   /** Runs the controllers until they have nothing left to do. */
   void settle() {
-    int before;
-    do {
-      before = objects.hashCode();
-      runControllers(() -> true);
-    } while (before != objects.hashCode());
+    objects.settle(() -> runControllers(() -> true));
   }
 
   /** Runs each controller once, on the objects for which it has time. */
   void runControllers(Supplier<Boolean> hasTime) {
-    parts()
+    controller.holding(_ -> !hasTime.get());
+    controller.sync();
+    all(Kind.POD).stream()
+        .filter(it -> isRouter(it) && !Json.terminating(it) && hasTime.get())
         .forEach(
-            set ->
-                IntStream.range(0, set.replicas())
-                    .filter(_ -> hasTime.get())
-                    .forEach(i -> syncPod(set, i)));
-    List.copyOf(all(PVC).values()).stream().filter(_ -> hasTime.get()).forEach(this::syncClaim);
-    List.copyOf(all(PV).values()).stream().filter(_ -> hasTime.get()).forEach(this::syncVolume);
+            router -> running().stream().findFirst().ifPresent(it -> router.put("content", it)));
+    all(PVC).stream().filter(_ -> hasTime.get()).forEach(this::syncClaim);
+    all(PV).stream().filter(_ -> hasTime.get()).forEach(this::syncVolume);
   }
 
-  /** The StatefulSets have the retention policy {@code whenScaled: Delete}. */
-  private void syncPod(MongoSet set, int ordinal) {
-    String name = set.name() + "-" + ordinal;
-    boolean isWanted =
-        ordinal < new StatefulSetObject(get(Kind.STATEFUL_SET, set.name())).replicas();
-    Optional<ObjectNode> pod = find(Kind.POD, name);
-    if (pod.filter(Json::terminating).isPresent()) {
-      all(Kind.POD).remove(name);
-      find(PVC, "data-" + name).filter(_ -> !isWanted).ifPresent(it -> delete(PVC, it));
-    } else if (!isWanted) {
-      pod.ifPresent(it -> delete(Kind.POD, it));
-    } else if (routers.contains(set)) {
-      ObjectNode router = pod.orElseGet(() -> add(Kind.POD, name));
-      running().stream().findFirst().ifPresent(it -> router.put("content", it));
-    } else if (pod.isEmpty()) {
-      ObjectNode claim = find(PVC, "data-" + name).orElseGet(() -> newClaim(name, "app", "db"));
-      if (!Json.terminating(claim) && Claims.isIn("Bound", claim)) {
-        start(set, name, Json.text(get(PV, Claims.volumeName(claim)), "content"));
-      }
+  private boolean isRouter(JsonNode pod) {
+    return routers.stream().anyMatch(it -> it.owns(Json.name(pod)));
+  }
+
+  /** Starts a member with the data of its PVC, once that is bound. */
+  private boolean start(ObjectNode pod) {
+    if (isRouter(pod)) {
+      return true;
     }
-  }
-
-  private void start(MongoSet set, String pod, String data) {
-    String name = DeclaredSet.recordName(set.name());
+    ObjectNode claim = get(PVC, "data-" + Json.name(pod));
+    if (!Claims.isIn("Bound", claim)) {
+      return false;
+    }
+    String data = Json.text(get(PV, Claims.volumeName(claim)), "content");
+    String name = DeclaredSet.recordName(Json.name(pod).replaceFirst("-\\d+$", ""));
     ObjectNode map =
-        Json.with(find(Kind.CONFIG_MAP, name).orElseGet(() -> add(Kind.CONFIG_MAP, name)), "data");
+        Json.with(
+            objects.find(path(Kind.CONFIG_MAP, name)).orElseGet(() -> add(Kind.CONFIG_MAP, name)),
+            "data");
     Json.preset(map, "replicaSetId", data);
-    add(Kind.POD, pod).put("content", data);
+    pod.put("content", data);
     assertThat(data)
-        .as("the data of " + pod)
+        .as("the data of " + Json.name(pod))
         .isNotEqualTo(EMPTY)
         .isEqualTo(Json.text(map, "replicaSetId"));
-    assertThat(running()).as("the data of all pods").containsOnly(data);
+    assertThat(running()).as("the data of all pods").allMatch(data::equals);
+    return true;
   }
 
   /** The data of each running member, and the data that each router has seen. */
@@ -297,22 +263,14 @@ final class ModelCluster {
   }
 
   private List<String> contents(Kind kind) {
-    return all(kind).values().stream()
-        .flatMap(it -> Fields.optional(it, "content").stream())
-        .toList();
+    return all(kind).stream().flatMap(it -> Fields.optional(it, "content").stream()).toList();
   }
 
   private void syncClaim(ObjectNode claim) {
-    if (Json.terminating(claim)
-        && find(Kind.POD, Json.name(claim).replaceFirst("data-", "")).isEmpty()
-        && finalizers(claim).removeIf(it -> it.asString().equals(PROTECTION)).isEmpty()) {
-      all(PVC).remove(Json.name(claim));
-      return;
-    }
     String wanted = Claims.volumeName(claim);
     boolean isPending = Claims.isIn("Pending", claim);
     Optional<ObjectNode> volume =
-        all(PV).values().stream()
+        all(PV).stream()
             .filter(it -> wanted.isEmpty() || wanted.equals(Json.name(it)))
             .filter(it -> Json.text(it, "spec", "claimRef", "name").equals(Json.name(claim)))
             .filter(
@@ -334,12 +292,10 @@ final class ModelCluster {
   private void syncVolume(ObjectNode volume) {
     if (Claims.boundUid(volume).isEmpty()) {
       phase(volume, "Available");
-    } else if (all(PVC).values().stream()
-        .map(Json::uid)
-        .noneMatch(Claims.boundUid(volume)::equals)) {
+    } else if (all(PVC).stream().map(Json::uid).noneMatch(Claims.boundUid(volume)::equals)) {
       phase(volume, "Released");
       if (Claims.reclaimPolicy(volume).equals("Delete")) {
-        delete(PV, volume);
+        remove(PV, Json.name(volume));
       }
     }
   }
@@ -353,9 +309,5 @@ final class ModelCluster {
 
   private static void phase(ObjectNode object, String phase) {
     Json.with(object, "status").put("phase", phase);
-  }
-
-  private static ArrayNode finalizers(ObjectNode object) {
-    return Json.list(Json.with(object, "metadata"), "finalizers");
   }
 }

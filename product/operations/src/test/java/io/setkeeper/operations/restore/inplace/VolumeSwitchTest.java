@@ -15,7 +15,6 @@ import io.setkeeper.operations.restore.inplace.InPlaceState.Side;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 class VolumeSwitchTest {
   private static final InPlaceRequest FORWARD = new InPlaceRequest.Forward(Optional.empty(), true);
@@ -100,17 +98,14 @@ class VolumeSwitchTest {
     }
 
     assertThat(cluster.stored()).containsExactly("restored", "restored", "restored");
-    assertThat(cluster.all(PVC)).containsOnlyKeys("data-db-0", "data-db-1", "data-db-2");
+    assertThat(cluster.all(PVC))
+        .map(Json::name)
+        .containsExactly("data-db-0", "data-db-1", "data-db-2");
   }
 
   @Test
   void rollbackFilesAreNamedWhileTheirVolumeIsSpare() {
-    ObjectNode pod = Objects.requireNonNull(cluster.all(Kind.POD).get("db-1"));
-    Json.list(Json.with(pod, "spec"), "volumes")
-        .addObject()
-        .putObject("persistentVolumeClaim")
-        .put("claimName", "data-db-1");
-    Json.with(pod, "metadata", "annotations")
+    Json.with(cluster.get(Kind.POD, "db-1"), "metadata", "annotations")
         .put(
             RollbackAnnotation.KEY,
             """
@@ -150,7 +145,7 @@ class VolumeSwitchTest {
   @Test
   void backIsRefusedBeforeAnyPodStopsIfAKeptPvcWasDeleted() {
     complete(FORWARD);
-    cluster.delete(PVC, cluster.get(PVC, "data-db-1-previous-" + ModelCluster.ID));
+    cluster.send(Claims.delete(cluster.get(PVC, "data-db-1-previous-" + ModelCluster.ID)));
 
     assertRefused(BACK, InPlaceReason.PREVIOUS_VOLUME_GONE);
     assertThat(cluster.running()).containsExactly("restored", "restored", "restored");
@@ -158,7 +153,7 @@ class VolumeSwitchTest {
 
   @Test
   void aMemberWhosePvcIsAlreadyTerminatingKeepsItsData() {
-    cluster.delete(PVC, cluster.get(PVC, "data-db-1"));
+    cluster.send(Claims.delete(cluster.get(PVC, "data-db-1")));
 
     assertSwitchesTo(Side.RESTORED, cluster.stored());
     assertSwitchesTo(Side.PREVIOUS, cluster.stored());
@@ -173,7 +168,6 @@ class VolumeSwitchTest {
         """;
     cluster.send(new Write.Create(Kind.POD, Meta.create("v1", "Pod", "shop", "dump")));
     cluster.get(Kind.POD, "dump").set("spec", Json.parse(spec));
-    cluster.get(Kind.POD, "db-0").set("spec", Json.parse(spec));
 
     assertThat(next(FORWARD, cluster.state.orElseThrow(), cluster.observe()))
         .contains(new Step(InPlaceReason.VOLUMES_MOUNTED.with(List.of("dump")), List.of()));
@@ -240,7 +234,7 @@ class VolumeSwitchTest {
   @Test
   void aVolumeThatTakesAMembersNameIsSetAside() {
     runUntil(Phase.BINDING);
-    cluster.all(PVC).remove("data-db-0");
+    cluster.remove(PVC, "data-db-0");
     cluster.send(new Write.Create(PVC, Meta.create("v1", PVC.kind(), "shop", "data-db-0")));
     cluster.provision(cluster.get(PVC, "data-db-0"), "other");
 

@@ -3,66 +3,52 @@ package io.setkeeper.operations.login;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.plan.LoginMode;
-import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.ClientConnection;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
-import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.login.LoginRequest.Change;
-import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class LoginProcedureTest {
-  private FakeApi api;
-  private Kube kube;
-  private FakeMembers set;
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeApi api = trial.api();
+  private final List<String> changes = new ArrayList<>();
+  private final FakeMembers members = new FakeMembers(trial, "db", changes::add);
+  private final FakeSet set = members.set;
   private boolean insists;
 
-  @BeforeEach
-  void open(@TempDir Path folder) throws IOException {
-    api = new FakeApi();
-    kube = Kube.open(api.kubeconfig(folder));
-    set = new FakeMembers(api);
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
+  LoginProcedureTest() {
+    trial.objects().after("create secrets", _ -> changes.add("Secret"));
   }
 
   private Operation operation(Change change) {
     LoginRequest request = new LoginRequest(change, Optional.empty(), insists, insists);
-    StatefulSetPatches patches =
-        new StatefulSetPatches(kube, Ref.to(Kind.STATEFUL_SET, "shop", "db"));
-    LoginSecret secret = new LoginSecret(kube, "shop", "db-auth");
+    LoginSecret secret = new LoginSecret(trial.kube(), "shop", "db-auth");
     ObservedSet seen = set.read();
-    List<PodTemplate> present = new ArrayList<>(List.of(set.template(seen)));
+    List<PodTemplate> present = new ArrayList<>(List.of(members.template(seen)));
     seen.podObjects().forEach(pod -> present.add(new PodObject(pod).template(ConfigMaps.NONE)));
     LoginMode target = request.target(LoginSwitch.mode(present));
-    return new Operation(() -> new LoginProcedure(set, patches, secret, request, target));
+    return new Operation(
+        () -> new LoginProcedure(members, trial.patches(), secret, request, target));
   }
 
   /** Returns the results as text. Each step is made by a new call, as after a kill. */
@@ -80,7 +66,7 @@ class LoginProcedureTest {
   private void isRefused(Change change, LoginReason why) {
     assertThat(run(change)).containsSubsequence("Blocked", why.name());
     assertThat(api.requests()).allMatch(request -> request.startsWith("GET"));
-    assertThat(set.changes).isEmpty();
+    assertThat(changes).isEmpty();
   }
 
   private void secret(String entry, String text) {
@@ -91,7 +77,7 @@ class LoginProcedureTest {
         .put("password", "p")
         .put("key", "abcdefgh")
         .put(entry, text);
-    api.with("GET " + FakeMembers.SECRETS + "/db-auth", secret.toString());
+    trial.objects().put("/api/v1/namespaces/shop/secrets/db-auth", secret);
   }
 
   private static ClientConnection client(String application, String user, boolean inSession) {
@@ -108,7 +94,7 @@ class LoginProcedureTest {
     List.of(Change.REQUIRE, Change.ON, Change.OFF, Change.OFF_FOR_CLIENTS, Change.ON)
         .forEach(this::run);
 
-    assertThat(set.changes)
+    assertThat(changes)
         .containsExactly(
             "Secret",
             "setkeeper@admin",
@@ -124,7 +110,7 @@ class LoginProcedureTest {
     secret("password", "correct horse");
 
     assertThat(run(Change.ON)).doesNotContain("horse");
-    assertThat(set.changes).containsExactly("ann@admin", "TRANSITION");
+    assertThat(changes).containsExactly("ann@admin", "TRANSITION");
   }
 
   @ParameterizedTest
@@ -144,21 +130,21 @@ class LoginProcedureTest {
 
   @Test
   void somebodyElsesUserIsNeverChanged() {
-    set.users.put("setkeeper@admin", List.of("read@shop"));
+    members.users.put("setkeeper@admin", List.of("read@shop"));
     isRefused(Change.ON, LoginReason.USER_TAKEN);
 
     secret("username", "setkeeper");
     isRefused(Change.ON, LoginReason.USER_IS_NOT_ROOT);
 
-    set.users.put("setkeeper@admin", List.of("root@admin"));
-    set.acceptsPassword = false;
+    members.users.put("setkeeper@admin", List.of("root@admin"));
+    members.acceptsPassword = false;
     isRefused(Change.ON, LoginReason.OTHER_PASSWORD);
   }
 
   @Test
   void onlyClientsThatWouldLoseTheirAccessAreNamed() {
-    set.users.putAll(Map.of("app@shop", List.of("read@shop"), "bare@shop", List.of()));
-    set.connections =
+    members.users.putAll(Map.of("app@shop", List.of("read@shop"), "bare@shop", List.of()));
+    members.connections =
         Optional.of(
             List.of(
                 client("shop", "", false),
@@ -176,20 +162,20 @@ class LoginProcedureTest {
             "[10.0.0.7 (cron?), 10.0.0.7 (nodejs)]",
             "USER_WITHOUT_ROLES{user=bare@shop}",
             "read@shop");
-    assertThat(set.changes).endsWith("REQUIRED");
+    assertThat(changes).endsWith("REQUIRED");
   }
 
   @Test
   void aMemberThatDoesNotReportItsClientsIsWaitedFor() {
-    set.connections = Optional.empty();
+    members.connections = Optional.empty();
 
     assertThat(run(Change.REQUIRE)).containsSubsequence("Waiting", "NO_ANSWER");
-    assertThat(set.changes).isEmpty();
+    assertThat(changes).isEmpty();
   }
 
   @Test
   void writesThatMayCountTwiceMustBeAccepted() {
-    set.release = new MongoVersion(7, 0);
+    members.run(new MongoVersion(7, 0));
 
     isRefused(Change.REQUIRE, LoginReason.OLD_RELEASE);
     insists = true;
@@ -209,7 +195,7 @@ class LoginProcedureTest {
   })
   void prioritiesDecideWhetherASidecarMakesTheHandOver(
       int first, int second, int third, String result) {
-    set.priorities = List.of(first, second, third);
+    members.prioritize(first, second, third);
 
     assertThat(run(Change.REQUIRE)).contains(result);
   }
@@ -241,7 +227,7 @@ class LoginProcedureTest {
   @Test
   void aSetThatIsReachedFromOutsideKeepsItsLogin() {
     set.mongod().withArray("command").add("--keyFile=/key");
-    set.horizons = Map.of("external", new HostPort("db.example.org", 27017));
+    members.addHorizons();
 
     isRefused(Change.OFF_FOR_CLIENTS, LoginReason.REACHED_FROM_OUTSIDE);
   }
@@ -256,25 +242,28 @@ class LoginProcedureTest {
 
   @Test
   void aSidecarThatIsTooOldToDrainIsNamed() {
-    set.addPod("");
+    set.pod(0).withObject("/metadata/annotations").put(SidecarContract.CAPABILITIES, "");
 
     isRefused(Change.REQUIRE, LoginReason.OLD_SIDECARS);
   }
 
   @Test
   void aSidecarThatDrainsIsNoObstacle() {
-    set.addPod("other,drain-writes");
+    set.pod(0)
+        .withObject("/metadata/annotations")
+        .put(SidecarContract.CAPABILITIES, "other,drain-writes");
 
     assertThat(run(Change.REQUIRE)).contains("WRITES_DRAINED", "Done");
   }
 
   @Test
   void aStuckRollOutIsNoWayAroundTheChecks() {
-    set.addPod("drain-writes").withArray("/spec/containers/0/command").add("--keyFile=/key");
-    set.statefulSet.withObject("/status").put("updatedReplicas", 1);
+    set.command("mongod --replSet rs0 --keyFile=/key");
+    set.stallAfterOnePod(() -> true);
+    set.command("mongod --replSet rs0");
     secret("username", "ann");
-    set.horizons = Map.of("external", new HostPort("db.example.org", 27017));
-    set.release = new MongoVersion(7, 0);
+    members.addHorizons();
+    members.run(new MongoVersion(7, 0));
 
     isRefused(Change.OFF_FOR_CLIENTS, LoginReason.REACHED_FROM_OUTSIDE);
     isRefused(Change.OFF_FOR_CLIENTS, LoginReason.DOUBLES_NOT_ACCEPTED);

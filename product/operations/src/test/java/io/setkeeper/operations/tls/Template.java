@@ -4,7 +4,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.sandbox.api.patch.Patch;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -38,11 +37,6 @@ final class Template {
 
   static PodTemplate read(JsonNode template) {
     return new PodTemplate(template.path("spec"), ConfigMaps.NONE);
-  }
-
-  /** The template after a patch, as the API server merges it. */
-  static ObjectNode with(ObjectNode template, ObjectNode patch) {
-    return new Patch.Strategic(patch).applyTo(template);
   }
 
   static List<String> command(JsonNode template) {

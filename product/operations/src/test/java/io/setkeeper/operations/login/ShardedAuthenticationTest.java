@@ -7,7 +7,6 @@ import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
 import io.setkeeper.core.sharding.ClusterAnnotations;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodAuthentication;
 import io.setkeeper.mongodb.ClientConnection;
 import io.setkeeper.mongodb.connection.Credentials;
@@ -16,15 +15,10 @@ import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
-import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.cluster.LockstepProcedure;
 import io.setkeeper.operations.login.LoginRequest.Change;
-import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,9 +27,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -43,44 +36,27 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A {@link LockstepProcedure} with a {@link LoginProcedure} for each part. */
 class ShardedAuthenticationTest implements LockstepProcedure.Parts {
-  private final List<Part> parts = new ArrayList<>();
+  @AutoClose private final Trial trial = new Trial();
+  private final List<FakeMembers> parts = new ArrayList<>();
   private final List<String> changes = new ArrayList<>();
-  private final Path directory;
-  private final FakeMembers config;
-  private final FakeMembers shard;
-  private final FakeMembers routers;
+  private final FakeMembers config = add("config", "mongod --replSet c --configsvr");
+  private final FakeMembers shard = add("shard", "mongod --replSet s --shardsvr");
+  private final FakeMembers routers = add("router", "mongos --configdb c/config-0");
   private List<StepReason> unmanaged = List.of();
   private Change change = Change.ON;
 
-  private record Part(FakeApi api, Kube kube, FakeMembers members) {}
-
-  ShardedAuthenticationTest(@TempDir Path directory) throws IOException {
-    this.directory = directory;
-    config = add("config", "mongod --replSet c --configsvr");
-    shard = add("shard", "mongod --replSet s --shardsvr");
-    routers = add("router", "mongos --configdb c/config-0");
-    routers.statefulSet.withArray("/spec/template/spec/containers").remove(1);
-    routers.mongod().putObject("readinessProbe");
+  ShardedAuthenticationTest() {
+    routers.set.statefulSet.withArray("/spec/template/spec/containers").remove(1);
+    routers.set.mongod().putObject("readinessProbe");
+    trial.objects().after("create secrets", _ -> changes.add("Secret"));
   }
 
-  private FakeMembers add(String name, String command) throws IOException {
-    FakeApi api = new FakeApi();
-    FakeMembers members = new FakeMembers(api);
-    members
-        .statefulSet
-        .withObject("/metadata")
-        .put("name", name)
-        .putObject("labels")
-        .put(ClusterAnnotations.LABEL, "db");
-    List.of(command.split(" ", -1)).forEach(members.mongod().putArray("command")::add);
-    parts.add(new Part(api, Kube.open(api.kubeconfig(directory)), members));
+  private FakeMembers add(String name, String command) {
+    FakeMembers members = new FakeMembers(trial, name, it -> changes.add(name + " " + it));
+    members.set.statefulSet.withObject("/metadata/labels").put(ClusterAnnotations.LABEL, "db");
+    members.set.command(command);
+    parts.add(members);
     return members;
-  }
-
-  @AfterEach
-  void stop() {
-    parts.forEach(it -> it.kube().close());
-    parts.forEach(it -> it.api().close());
   }
 
   @Override
@@ -88,17 +64,15 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
     return parts.stream().map(this::read).toList();
   }
 
-  private LockstepProcedure.Part read(Part part) {
-    ObservedSet set = part.members().read();
-    part.members().changes.forEach(it -> changes.add(set.name() + " " + it));
-    part.members().changes.clear();
+  private LockstepProcedure.Part read(FakeMembers part) {
+    ObservedSet set = part.read();
     LoginRequest request = new LoginRequest(change, Optional.empty(), false, false);
     return new LockstepProcedure.Part(
         set,
         new LoginProcedure(
-            part.members(),
-            new StatefulSetPatches(part.kube(), Ref.to(Kind.STATEFUL_SET, "shop", "db")),
-            new LoginSecret(parts.getFirst().kube(), "shop", "db-auth"),
+            part,
+            trial.patches().of(set),
+            new LoginSecret(trial.kube(), "shop", "db-auth"),
             request,
             request.target(LoginMode.OFF)));
   }
@@ -143,7 +117,7 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
     assertThat(run(Change.REQUIRE)).isInstanceOf(StepResult.Done.class);
     assertThat(changes)
         .containsExactly(
-            "config Secret",
+            "Secret",
             "config setkeeper@admin",
             "shard setkeeper@admin",
             "config TRANSITION",
@@ -170,14 +144,14 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
               ClusterPlanReason.IN_PART.with(
                   "router", LoginReason.ROUTERS_RESTART.with(Duration.ofSeconds(5))));
     }
-    assertThat(parts).flatMap(it -> it.api().requests()).allMatch(it -> it.startsWith("GET"));
+    assertThat(trial.api().requests()).allMatch(it -> it.startsWith("GET"));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {4, 7, 9})
   void disablingAfterSomeStepsRestoresTheTemplates(int steps) {
     Supplier<List<JsonNode>> specs =
-        () -> parts.stream().map(it -> it.members().statefulSet.path("spec").deepCopy()).toList();
+        () -> parts.stream().map(it -> it.set.statefulSet.path("spec").deepCopy()).toList();
     List<JsonNode> before = specs.get();
     for (int i = 0; i < steps; i++) {
       assertThat(step(Change.REQUIRE)).isInstanceOf(StepResult.Applied.class);
@@ -188,7 +162,8 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
 
   @Test
   void aRolloutInAnyPartDelaysAllOthers() {
-    shard.statefulSet.withObject("/status").put("updatedReplicas", 1);
+    shard.set.stallAfterOnePod(() -> true);
+    shard.set.command("mongod --replSet s --shardsvr --quiet");
     assertThat(run(Change.ON))
         .isEqualTo(
             new StepResult.Waiting(
@@ -216,12 +191,8 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
 
   @Test
   void onlyAShardWithDirectClientsNeedsAProtectedStepDown() {
-    shard.priorities = List.of(1);
-    ObjectNode annotations =
-        shard
-            .statefulSet
-            .withObject("/metadata/annotations")
-            .put(ClusterAnnotations.DIRECT_CLIENTS, "true");
+    shard.prioritize(1);
+    ObjectNode annotations = shard.set.annotations().put(ClusterAnnotations.DIRECT_CLIENTS, "true");
     assertRefused(
         ClusterPlanReason.IN_PART.with(
             "shard",
@@ -239,21 +210,18 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
 
   @Test
   void allRoutersAreDeletedInTheStepThatRequiresAuthentication() {
-    FakeApi api = parts.getLast().api();
-    List<String> deletions = new ArrayList<>();
-    for (String pod : List.of("router-0", "router-1")) {
-      routers.addPod("").withObject("/metadata").put("name", pod);
-      deletions.add("DELETE /api/v1/namespaces/shop/pods/" + pod);
-      api.with(deletions.getLast(), "{}");
-    }
+    List<String> deletions =
+        IntStream.range(0, 3).mapToObj(i -> "DELETE " + Trial.PODS + "/router-" + i).toList();
     run(Change.ON);
-    assertThat(api.requests()).noneMatch(it -> it.startsWith("DELETE"));
+    assertThat(trial.api().requests()).noneMatch(it -> it.startsWith("DELETE"));
     run(Change.REQUIRE);
-    assertThat(api.requests()).map(it -> it.replaceFirst(" \\{.*", "")).containsSequence(deletions);
+    assertThat(trial.api().requests())
+        .map(it -> it.replaceFirst(" \\{.*", ""))
+        .containsSequence(deletions);
   }
 
   @Test
-  void aShardThatAppearsMeanwhileCatchesUpFirst() throws IOException {
+  void aShardThatAppearsMeanwhileCatchesUpFirst() {
     run(Change.ON);
     try (Operation operation = operation(Change.REQUIRE)) {
       operation.step();
@@ -261,7 +229,7 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
       assertThat(operation.step()).isInstanceOf(StepResult.Waiting.class);
       config.connections = Optional.of(List.of());
       add("late", "mongod --replSet l --shardsvr");
-      IntStream.range(0, 4).forEach(_ -> operation.step());
+      IntStream.range(0, 3).forEach(_ -> operation.step());
     }
     assertThat(changes).endsWith("late setkeeper@admin", "late TRANSITION", "config REQUIRED");
   }
@@ -277,18 +245,17 @@ class ShardedAuthenticationTest implements LockstepProcedure.Parts {
       operation.step();
     }
 
-    var _ = read();
     assertThat(changes).endsWith("shard TRANSITION", "router TRANSITION");
   }
 
   @Test
   void aRevertedStatefulSetStopsTheOperation() {
-    ObjectNode original = config.statefulSet.deepCopy();
+    JsonNode original = config.set.statefulSet.path("spec").deepCopy();
     try (Operation operation = operation(Change.REQUIRE)) {
       IntStream.range(0, 5).forEach(_ -> operation.step());
       shard.connections = Optional.empty();
       assertThat(operation.step()).isInstanceOf(StepResult.Waiting.class);
-      config.statefulSet = original;
+      config.set.statefulSet.set("spec", original);
       assertThat(operation.step())
           .isEqualTo(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
     }

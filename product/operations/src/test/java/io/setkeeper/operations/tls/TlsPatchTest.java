@@ -10,9 +10,8 @@ import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.operations.FollowingManifest;
 import io.setkeeper.operations.PatchSeries;
+import io.setkeeper.testkit.kubernetes.StrategicMerge;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,9 @@ class TlsPatchTest {
 
   private static ObjectNode with(ObjectNode template, TlsMode mode) {
     ObjectNode next =
-        patch(template, mode, false).map(patch -> Template.with(template, patch)).orElse(template);
+        patch(template, mode, false)
+            .map(patch -> StrategicMerge.patched(template, patch))
+            .orElse(template);
     FollowingManifest.assertFollows(Aspect.TLS, template, next);
     return next;
   }
@@ -54,16 +55,13 @@ class TlsPatchTest {
   @ParameterizedTest
   @EnumSource
   void fromEachModeItMakesThePodsThatTheChartMakes(TlsMode from) throws IOException {
-    JsonNode pods =
-        Json.parse(Files.readString(Path.of("../../deploy/chart-test/src/test/tls/modes.json")));
-
     for (TlsMode to : TlsMode.values()) {
       ObjectNode template = Json.object();
-      template.set("spec", pods.path(from.toString()).deepCopy());
+      template.set("spec", PatchSeries.chartPod(from.toString()));
 
       assertThat(with(template, to).path("spec"))
           .as("%s to %s", from, to)
-          .isEqualTo(pods.path(to.toString()));
+          .isEqualTo(PatchSeries.chartPod(to.toString()));
     }
   }
 
@@ -152,7 +150,7 @@ class TlsPatchTest {
     ObjectNode preferred = with(Template.plain(), TlsMode.PREFER);
     ObjectNode patch = patch(preferred, TlsMode.PREFER, true).orElseThrow();
 
-    assertThat(Template.command(Template.with(preferred, patch)))
+    assertThat(Template.command(StrategicMerge.patched(preferred, patch)))
         .containsSubsequence("--tlsCAFile", "--tlsAllowConnectionsWithoutCertificates");
   }
 
@@ -164,7 +162,7 @@ class TlsPatchTest {
             .patch(Template.read(preferred))
             .orElseThrow();
 
-    assertThat(Template.command(Template.with(preferred, patch)))
+    assertThat(Template.command(StrategicMerge.patched(preferred, patch)))
         .contains("--tlsCertificateKeyFile", "--tlsAllowConnectionsWithoutCertificates");
   }
 

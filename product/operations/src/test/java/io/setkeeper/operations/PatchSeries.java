@@ -3,13 +3,13 @@ package io.setkeeper.operations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.sandbox.api.patch.Patch;
+import io.setkeeper.operations.create.ExampleSet;
 import io.setkeeper.testkit.ExpectedFile;
+import io.setkeeper.testkit.kubernetes.StrategicMerge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Successive patches of a pod template, as the API server merges them. */
@@ -24,9 +24,13 @@ public final class PatchSeries {
 
   /** Begins with the chart's pod, which has authentication, TLS and backups. */
   public static PatchSeries ofChart() throws IOException {
-    return new PatchSeries(
-        Json.parse(Files.readString(Path.of("../../deploy/chart-test/src/test/tls/modes.json")))
-            .path("requireTLS"));
+    return new PatchSeries(chartPod("requireTLS"));
+  }
+
+  /** The spec of the chart's pod in a TLS mode. */
+  public static JsonNode chartPod(String mode) throws IOException {
+    return Json.parse(Files.readString(Path.of("../../deploy/chart-test/src/test/tls/modes.json")))
+        .path(mode);
   }
 
   /** The pod after the patches so far. */
@@ -36,14 +40,8 @@ public final class PatchSeries {
 
   /** Applies a patch, and records it with sorted keys. */
   public void apply(ObjectNode patch) {
-    lines
-        .append(
-            Json.MAPPER
-                .writer()
-                .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
-                .writeValueAsString(patch))
-        .append('\n');
-    template = new Patch.Strategic(patch).applyTo(template.deepCopy());
+    lines.append(ExampleSet.line(patch));
+    template = StrategicMerge.patched(template, patch);
   }
 
   /** Compares the patches with an expected file. */

@@ -13,10 +13,8 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.operations.FollowingManifest;
 import io.setkeeper.operations.PatchSeries;
-import io.setkeeper.sandbox.api.patch.Patch;
+import io.setkeeper.testkit.kubernetes.StrategicMerge;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +34,7 @@ class LoginPatchTest {
     for (LoginMode mode : modes) {
       ObjectNode patch =
           new PodAuthentication("users", delivery).patch(read(template.path("spec")), mode);
-      ObjectNode next = new Patch.Strategic(patch).applyTo(template.deepCopy());
+      ObjectNode next = StrategicMerge.patched(template, patch);
       FollowingManifest.assertFollows(Aspect.AUTHENTICATION, template, next);
       template = next;
     }
@@ -54,9 +52,7 @@ class LoginPatchTest {
   @ParameterizedTest
   @ValueSource(strings = {"disabled", "requireTLS"})
   void itMakesThePodsThatTheChartMakes(String tls) throws IOException {
-    JsonNode chart =
-        Json.parse(Files.readString(Path.of("../../deploy/chart-test/src/test/tls/modes.json")))
-            .path(tls);
+    JsonNode chart = PatchSeries.chartPod(tls);
 
     JsonNode open = with(chart, KeyDelivery.COPY, LoginMode.TRANSITION, LoginMode.OFF);
 

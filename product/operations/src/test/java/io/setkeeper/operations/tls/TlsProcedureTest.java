@@ -2,99 +2,50 @@ package io.setkeeper.operations.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.operation.OperationRunner;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
-import io.setkeeper.core.state.LeaseView;
-import io.setkeeper.core.state.SetRecord;
-import io.setkeeper.core.state.Snapshot;
-import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.pod.TlsSecret;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.operations.FakeSet;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.Plan;
-import io.setkeeper.operations.StatefulSetPatches;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.Trial;
 import io.setkeeper.operations.wording.Wording;
-import io.setkeeper.remote.Environment;
-import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Ref;
-import io.setkeeper.server.SandboxPlace;
-import io.setkeeper.server.StateFolder;
-import io.setkeeper.status.MongodVersion;
-import io.setkeeper.status.SetStatus;
-import io.setkeeper.status.problem.Problem;
-import io.setkeeper.testkit.FakeApi;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
+import io.setkeeper.remote.cluster.Place;
+import io.setkeeper.testkit.kubernetes.StrategicMerge;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The steps of a set whose pods follow each new template at once. */
 class TlsProcedureTest {
-  private static final String PATH = "/apis/apps/v1/namespaces/shop/statefulsets/db";
-  private static final MongoSet SET =
-      new MongoSet(
-          "shop",
-          "db",
-          "rs0",
-          3,
-          0,
-          "db",
-          "cluster.local",
-          "mongo",
-          27017,
-          false,
-          false,
-          List.of());
+  private static final MongoSet SET = FakeSet.described("db", "rs0", 3);
 
-  private FakeApi api;
-  private Kube kube;
+  @AutoClose private final Trial trial = new Trial();
+  private final FakeSet set = new FakeSet(trial, "db", 3);
+  private final ObjectNode template =
+      set.statefulSet.withObject("/spec").putObject("template").setAll(Template.plain());
   private final List<TlsMode> history = new ArrayList<>();
-  private ObjectNode template = Template.plain();
-  private List<ObjectNode> oldPods = List.of();
-
-  /** The number of reads after which the replacement of the old pods ends by itself. */
-  private int endsAfter = Integer.MAX_VALUE;
-
-  private int reads;
-
   private TlsSecret secret = Template.SECRET;
   private List<String> plainClients = List.of();
-  private SetStatus status = HEALTHY;
-  private int handled;
-  private final ObjectNode annotations = Json.object();
+  private int reads;
 
-  /** What somebody else does after each read. */
+  /** What somebody else does before each read. */
   private Runnable meanwhile = () -> {};
 
-  @BeforeEach
-  void open(@TempDir Path folder) throws IOException {
-    api = new FakeApi().with("GET " + PATH, "{}").with("PATCH " + PATH, "{}");
-    kube = Kube.open(api.kubeconfig(folder));
-  }
-
-  @AfterEach
-  void close() {
-    kube.close();
-    api.close();
+  TlsProcedureTest() {
+    set.afterPatch(_ -> history.add(PodTls.of(Template.read(template)).use().mode()));
   }
 
   private final class Reader implements TlsReader {
@@ -105,7 +56,9 @@ class TlsProcedureTest {
 
     @Override
     public ObservedSet read() {
-      return observed();
+      reads++;
+      meanwhile.run();
+      return set.read();
     }
 
     @Override
@@ -130,24 +83,11 @@ class TlsProcedureTest {
   private Operation operation(TlsMode mode, String... faults) {
     TlsChecks checks =
         new TlsChecks(new TlsGoal(mode, Optional.of(secret), false), List.of(faults), true);
-    StatefulSetPatches patches =
-        new StatefulSetPatches(kube, Ref.to(Kind.STATEFUL_SET, "shop", "db"));
-    return new Operation(() -> new TlsProcedure(new Reader(), patches, checks, List.of()));
+    return new Operation(() -> new TlsProcedure(new Reader(), trial.patches(), checks, List.of()));
   }
 
-  /**
-   * Calls the steps until the operation ends or has had enough turns, and returns the last result.
-   */
   private StepResult change(TlsMode mode, String... faults) {
-    try (Operation operation = operation(mode, faults)) {
-      StepResult result = operation.step();
-      for (int i = 0;
-          i < 20 && !(result instanceof StepResult.Done || result instanceof StepResult.Blocked);
-          i++) {
-        result = operation.step();
-      }
-      return result;
-    }
+    return Trial.results(operation(mode, faults)).getLast();
   }
 
   private static StepResult cantBegin(TlsMode mode, StepReason obstacle) {
@@ -158,86 +98,16 @@ class TlsProcedureTest {
   }
 
   /** Halts the step to allowTLS at the pod db-2. */
-  private void halt(String moreMetadata) {
-    template = with(TlsMode.ALLOW);
-    ObjectNode pod = template.deepCopy();
-    pod.set(
-        "metadata",
-        Json.parse(
-            """
-        {"name": "db-2", "uid": "p", "ownerReferences": [{"uid": "s"}],
-         "labels": {"controller-revision-hash": "a"} %s}
-        """
-                .formatted(moreMetadata)));
-    oldPods = List.of(pod);
-    status =
-        HEALTHY.with(
-            List.of(new Problem("pod/db-2", Optional.empty(), "it crashes", "", List.of(), true)));
-    api.with("DELETE /api/v1/namespaces/shop/pods/db-2", "{}");
+  private void halt() {
+    set.fail("b", "it crashes", true);
+    declare(TlsMode.ALLOW);
   }
 
-  private List<String> deletions() {
-    return api.requests().stream().filter(it -> it.startsWith("DELETE")).toList();
-  }
-
-  private List<JsonNode> pods() {
-    List<JsonNode> pods = List.copyOf(oldPods.isEmpty() ? List.of(template) : oldPods);
-    oldPods = ++reads == endsAfter ? List.of() : oldPods;
-    return pods;
-  }
-
-  private ObservedSet observed() {
-    List<String> patches = api.requests().stream().filter(it -> it.startsWith("PATCH")).toList();
-    for (; handled < patches.size(); handled++) {
-      ObjectNode patch = Json.parse(patches.get(handled).replaceFirst("^[^{]*", ""));
-      template = Template.with(template, (ObjectNode) patch.at("/spec/template"));
-      history.add(PodTls.of(Template.read(template)).use().mode());
-      oldPods = List.of();
-    }
-    ObjectNode set =
-        Json.parse(
-            """
-            {"metadata": {"name": "db", "namespace": "shop", "uid": "s", "resourceVersion": "1"},
-             "spec": {"replicas": 3},
-             "status": {"currentRevision": "a", "updateRevision": "a", "updatedReplicas": 3}}
-            """);
-    set.withObject("/spec").set("template", template);
-    set.withObject("/metadata").set("annotations", annotations);
-    set.withObject("/status").put("updatedReplicas", oldPods.isEmpty() ? 3 : 1);
-    List<JsonNode> pods = pods();
-    meanwhile.run();
-    return new ObservedSet(set, "mongo", NOBODY, status, pods);
-  }
-
-  private static final Snapshot NOBODY =
-      new Snapshot(
-          "db-0",
-          new StatefulSetView.Absent(),
-          List.of(),
-          List.of(),
-          new SetRecord.None(),
-          new LeaseView.Free(),
-          Map.of());
-
-  private static final SetStatus HEALTHY =
-      new SetStatus(
-          "rs0",
-          true,
-          List.of(),
-          Optional.of("db-0"),
-          Optional.empty(),
-          List.of(),
-          new SetStatus.Keeping(Optional.of("db-0"), "Nothing to do", ""),
-          List.of(),
-          MongodVersion.UNKNOWN,
-          List.of(),
-          Optional.empty());
-
-  private ObjectNode with(TlsMode mode) {
-    return new TlsGoal(mode, Optional.of(Template.SECRET), false)
+  /** Changes the pod template, as an earlier call would have. */
+  private void declare(TlsMode mode) {
+    new TlsGoal(mode, Optional.of(Template.SECRET), false)
         .patch(Template.read(template), TlsUse.of(mode))
-        .map(patch -> Template.with(template, patch))
-        .orElse(template);
+        .ifPresent(patch -> template.setAll(StrategicMerge.patched(template, patch)));
   }
 
   @Test
@@ -278,10 +148,9 @@ class TlsProcedureTest {
 
   @Test
   void aStepIsTakenBackInItsMiddle() {
-    template = with(TlsMode.ALLOW);
-    ObjectNode allowed = template;
-    template = with(TlsMode.PREFER);
-    oldPods = List.of(allowed, allowed, template);
+    declare(TlsMode.ALLOW);
+    set.stallAfterOnePod(history::isEmpty);
+    declare(TlsMode.PREFER);
 
     change(TlsMode.DISABLED);
 
@@ -291,7 +160,7 @@ class TlsProcedureTest {
   /** Otherwise the first pod with the other Secret could not reach the others. */
   @Test
   void allMembersHaveAnotherSecretBeforeTheyUseIt() {
-    template = with(TlsMode.ALLOW);
+    declare(TlsMode.ALLOW);
     secret = new TlsSecret("other-tls", TlsSecret.CERTIFICATE, TlsSecret.CA);
 
     change(TlsMode.PREFER);
@@ -302,11 +171,9 @@ class TlsProcedureTest {
 
   @Test
   void podsThatUseTlsAreReplacedBeforeAnyGetsAnotherSecret() {
-    template = with(TlsMode.PREFER);
-    ObjectNode preferred = template;
-    template = with(TlsMode.ALLOW);
-    oldPods = List.of(preferred, preferred, template);
-    endsAfter = 2;
+    declare(TlsMode.PREFER);
+    set.stallAfterOnePod(() -> reads <= 2);
+    declare(TlsMode.ALLOW);
     secret = new TlsSecret("other-tls", TlsSecret.CERTIFICATE, TlsSecret.CA);
 
     change(TlsMode.PREFER);
@@ -317,16 +184,18 @@ class TlsProcedureTest {
   /** A pod whose node is gone stays for ever. */
   @Test
   void aDeletedPodThatDoesNotGoIsNamed() {
-    halt(", \"deletionTimestamp\": \"2026-01-01T00:00:00Z\"");
+    halt();
+    set.pod(2).withObject("/metadata").put("deletionTimestamp", "2026-01-01T00:00:00Z");
+    trial.controller().holding("db-2"::equals);
 
     assertThat(change(TlsMode.PREFER))
         .isEqualTo(new StepResult.Waiting(RollOutReason.POD_ENDING.with("db-2")));
-    assertThat(deletions()).isEmpty();
+    assertThat(trial.requests("DELETE")).isEmpty();
   }
 
   @Test
   void aPodThatDidNotStartGetsOneMoreTryInEachCall() {
-    halt("");
+    halt();
 
     assertThat(change(TlsMode.PREFER))
         .isInstanceOfSatisfying(
@@ -335,18 +204,18 @@ class TlsProcedureTest {
               assertThat(blocked.why().code()).isEqualTo(RollOutReason.POD_FAILS);
               assertThat(blocked.advice()).containsExactly(TlsReason.RUN_AGAIN_OR_RETURN.with());
             });
-    assertThat(deletions()).hasSize(1);
+    assertThat(trial.requests("DELETE")).hasSize(1);
   }
 
   @Test
   void aPodThatDidNotStartStaysWhileItsSecretIsFaulty() {
-    halt("");
+    halt();
 
     assertThat(change(TlsMode.PREFER, "it has expired"))
         .isEqualTo(
             StepResult.Blocked.refused(
                 TlsReason.POD_CANT_USE_SECRET.with("mongo-tls", "it has expired")));
-    assertThat(deletions()).isEmpty();
+    assertThat(trial.requests("DELETE")).isEmpty();
   }
 
   @Test
@@ -378,7 +247,7 @@ class TlsProcedureTest {
 
   @Test
   void tlsThatStaysOnWithoutASidecarIsNotReportedAsOff() {
-    template = with(TlsMode.ALLOW);
+    declare(TlsMode.ALLOW);
     template.withArray("/spec/containers").remove(1);
 
     assertThat(change(TlsMode.DISABLED))
@@ -395,20 +264,24 @@ class TlsProcedureTest {
               List.of(),
               List.of(TlsReason.CLIENTS_CHECKED_LATER.with()));
     }
-    assertThat(api.requests()).noneMatch(request -> request.startsWith("PATCH"));
+    assertThat(trial.api().requests()).noneMatch(request -> request.startsWith("PATCH"));
   }
 
   @Test
-  void theCommandPrintsEachStepAndWhatToWriteIntoTheManifest() throws InterruptedException {
-    List<String> lines = new ArrayList<>();
-    SandboxPlace place =
-        new SandboxPlace(new StateFolder(Path.of("/srv/box")), new Environment(Map.of()));
-    try (Operation operation = operation(TlsMode.PREFER)) {
-      new OperationRunner(new Wording(place, SET), Duration.ZERO, Duration.ofMinutes(1), lines::add)
-          .run(operation);
+  void eachStepAndTheNextCommandAreReported() {
+    Place place = trial.place();
+    Operation operation = operation(TlsMode.PREFER);
+    List<StepReason> reasons = new ArrayList<>(operation.plan().state());
+    for (StepResult result : Trial.results(operation)) {
+      switch (result) {
+        case StepResult.Applied it -> reasons.add(it.what());
+        case StepResult.Done it -> reasons.addAll(it.summary());
+        default -> assertThat(result).isEqualTo(new StepResult.Begun(List.of()));
+      }
     }
 
-    assertThat(lines)
+    assertThat(reasons)
+        .map(new Wording(place, SET)::of)
         .startsWith(
             "rs0 runs with --tlsMode disabled",
             "Replacing the pods one at a time, restarting them with --tlsMode allowTLS",
@@ -436,9 +309,9 @@ class TlsProcedureTest {
 
   @Test
   void aCallStopsWhenSomebodyElseSwitchesTlsOff() {
-    template = with(TlsMode.ALLOW);
-    oldPods = List.of(Template.plain(), template);
-    meanwhile = () -> template = reads < 2 ? template : Template.plain();
+    set.stallAfterOnePod(() -> true);
+    declare(TlsMode.ALLOW);
+    meanwhile = () -> template.setAll(reads <= 2 ? Json.object() : Template.plain());
 
     assertThat(change(TlsMode.PREFER))
         .isEqualTo(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
@@ -447,7 +320,7 @@ class TlsProcedureTest {
 
   @Test
   void declaredUsersAreNotShutOutForLackOfCertificates() {
-    annotations.put("setkeeper.io/users", "app");
+    set.annotations().put("setkeeper.io/users", "app");
 
     assertThat(change(TlsMode.PREFER))
         .isEqualTo(cantBegin(TlsMode.ALLOW, TlsReason.USERS_HAVE_NO_CERTIFICATES.with()));
@@ -455,8 +328,8 @@ class TlsProcedureTest {
 
   @Test
   void aSetWithOutsideAddressesKeepsTls() {
-    template = with(TlsMode.REQUIRE);
-    annotations.put("setkeeper.io/external", "db-{ordinal}.example.org");
+    declare(TlsMode.REQUIRE);
+    set.annotations().put("setkeeper.io/external", "db-{ordinal}.example.org");
 
     assertThat(change(TlsMode.DISABLED))
         .isEqualTo(cantBegin(TlsMode.PREFER, TlsReason.HORIZONS.with()));
