@@ -396,6 +396,37 @@ class ModuleRulesTest {
     assertThat(found).containsExactlyInAnyOrder("PodEditor.java", "PodPaths.java");
   }
 
+  /** {@code TlsApi} has no objects and no routes: it records how a client connects. */
+  @Test
+  void testsHaveOneFakeApiServer() throws IOException {
+    Pattern server = Pattern.compile("Https?Server\\.create\\(");
+    Pattern api = Pattern.compile("/api/v1|/apis/|/namespaces/|API server");
+    Pattern mock = Pattern.compile("import io\\.fabric8\\.\\S*mock|implements\\s+HttpClient\\b");
+    List<String> found = new ArrayList<>();
+    try (Stream<Path> roots =
+        Files.find(
+            Path.of(".."),
+            3,
+            (path, _) ->
+                path.endsWith("src") && path.resolveSibling("pom.xml").toFile().exists())) {
+      for (Path root : roots.toList()) {
+        try (Stream<Path> files = Files.walk(root)) {
+          for (Path file :
+              files.filter(it -> it.toString().matches(".*/(src/test|tests)/.*\\.java")).toList()) {
+            String source = Files.readString(file);
+            if (mock.matcher(source).find()
+                || (server.matcher(source).find() && api.matcher(source).find())) {
+              found.add(file.getFileName().toString());
+            }
+          }
+        }
+      }
+    }
+    assertThat(found)
+        .as("Use FakeApi of testkit")
+        .containsExactlyInAnyOrder("FakeApi.java", "TlsApi.java");
+  }
+
   @Test
   void packagesHaveNoCycles() {
     slices().matching(BASE + "(**)").should().beFreeOfCycles().check(OURS);
