@@ -30,6 +30,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.testkit.ExpectedFile;
 import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.kubernetes.ApiResponse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -93,6 +94,8 @@ class RestoredObjectsTest {
         request.namespace(
             kind.equals("recipe") ? "mongo" : "shop", new RestorePoint(TIME), ZoneOffset.UTC);
     trial.store("prod", objects);
+    // A restore does not depend on writing in the namespace of its source.
+    api.with("POST /api/v1/namespaces/prod/configmaps", ApiResponse.NOT_FOUND);
     RestoreSource source = source(objects, command, namespace);
     Operation restore =
         new Operation(

@@ -105,7 +105,7 @@ final class RotatingMembers implements Members {
 
   @Override
   public ObservedSet read() {
-    return set.read();
+    return set.isHealthy ? set.read() : set.read(FakeSet.NO_MEMBERS);
   }
 
   @Override

@@ -231,7 +231,8 @@ class RotationProcedureTest {
   }
 
   @Test
-  void aRequestWithoutACertificateOrACaHasNoPlan() {
+  void aRequestWithoutACertificateOrACaHasNoPlan() throws Exception {
+    withCertificate();
     RotationRequest request =
         new RotationRequest.Certificates(Optional.empty(), Optional.empty(), Optional.empty());
 

@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -28,7 +26,8 @@ public final class FakeObjects {
   private static final ApiResponse CONFLICT =
       ApiResponse.failure(409, "Conflict", "the object has been modified");
 
-  private final NavigableMap<String, ObjectNode> objects = new TreeMap<>();
+  private final Map<String, ObjectNode> objects = new HashMap<>();
+  private final Map<String, List<String>> cachedPaths = new HashMap<>();
   private final Map<String, ObjectNode> lastRead = new HashMap<>();
   private final Map<String, List<Consumer<JsonNode>>> listeners = new HashMap<>();
   private final List<Event> events = new ArrayList<>();
@@ -40,12 +39,14 @@ public final class FakeObjects {
   public synchronized ObjectNode put(String path, ObjectNode object) {
     objects.put(path, object);
     lastRead.remove(path);
+    cachedPaths.remove(parent(path));
     return object;
   }
 
   /** Removes an object at once, whatever its finalizers. */
   public synchronized void remove(String path) {
     objects.remove(path);
+    cachedPaths.remove(parent(path));
   }
 
   /** The stored object itself. */
@@ -60,11 +61,20 @@ public final class FakeObjects {
 
   /** The stored objects themselves of a collection, sorted by name. */
   public synchronized List<ObjectNode> list(String collection) {
-    return List.copyOf(objects.subMap(collection + "/", collection + "0").values());
+    return paths(collection).stream().map(this::get).toList();
   }
 
   public synchronized List<String> paths() {
-    return List.copyOf(objects.keySet());
+    return objects.keySet().stream().sorted().toList();
+  }
+
+  private List<String> paths(String collection) {
+    return cachedPaths.computeIfAbsent(
+        collection, _ -> paths().stream().filter(it -> parent(it).equals(collection)).toList());
+  }
+
+  private static String parent(String path) {
+    return path.substring(0, path.lastIndexOf('/'));
   }
 
   /** A copy of an object, as a client gets it. */
@@ -72,11 +82,9 @@ public final class FakeObjects {
     return versioned(path).deepCopy();
   }
 
-  /** Copies of the objects of a collection, as a client gets them. */
+  /** The objects of a collection as a client gets them, in copies that all readers share. */
   public synchronized List<JsonNode> readAll(String collection) {
-    return objects.subMap(collection + "/", collection + "0").keySet().stream()
-        .<JsonNode>map(this::read)
-        .toList();
+    return paths(collection).stream().<JsonNode>map(this::versioned).toList();
   }
 
   /** Passes the body of each request with this name to a listener, after it has succeeded. */
@@ -214,13 +222,13 @@ public final class FakeObjects {
           .putIfAbsent("deletionTimestamp", object.stringNode(Instant.now().toString()));
     } else {
       String contents = path.replaceFirst("^/api/v1", "") + "/";
-      objects.keySet().removeIf(it -> it.equals(path) || it.contains(contents));
+      paths().stream().filter(it -> it.equals(path) || it.contains(contents)).forEach(this::remove);
     }
   }
 
   private ApiResponse items(String collection) {
     List<ObjectNode> items =
-        objects.keySet().stream().filter(it -> isIn(collection, it)).map(this::versioned).toList();
+        paths().stream().filter(it -> isIn(collection, it)).map(this::versioned).toList();
     return new ApiResponse(
         200,
         "{\"metadata\": {\"resourceVersion\": \"%d\"}, \"items\": %s}"
@@ -229,22 +237,24 @@ public final class FakeObjects {
 
   /** Whether a path is in a collection, which may be that of all namespaces. */
   private static boolean isIn(String collection, String path) {
-    String own = path.substring(0, path.lastIndexOf('/'));
+    String own = parent(path);
     return own.equals(collection) || own.replaceFirst("/namespaces/[^/]+", "").equals(collection);
   }
 
+  /** A copy of an object, with a new version if the object has changed since the last read. */
   private ObjectNode versioned(String path) {
     ObjectNode object = get(path);
     ObjectNode last = lastRead.get(path);
-    if (!object.equals(last)) {
+    if (last == null || !last.equals(object)) {
       int version =
           last == null
-              ? object.at("/metadata/resourceVersion").asInt(1)
-              : last.at("/metadata/resourceVersion").asInt() + 1;
+              ? metadata(object).path("resourceVersion").asInt(1)
+              : metadata(last).path("resourceVersion").asInt() + 1;
       metadata(object).put("resourceVersion", Integer.toString(version));
-      lastRead.put(path, object.deepCopy());
+      last = object.deepCopy();
+      lastRead.put(path, last);
     }
-    return object;
+    return last;
   }
 
   /** Parses an object. */

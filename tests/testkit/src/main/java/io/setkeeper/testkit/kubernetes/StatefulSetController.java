@@ -218,8 +218,9 @@ public final class StatefulSetController {
   }
 
   private List<ObjectNode> podsOf(ObjectNode set) {
+    String prefix = name(set) + "-";
     return objects.list(pods).stream()
-        .filter(it -> name(it).equals(name(set) + "-" + ordinal(it)))
+        .filter(it -> name(it).startsWith(prefix) && name(it).lastIndexOf('-') < prefix.length())
         .toList();
   }
 
@@ -232,10 +233,9 @@ public final class StatefulSetController {
     return set.path("spec").path("replicas").asInt(1);
   }
 
-  /** The number at the end of a pod's name; -1 if there is none. */
+  /** The number at the end of a pod's name. */
   private static int ordinal(JsonNode pod) {
-    String last = name(pod).substring(name(pod).lastIndexOf('-') + 1);
-    return last.chars().allMatch(Character::isDigit) ? Integer.parseInt(last) : -1;
+    return Integer.parseInt(name(pod).substring(name(pod).lastIndexOf('-') + 1));
   }
 
   private static boolean deletesClaims(JsonNode set, String when) {

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,6 +36,7 @@ final class ModelCluster {
   private static final String EMPTY = "empty";
   private static final Kind PV = Kind.PERSISTENT_VOLUME;
   private static final Kind PVC = Kind.PERSISTENT_VOLUME_CLAIM;
+  private static final Map<Kind, String> COLLECTIONS = new ConcurrentHashMap<>();
 
   private final List<MongoSet> sets;
   private final List<MongoSet> routers;
@@ -98,7 +100,7 @@ final class ModelCluster {
   }
 
   private static String collection(Kind kind) {
-    return "/" + kind.path("shop");
+    return COLLECTIONS.computeIfAbsent(kind, _ -> "/" + kind.path("shop"));
   }
 
   private static String path(Kind kind, String name) {
@@ -178,7 +180,7 @@ final class ModelCluster {
         }
       }
       case Write.Patch(Kind kind, String name, ObjectNode patch) -> {
-        assertThat(Json.text(patch, "metadata", "resourceVersion")).isNotEmpty();
+        assertThat(Json.version(patch)).as("the version that was read").isPositive();
         if (accepts("patch", path(kind, name), patch)) {
           objects.patch(path(kind, name), patch);
         }
@@ -220,7 +222,8 @@ final class ModelCluster {
         .forEach(
             router -> running().stream().findFirst().ifPresent(it -> router.put("content", it)));
     all(PVC).stream().filter(_ -> hasTime.get()).forEach(this::syncClaim);
-    all(PV).stream().filter(_ -> hasTime.get()).forEach(this::syncVolume);
+    List<String> claimUids = all(PVC).stream().map(Json::uid).toList();
+    all(PV).stream().filter(_ -> hasTime.get()).forEach(it -> syncVolume(it, claimUids));
   }
 
   private boolean isRouter(JsonNode pod) {
@@ -270,8 +273,7 @@ final class ModelCluster {
     String wanted = Claims.volumeName(claim);
     boolean isPending = Claims.isIn("Pending", claim);
     Optional<ObjectNode> volume =
-        all(PV).stream()
-            .filter(it -> wanted.isEmpty() || wanted.equals(Json.name(it)))
+        (wanted.isEmpty() ? all(PV).stream() : objects.find(path(PV, wanted)).stream())
             .filter(it -> Json.text(it, "spec", "claimRef", "name").equals(Json.name(claim)))
             .filter(
                 it ->
@@ -289,10 +291,10 @@ final class ModelCluster {
     }
   }
 
-  private void syncVolume(ObjectNode volume) {
+  private void syncVolume(ObjectNode volume, List<String> claimUids) {
     if (Claims.boundUid(volume).isEmpty()) {
       phase(volume, "Available");
-    } else if (all(PVC).stream().map(Json::uid).noneMatch(Claims.boundUid(volume)::equals)) {
+    } else if (!claimUids.contains(Claims.boundUid(volume))) {
       phase(volume, "Released");
       if (Claims.reclaimPolicy(volume).equals("Delete")) {
         remove(PV, Json.name(volume));
