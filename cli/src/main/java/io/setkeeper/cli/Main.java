@@ -4,6 +4,7 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.StoppedSandbox;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.mongodb.tls.CipherSuites;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ErrorLog;
 import io.setkeeper.remote.Refusal;
@@ -24,6 +25,7 @@ public final class Main {
 
   /** Runs one command and exits with its code. */
   public static void main(String[] args) {
+    CipherSuites.preferChaCha20();
     System.exit(run(args, writer(System.out), writer(System.err)));
   }
 

@@ -8,6 +8,7 @@ import io.setkeeper.keeper.settings.SettingsReader;
 import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.kubernetes.InCluster;
 import io.setkeeper.mongodb.settings.UnusableSettings;
+import io.setkeeper.mongodb.tls.CipherSuites;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -25,6 +26,7 @@ public final class Main {
 
   /** All settings come from the environment. Only the chart's hooks have arguments. */
   public static void main(String[] arguments) {
+    CipherSuites.preferChaCha20();
     if (HelmHook.isMeant(List.of(arguments))) {
       LineLogging.configure("warn", false);
       System.exit(HelmHook.run(List.of(arguments), System.getenv()));

@@ -1,5 +1,6 @@
 package io.setkeeper.maintenance;
 
+import io.setkeeper.mongodb.tls.CipherSuites;
 import io.setkeeper.operations.maintain.MaintenanceRun;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
@@ -18,6 +19,7 @@ public final class Main {
    * CLI's.
    */
   public static void main(String[] args) throws InterruptedException {
+    CipherSuites.preferChaCha20();
     // The clients' threads would keep the JVM running after a bug.
     Thread.currentThread()
         .setUncaughtExceptionHandler(

@@ -117,6 +117,7 @@ public final class ApiServer implements AutoCloseable {
     tls.setKeyStore(certificates.keys());
     tls.setTrustStore(certificates.keys()); // unused, but Jetty would read all of Java's CAs
     tls.setKeyStorePassword(certificates.password());
+    tls.setUseCipherSuitesOrder(false); // Setkeeper's clients ask for the one that is fastest here
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
     // SNI checks are off: clients in the sandbox use many names for the server, and some only its
