@@ -55,8 +55,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- Select a toolchain even if Maven itself runs on JDK 25. Otherwise, plugins start the `java` on the PATH. -->
+    <!-- Plugins take `java` from the toolchain. The profile own-jdk needs none. -->
     <toolchain.jdk.mode>Never</toolchain.jdk.mode>
+    <java.program>java</java.program>
 
     <!-- docs/decisions/ explains the choice of each library. -->
     <version.archunit>1.5.0</version.archunit>
@@ -288,11 +289,6 @@
         <version>${version.fabric8}</version>
       </dependency>
       <dependency>
-        <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-server-mock</artifactId>
-        <version>${version.fabric8}</version>
-      </dependency>
-      <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${version.micrometer}</version>
@@ -488,6 +484,17 @@
 
   <profiles>
     <profile>
+      <!-- On JDK 25, Maven compiles in its own JVM. That takes much less time than a new javac for each module. -->
+      <id>own-jdk</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <toolchain.jdk.mode>IfMatch</toolchain.jdk.mode>
+        <java.program>${java.home}/bin/java</java.program>
+      </properties>
+    </profile>
+    <profile>
       <!-- The formatter, Error Prone and NullAway. `mvn -Pchecks -N process-sources -Dformat=fix` formats every source file. -->
       <id>checks</id>
       <activation>
@@ -599,7 +606,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.program}</executable>
                   <arguments>
                     <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
                     <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
@@ -621,7 +628,7 @@
                 <id>analyze</id>
                 <inherited>false</inherited>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.program}</executable>
                   <includePluginDependencies>true</includePluginDependencies>
                   <arguments>
                     <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>

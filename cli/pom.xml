@@ -167,7 +167,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.program}</executable>
               <arguments>
                 <argument>@${project.build.directory}/dist/jvm/cli</argument>
                 <argument>-jar</argument>

@@ -150,7 +150,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.program}</executable>
                   <arguments>
                     <!-- No TieredStopAtLevel=1: only the optimizing compiler uses the processor's SHA instructions. -->
                     <argument>-XX:+UseSerialGC</argument>

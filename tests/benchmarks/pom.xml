@@ -84,7 +84,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.program}</executable>
                   <classpathScope>test</classpathScope>
                   <arguments>
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
