@@ -16,8 +16,10 @@ class ClientKeyTest {
   @TempDir private Path folder = Path.of("");
 
   private static String pem(String algorithm) throws Exception {
-    byte[] der =
-        KeyPairGenerator.getInstance(algorithm).generateKeyPair().getPrivate().getEncoded();
+    KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+    // An RSA key of the default size can take many seconds.
+    generator.initialize(algorithm.equals("RSA") ? 1024 : 256);
+    byte[] der = generator.generateKeyPair().getPrivate().getEncoded();
     return "-----BEGIN PRIVATE KEY-----\n"
         + Base64.getMimeEncoder().encodeToString(der)
         + "\n-----END PRIVATE KEY-----\n";
