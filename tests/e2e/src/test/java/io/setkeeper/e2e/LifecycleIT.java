@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import io.setkeeper.e2e.MigrationSteps.Fault;
+import io.setkeeper.fixture.Backups;
 import io.setkeeper.fixture.Seen;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +45,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * <p>{@code -De2e.lifecycle=chart} installs it with Helm, and {@code -De2e.lifecycle=sharded} as a
  * sharded cluster. With {@code bitnami} or {@code machines}, it is migrated from that {@link
  * MigrationSource}.
+ *
+ * <p>No step needs an earlier one, so each can also run alone, on a new set.
  */
 @Tag("cluster")
 @Tag("lifecycle")
@@ -445,12 +447,13 @@ class LifecycleIT {
   @Test
   @Order(11)
   void aDroppedCollectionIsReadFromThePastAndRestored() throws Exception {
-    step(
+    restoringStep(
         "past data",
         () -> {
           MongoCollection<Document> orders = shop.database("shop").getCollection("orders");
+          orders.insertOne(new Document("item", "earlier"));
           List<Document> before = orders.find().into(new ArrayList<>());
-          Instant time = Instant.now().minusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+          Instant time = Backups.thisSecond();
           orders.drop();
 
           copyTheOrdersBackFrom(time);
@@ -505,7 +508,7 @@ class LifecycleIT {
   @Test
   @Order(12)
   void aDropAndADeleteManyAreFoundAndUndoneWithThePrintedCommands() throws Exception {
-    step(
+    restoringStep(
         "accidents",
         () -> {
           MongoCollection<Document> carts = shop.database("shop").getCollection("carts");
@@ -535,7 +538,7 @@ class LifecycleIT {
   @Test
   @Order(13)
   void theNamespaceIsLostAndTheSetReturnsFromItsRepository() throws Exception {
-    step(
+    restoringStep(
         "lost namespace",
         () -> {
           application.stop();
@@ -599,7 +602,7 @@ class LifecycleIT {
    * at once.
    */
   private void step(String name, Story step) throws Exception {
-    assertThat(failedStep).as("an earlier step that failed").isEmpty();
+    assertNoStepHasFailed();
     failedStep = Optional.of(name);
     Instant begun = Instant.now();
     step.play();
@@ -625,14 +628,30 @@ class LifecycleIT {
    * because a restart could hide that one of them has stopped the archiving.
    */
   private void restartingStep(String name, Story step) throws Exception {
-    if (failedStep.isEmpty()) {
-      failedStep = Optional.of("the oplog archive before: " + name);
-      Map<String, String> containers = shop.containers();
-      shop.awaitArchive(lastStepFinished);
-      assertThat(shop.containers()).isEqualTo(containers);
-      failedStep = Optional.empty();
-    }
+    awaitArchive(name, lastStepFinished);
     step(name, step);
+  }
+
+  /** Runs a step that needs a base backup. */
+  private void restoringStep(String name, Story step) throws Exception {
+    awaitArchive(name, Instant.EPOCH);
+    step(name, step);
+  }
+
+  private void awaitArchive(String step, Instant time) {
+    assertNoStepHasFailed();
+    failedStep = Optional.of("the oplog archive before: " + step);
+    Map<String, String> containers = shop.containers();
+    shop.awaitArchive(time);
+    assertThat(shop.containers()).isEqualTo(containers);
+    failedStep = Optional.empty();
+  }
+
+  private void assertNoStepHasFailed() {
+    assertThat(failedStep)
+        .as(
+            "an earlier step that failed. To run a step alone: .ci/e2e -Dit.test='LifecycleIT#METHOD'")
+        .isEmpty();
   }
 
   private void applyAgain() {
