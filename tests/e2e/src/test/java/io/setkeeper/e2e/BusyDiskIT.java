@@ -97,7 +97,11 @@ class BusyDiskIT {
     TestSet.patiently("the heavy writes").until(() -> loadReports("replaced") > 0);
     Instant end = Instant.now().plus(BusyLoops.LENGTH);
     Thread.sleep(BusyLoops.LENGTH.dividedBy(2));
-    terminal.type(new Page("docs/backup/configure.md").command("setkeeper backup now"));
+    long requested = Instant.now().getEpochSecond();
+    // `backup now` would also wait for the restore test, which takes very long under this load.
+    set.backups().request();
+    TestSet.patiently("a base backup")
+        .until(() -> set.backups().report().path("copied").asLong(0) >= requested);
     keepUntil(end);
   }
 

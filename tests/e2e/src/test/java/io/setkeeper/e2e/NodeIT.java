@@ -2,17 +2,21 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.client.MongoCollection;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.setkeeper.fixture.Backups;
 import io.setkeeper.fixture.Node;
 import io.setkeeper.fixture.Seen;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.fixture.Writes;
+import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Writer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.bson.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,6 +62,48 @@ class NodeIT {
     Seen after = set.awaitWhole(3, 3);
     assertThat(after.version()).isEqualTo(before.version());
     assertThat(after.term()).isEqualTo(before.term());
+  }
+
+  @Test
+  @Tag("long")
+  @ClusterNeeds({ClusterNeeds.Thing.NODE, ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.BACKUPS})
+  void aRestoreFinishesAlthoughTheApiServerStopsForAMinute() throws Exception {
+    Document order = new Document("_id", "order");
+    try (TestSet original = TestSet.inNamespace("outage").backups().start();
+        TestSet restored = TestSet.in(set.target(), "outage-restored", "mongo")) {
+      original.awaitConverged();
+      orders(original).insertOne(order);
+      Instant time = Backups.thisSecond();
+      original.backups().awaitArchived(time);
+
+      try (Background restore =
+          Background.start(
+              original
+                  .cli()
+                  .builder(
+                      "restore",
+                      "--to=" + time,
+                      "--replicas=1",
+                      "--into=" + restored.namespace()))) {
+        TestSet.patiently("the restoring pod")
+            .until(() -> !restore.process().isAlive() || !restored.pods().isEmpty());
+        node.stop("kube-apiserver");
+        try {
+          assertThat(restore.endsWithin(OUTAGE)).as(() -> restore.out() + restore.err()).isFalse();
+        } finally {
+          node.start("kube-apiserver");
+        }
+        assertThat(restore.endsWithin(TestSet.TIMEOUT)).isTrue();
+        assertThat(restore.process().exitValue()).as(restore.out() + restore.err()).isZero();
+      }
+
+      restored.awaitWhole(1, 1);
+      assertThat(orders(restored).find()).containsExactly(order);
+    }
+  }
+
+  private static MongoCollection<Document> orders(TestSet of) {
+    return of.mongods().database(of.pod(of.primary()), "shop").getCollection("orders");
   }
 
   @Test

@@ -162,6 +162,37 @@ class ShardedRestoreIT {
 
   @Test
   @Order(3)
+  void aShardedCollectionReturnsFromBothShardsWithItsShardKey() {
+    setkeeper.ok(
+        "restore",
+        "-n",
+        "default",
+        "--collection=bank.accounts",
+        "--as=bank.past",
+        "--to=" + second);
+
+    try (MongoClient client = client(setkeeper.ok("uri", "-n", "default"))) {
+      List<Long> balances =
+          client
+              .getDatabase(Bank.DATABASE)
+              .getCollection("past")
+              .find()
+              .map(it -> it.getLong("balance"))
+              .into(new ArrayList<>());
+      assertThat(balances).hasSize(100);
+      assertThat(balances.stream().mapToLong(it -> it).sum()).isEqualTo(Bank.SUM);
+      assertThat(
+              client
+                  .getDatabase("config")
+                  .getCollection("collections")
+                  .find(new Document("_id", "bank.past")))
+          .map(it -> it.get("key", Document.class))
+          .containsExactly(new Document("_id", 1));
+    }
+  }
+
+  @Test
+  @Order(4)
   void theRepositoryAloneOpensThatSecond() {
     setkeeper.ok("down", "--volumes", "--force");
     assertThat(setkeeper.ok("backups", "--from", repository))
@@ -184,7 +215,7 @@ class ShardedRestoreIT {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void theRepositoryAloneGivesANewClusterWithANewPassword() {
     try (TestSet laptop = TestSet.inSandbox().stopped().start()) {
       List<String> said =
