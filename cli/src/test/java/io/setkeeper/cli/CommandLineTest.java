@@ -51,7 +51,7 @@ class CommandLineTest {
     assertThat(run(command, "--state", folder.toString())).isEqualTo(ExitCode.WRONG);
     assertThat(err.toString())
         .contains("No sandbox is running in " + folder)
-        .doesNotContain("\tat ");
+        .doesNotContain("\tat ", "Exception");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.setkeeper.testkit.Run;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,12 +22,37 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The life of a Helm release whose set is also changed outside Helm, while a client writes. The
  * sidecar's image has a name of the user's choice.
  */
-@Tag("long")
 @Tag("cluster")
 @Needs({Need.HELM_3, Need.HELM_4})
 @ClusterNeeds({ClusterNeeds.Thing.NODE, ClusterNeeds.Thing.RELEASES})
 class HelmReleaseIT {
+  @Test
+  void aReleaseIsInstalledUpgradedRolledBackAndTested() {
+    Target target = Target.fromProperties();
+    try (TestSet set = TestSet.in(target, "helm", "mongo")) {
+      HelmRelease release = new HelmRelease(set, Need.HELM_4);
+      release
+          .chart(
+              "install",
+              "--set=replicas=1,storage.size=1Gi,storage.className=" + target.storageClass(),
+              "--set=mongod.image=%s,keeper.image=%s"
+                  .formatted(target.mongodImage(), target.keeperImage()))
+          .succeeded();
+      set.awaitWhole(1, 1);
+      List<String> pods = set.uids();
+
+      release.upgrade("commonLabels.team=shop").succeeded();
+      assertThat(set.statefulSet().get().getMetadata().getLabels()).containsEntry("team", "shop");
+      release.helm().ok("rollback", "mongo", "1");
+
+      assertThat(set.statefulSet().get().getMetadata().getLabels()).doesNotContainKey("team");
+      assertThat(release.helm().ok("test", "mongo", "--logs")).contains("All members are ready");
+      assertThat(set.uids()).isEqualTo(pods);
+    }
+  }
+
   @ParameterizedTest
+  @Tag("long")
   @EnumSource(names = {"HELM_3", "HELM_4"})
   @Execution(ExecutionMode.CONCURRENT)
   void noUpgradeAndNoRollbackUndoesAChangeOfTheSet(Need program) throws Exception {

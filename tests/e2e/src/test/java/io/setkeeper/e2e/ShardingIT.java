@@ -45,9 +45,12 @@ class ShardingIT {
         assertThat(bank.accountsByShard())
             .isEqualTo(Map.of("shop-shard-0", 50, "shop-shard-1", 50));
 
-        assertThat(setkeeper.ok("drain", "shard", "shop-shard-0")).contains("kubectl delete");
-
+        assertThat(setkeeper.ok("drain", "shard", "shop-shard-0", "--no-remove"))
+            .doesNotContain("kubectl delete");
         assertThat(bank.accountsByShard()).isEqualTo(Map.of("shop-shard-1", 100));
+        assertThat(setkeeper.ok("drain", "shard", "shop-shard-0", "--remove"))
+            .contains("kubectl delete");
+
         Bank.Audit audit = bank.audit();
         assertThat(audit.sum()).isEqualTo(Bank.SUM);
         assertThat(audit.wrongAccounts()).isEmpty();

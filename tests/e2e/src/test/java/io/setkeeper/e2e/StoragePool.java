@@ -12,6 +12,7 @@ import io.setkeeper.fixture.NamespaceSetup;
 import io.setkeeper.fixture.Node;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
+import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,15 +115,11 @@ final class StoragePool implements AutoCloseable {
       Files.writeString(log, "");
       service =
           Optional.of(
-              new ProcessBuilder(
-                      node.storage(
-                          arguments(
-                              1,
-                              setkeeper,
-                              "glusterfs",
-                              "serve",
-                              "--listen=10.245.0.11",
-                              "--bricks=/srv/bricks")))
+              new Cli(
+                      () -> new ProcessBuilder(node.storage(arguments(1, setkeeper))),
+                      List.of(),
+                      Run.LONG)
+                  .builder("glusterfs", "serve", "--listen=10.245.0.11", "--bricks=/srv/bricks")
                   .redirectErrorStream(true)
                   .redirectOutput(log.toFile())
                   .start());

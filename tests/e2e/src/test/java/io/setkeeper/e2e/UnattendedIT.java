@@ -3,9 +3,7 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.MongoException;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.setkeeper.fixture.Backups;
 import io.setkeeper.fixture.Target;
@@ -13,11 +11,9 @@ import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,6 +44,7 @@ class UnattendedIT {
   private final ReferenceSet shop = ReferenceSet.of(TestSet.in(target, "unattended", "shop"));
   private final TestSet set = shop.members();
   private final Application application = new Application(set);
+  private final Volumes volumes = new Volumes(set);
   private Instant begun = Instant.now();
 
   @Test
@@ -103,19 +100,13 @@ class UnattendedIT {
   }
 
   private void damage(String pod) throws IOException {
-    String volume = claim(pod).getMetadata().getUid();
-    ContainerProcess mongod = ContainerProcess.of(set.pod(pod), "mongo");
-    mongod.signal("STOP");
-    Path file = mongod.file("/data/db/WiredTiger.wt");
-    byte[] content = Files.readAllBytes(file);
-    Arrays.fill(content, 4096, content.length, (byte) 0x5a);
-    Files.write(file, content);
-    mongod.signal("KILL");
+    String volume = volumes.claim(pod).getMetadata().getUid();
+    volumes.damage(pod);
     awaitRebuild(pod, volume, "damaged");
   }
 
   private void suspendDuringTheImport(String pod) {
-    String volume = claim(pod).getMetadata().getUid();
+    String volume = volumes.claim(pod).getMetadata().getUid();
     ContainerProcess mongod = ContainerProcess.of(set.pod(pod), "mongo");
     List<Pod> others =
         set.pods().stream().filter(it -> !it.getMetadata().getName().equals(pod)).toList();
@@ -141,7 +132,7 @@ class UnattendedIT {
         "the rebuild of %s, which is %s".formatted(pod, cause),
         () -> shop.events("MemberRebuilt").stream().anyMatch(it -> it.contains(pod)));
     set.awaitWhole(3, 3);
-    assertThat(claim(pod).getMetadata().getUid()).isNotEqualTo(volume);
+    assertThat(volumes.claim(pod).getMetadata().getUid()).isNotEqualTo(volume);
     assertThat(shop.events("MemberRebuildStarted"))
         .anyMatch(it -> it.contains(pod) && it.contains(cause));
   }
@@ -188,16 +179,8 @@ class UnattendedIT {
     return first == null ? Instant.MIN : first.getDate("wall").toInstant();
   }
 
-  private PersistentVolumeClaim claim(String pod) {
-    return set.client()
-        .persistentVolumeClaims()
-        .inNamespace(set.namespace())
-        .withName("data-" + pod)
-        .require();
-  }
-
   private boolean hasGrown(String pod) {
-    return new Quantity("1Gi").compareTo(claim(pod).getStatus().getCapacity().get("storage")) < 0;
+    return volumes.exceeds(pod, "1Gi");
   }
 
   private void await(String what, Callable<Boolean> condition) {

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.setkeeper.fixture.TestSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 
 /** The PVCs of a set with three members. */
@@ -37,6 +42,31 @@ record Volumes(TestSet set) {
         .extracting(
             claim -> String.valueOf(claim.getSpec().getResources().getRequests().get("storage")))
         .containsExactly(size);
+  }
+
+  /** The PVC of a member of a set from {@code create}. */
+  PersistentVolumeClaim claim(String pod) {
+    return set.client()
+        .persistentVolumeClaims()
+        .inNamespace(set.namespace())
+        .withName("data-" + pod)
+        .require();
+  }
+
+  /** Whether that member's volume is larger than a size. */
+  boolean exceeds(String pod, String size) {
+    return new Quantity(size).compareTo(claim(pod).getStatus().getCapacity().get("storage")) < 0;
+  }
+
+  /** Overwrites a member's WiredTiger metadata, and kills its mongod. */
+  void damage(String pod) throws IOException {
+    ContainerProcess mongod = ContainerProcess.of(set.pod(pod), "mongo");
+    mongod.signal("STOP");
+    Path file = mongod.file("/data/db/WiredTiger.wt");
+    byte[] content = Files.readAllBytes(file);
+    Arrays.fill(content, 4096, content.length, (byte) 0x5a);
+    Files.write(file, content);
+    mongod.signal("KILL");
   }
 
   List<String> claimUids() {

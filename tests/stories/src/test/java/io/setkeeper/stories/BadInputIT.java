@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The result of bad input: one clear message, exit code 2, no stack trace, and no process left
- * running.
+ * running. These commands need the built distribution. The others are tested inside the JVM.
  */
 class BadInputIT {
   private static final String SERVICE =
@@ -115,11 +115,6 @@ class BadInputIT {
 
     assertThat(refused.exitCode()).isEqualTo(2);
     assertThat(refused.out()).contains(sidecar, "--backup-image IMAGE");
-  }
-
-  @Test
-  void noSandbox() {
-    isRefused("No sandbox is running", "status");
   }
 
   @Test

@@ -109,10 +109,20 @@ class ClusterUpgradeAndRestoreIT {
 
   private void upgrade() {
     String upgraded =
-        step("upgrade", "--to", version(Need.MONGOD), "--mongod", Cli.MONGOD, TIMEOUT);
+        step(
+            "upgrade",
+            "--to",
+            version(Need.MONGOD),
+            "--mongod",
+            Cli.MONGOD,
+            "--backup-first",
+            TIMEOUT);
     assertThat(upgraded)
         .containsSubsequence(
-            "shop-config: Replacing", "shop-shard-0: Replacing", "shop-router: Replacing");
+            "Requested a base backup",
+            "shop-config: Replacing",
+            "shop-shard-0: Replacing",
+            "shop-router: Replacing");
 
     assertThat(Shell.of(setkeeper).follow(upgraded, "setkeeper upgrade", "--finish"))
         .contains("through a router");

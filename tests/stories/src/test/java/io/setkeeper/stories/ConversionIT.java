@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A set from {@code create}, with login, TLS and users, becomes a shard, and then leaves its
  * cluster.
  */
-@Tag("long")
 @Needs({Need.MONGOD, Need.KUBECTL})
 class ConversionIT {
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();

@@ -12,12 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bson.Document;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The recipe with real GlusterFS volumes behind its StorageClass. */
-@Tag("long")
 @Needs(Need.GLUSTERFS)
 class GlusterSandboxIT {
   @RegisterExtension

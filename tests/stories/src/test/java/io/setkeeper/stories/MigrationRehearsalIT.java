@@ -82,6 +82,18 @@ class MigrationRehearsalIT {
   }
 
   @Test
+  void anAbortedMigrationLeavesTheSourceWithItsOwnMember() throws IOException {
+    try (Background _ = startInitiated()) {
+      setkeeper.up("--join=mongodb://" + source, "--replicas=1");
+      assertThat(members(direct())).hasSize(2);
+
+      setkeeper.ok("migrate", "--abort", "--timeout=3m");
+
+      assertThat(members(direct())).map(it -> it.getString("host")).containsExactly(source);
+    }
+  }
+
+  @Test
   @Tag("long")
   @Needs({Need.MONGOD, Need.MONGOSH})
   void aStandaloneMovesAfterOneRestartAndThenGetsTlsAndSurvivesARestart() throws IOException {
@@ -120,12 +132,7 @@ class MigrationRehearsalIT {
   @Tag("long")
   @Needs({Need.MONGOD, Need.RESTIC})
   void aHiddenMemberPassesARestoreTestAndStopsWithoutTheSource() throws IOException {
-    String direct = "mongodb://" + source + "/?directConnection=true";
-    try (Background mongod = start("--replSet=legacy")) {
-      command(
-          direct,
-          "{replSetInitiate: {_id: 'legacy', members: [{_id: 0, host: '%s'}]}}".formatted(source));
-      awaitLog(mongod, "Transition to primary complete");
+    try (Background _ = startInitiated()) {
       setkeeper.up(
           "--join=mongodb://" + source, "--replicas=1", "--backup=" + folder.resolve("backups"));
       await()
@@ -136,7 +143,8 @@ class MigrationRehearsalIT {
       assertThat(setkeeper.bare().run("connect", "--kubeconfig=" + setkeeper.kubeconfig()).all())
           .contains("Connect to " + source);
       assertThat(setkeeper.ok("down")).contains("keeps running on its members outside");
-      assertThat(command(direct, "{insert: 'late', documents: [{_id: 1}]}")).containsEntry("n", 1);
+      assertThat(command(direct(), "{insert: 'late', documents: [{_id: 1}]}"))
+          .containsEntry("n", 1);
     }
   }
 
@@ -150,6 +158,25 @@ class MigrationRehearsalIT {
   private static void assertNothingLost(Writer writer) {
     writer.awaitMore(5);
     Writes.assertFlawless("a migration", writer);
+  }
+
+  private String direct() {
+    return "mongodb://" + source + "/?directConnection=true";
+  }
+
+  /** Starts a source with one member and without authentication. */
+  private Background startInitiated() throws IOException {
+    Background mongod = start("--replSet=legacy");
+    try {
+      command(
+          direct(),
+          "{replSetInitiate: {_id: 'legacy', members: [{_id: 0, host: '%s'}]}}".formatted(source));
+      awaitLog(mongod, "Transition to primary complete");
+      return mongod;
+    } catch (RuntimeException | AssertionError e) {
+      mongod.close();
+      throw e;
+    }
   }
 
   private Background start(String... options) throws IOException {
@@ -174,12 +201,15 @@ class MigrationRehearsalIT {
   }
 
   /** Asks the primary, because the source may learn of a config later. */
-  private static List<String> voters(String direct) {
+  private static List<Document> members(String direct) {
     return command(
             direct.replace("directConnection=true", "replicaSet=legacy"), "{replSetGetConfig: 1}")
         .get("config", Document.class)
-        .getList("members", Document.class)
-        .stream()
+        .getList("members", Document.class);
+  }
+
+  private static List<String> voters(String direct) {
+    return members(direct).stream()
         .filter(it -> it.getInteger("votes") > 0)
         .map(it -> it.getString("host"))
         .toList();

@@ -152,6 +152,15 @@ class UpOptionsIT {
   }
 
   @Test
+  void aShardedClusterCommitsATransactionThroughItsRouter() {
+    setkeeper().up("--shards=1", "--replicas=1", "--routers=1");
+
+    String uri = setkeeper().ok("uri");
+    assertThat(uri).doesNotContain("replicaSet=");
+    writeInATransaction(uri);
+  }
+
+  @Test
   @Tag("long")
   void explainSeesWithTheKeyFileThatANewPodIsEmpty() {
     setkeeper().up("--replicas=1", "--auth");

@@ -126,6 +126,16 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
 
   /** A builder for a call, which the test starts and ends by itself. */
   public ProcessBuilder builder(List<String> words) {
+    ProcessBuilder builder = call(words);
+    CommandLog.addCommand(builder.command());
+    return builder;
+  }
+
+  public ProcessBuilder builder(String... words) {
+    return builder(List.of(words));
+  }
+
+  private ProcessBuilder call(List<String> words) {
     ProcessBuilder builder = program.get();
     List<String> command = new ArrayList<>(builder.command());
     command.addAll(words);
@@ -133,13 +143,13 @@ public record Cli(Supplier<ProcessBuilder> program, List<String> place, Duration
     return builder.command(command);
   }
 
-  public ProcessBuilder builder(String... words) {
-    return builder(List.of(words));
-  }
-
   /** Runs a call until it ends. */
   public Run run(List<String> words) {
-    return Run.of(builder(words), timeout);
+    Run run = Run.of(call(words), timeout);
+    if (run.exitCode() == 0) {
+      CommandLog.addCommand(run.command());
+    }
+    return run;
   }
 
   public Run run(String... words) {

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 
 /**
  * A user's bash, with the environment of a {@link Cli} and with that CLI on the PATH as {@code
@@ -16,6 +17,13 @@ import java.nio.file.attribute.PosixFilePermissions;
  * @param directory the working directory
  */
 public record Shell(Cli setkeeper, Path directory) {
+  private static final String LAUNCHER =
+      """
+      #!/bin/sh
+      (IFS='\t'; printf '%%s\\n' "$*") >>%s
+      exec %s "$@"
+      """;
+
   /** A shell in the working directory of the CLI. */
   public static Shell of(Cli setkeeper) {
     var directory = setkeeper.builder().directory();
@@ -28,10 +36,16 @@ public record Shell(Cli setkeeper, Path directory) {
     String program = builder.command().stream().map(Shell::quoted).collect(joining(" "));
     try (TempFolder bin = TempFolder.create("bin-")) {
       Path launcher = bin.path().resolve("setkeeper");
-      Files.writeString(launcher, "#!/bin/sh\nexec " + program + " \"$@\"\n");
+      Path calls = Files.createFile(bin.path().resolve("calls"));
+      Files.writeString(launcher, LAUNCHER.formatted(quoted(calls.toString()), program));
       Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
       builder.environment().merge("PATH", bin.path().toString(), (old, own) -> own + ":" + old);
-      return Run.of(builder.command("bash", "-euo", "pipefail", "-c", script), setkeeper.timeout());
+      Run run =
+          Run.of(builder.command("bash", "-euo", "pipefail", "-c", script), setkeeper.timeout());
+      if (run.exitCode() == 0) {
+        Files.readAllLines(calls).forEach(call -> CommandLog.add(List.of(call.split("\t", -1))));
+      }
+      return run;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,0 +1,167 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The features that depend on a set's volumes, once each on a set from {@code create}. {@link
+ * SnapshotIT}, {@link ResizeIT} and {@link UnattendedIT} add writers, interruptions and failures.
+ */
+@Tag("cluster")
+@Needs({Need.RESTIC, Need.S3})
+@ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.BACKUPS, ClusterNeeds.Thing.NODE})
+@Order(0)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class StorageIT {
+  private static final Document ORDER = new Document("_id", "order");
+
+  private Bucket bucket;
+  private ReferenceSet shop;
+  private TestSet set;
+  private Cli setkeeper;
+
+  @BeforeAll
+  void create(@TempDir Path directory) throws IOException {
+    Target target = Target.fromProperties();
+    bucket = new Bucket(target.node().orElseThrow(), directory);
+    shop = ReferenceSet.of(TestSet.in(target, "storage", "shop"));
+    set = shop.members();
+    setkeeper = set.cli();
+    Path files = directory.resolve("shop");
+    setkeeper.ok(
+        "create",
+        "shop",
+        "--sidecar-image=" + target.keeperImage(),
+        "--mongodb-image=" + target.mongodImage(),
+        "--cpu=50m",
+        "--memory=1Gi",
+        "--storage=1Gi",
+        "--storage-class=snapshots",
+        "--backup=" + bucket.addressInCluster(),
+        "--backup-snapshots=snapshots",
+        "--max-storage=4Gi",
+        "--auto-rebuild",
+        "--maintenance-schedule=0 0 1 * *",
+        "--output-dir=" + files);
+    bucket.addKeysTo(files.resolve("private/secrets.yaml"));
+    set.kubectl().ok("create", "-f", files.resolve("private/secrets.yaml").toString());
+    set.kubectl().ok("apply", "-f", files.toString());
+    awaitHealthy();
+    shop.database("shop").getCollection("orders").insertOne(ORDER);
+  }
+
+  @BeforeEach
+  void awaitHealthy() {
+    setkeeper.ok("status", "--wait", "--timeout=10m");
+  }
+
+  @AfterAll
+  void remove() {
+    try (Bucket _ = bucket;
+        TestSet _ = set) {
+      System.out.println(setkeeper.run("history").all());
+    }
+  }
+
+  @Test
+  @Order(1)
+  void aBaseBackupComesFromAVolumeSnapshotAndPassesItsRestoreTest() {
+    TestSet.patiently("the first base backup").until(() -> set.backups().report().has("copied"));
+
+    assertThat(setkeeper.ok("backup", "now")).contains("found identical data");
+
+    var report = set.backups().report();
+    assertThat(report.has("snapshotFault")).as("%s", report).isFalse();
+    assertThat(set.pods())
+        .map(pod -> set.client().pods().resource(pod).inContainer("backup").getLog())
+        .anyMatch(log -> log.matches("(?s).*The snapshot's pod: .*identical data.*"));
+  }
+
+  @Test
+  @Order(2)
+  void theMembersMoveToVolumesOfAnotherClassWithTheirDataAndTheirIds() {
+    Map<String, Integer> ids = set.ids();
+
+    moveToSizedVolumes();
+
+    assertThat(set.claims())
+        .filteredOn(it -> it.getMetadata().getName().startsWith("data-shop-"))
+        .map(it -> it.getSpec().getStorageClassName())
+        .containsExactly("sized", "sized", "sized");
+    assertThat(set.ids()).isEqualTo(ids);
+    assertThat(shop.database("shop").getCollection("orders").find()).containsExactly(ORDER);
+  }
+
+  private void moveToSizedVolumes() {
+    setkeeper.ok("resize", "--new-volumes", "--storage-class=sized");
+  }
+
+  @Test
+  @Order(3)
+  void maintainExpandsAllVolumesWhenOneIsNearlyFull() {
+    moveToSizedVolumes();
+    String pod = set.primary();
+    Document disk = shop.database("shop").runCommand(new Document("dbStats", 1));
+    long missing = (long) (0.85 * disk.getDouble("fsTotalSize") - disk.getDouble("fsUsedSize"));
+    Path filler = ContainerProcess.of(set.pod(pod), "mongo").file("/data/db/filler");
+    Run.ok(List.of("fallocate", "--length=" + missing, filler.toString()));
+
+    maintainUntil("VolumeExpanded");
+
+    TestSet.patiently("larger volumes")
+        .until(
+            () -> set.ids().keySet().stream().allMatch(it -> new Volumes(set).exceeds(it, "1Gi")));
+  }
+
+  @Test
+  @Order(4)
+  void maintainRebuildsAMemberWhoseFilesAreDamaged() throws IOException {
+    String pod = set.primary().equals("shop-2") ? "shop-1" : "shop-2";
+    String volume = new Volumes(set).claim(pod).getMetadata().getUid();
+    new Volumes(set).damage(pod);
+
+    maintainUntil("MemberRebuilt");
+
+    set.awaitWhole(3, 3);
+    assertThat(new Volumes(set).claim(pod).getMetadata().getUid()).isNotEqualTo(volume);
+    assertThat(shop.events("MemberRebuildStarted"))
+        .singleElement()
+        .asString()
+        .contains(pod, "damaged");
+  }
+
+  /** Runs {@code maintain} as often as it takes, as the CronJob would. */
+  private void maintainUntil(String event) {
+    TestSet.patiently("the Event " + event)
+        .pollInterval(Duration.ofSeconds(10))
+        .pollDelay(Duration.ZERO)
+        .until(
+            () -> {
+              System.out.println(setkeeper.ok("maintain"));
+              return !shop.events(event).isEmpty();
+            });
+  }
+}
