@@ -4,13 +4,16 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # Each stage, test class and test appends a line to this file: its seconds, its kind and its name.
+# At the end, so does each program, with its processor time.
 export SETKEEPER_TIMES=$PWD/target/times.tsv
 mkdir -p target
 : >"$SETKEEPER_TIMES"
+.ci/cpu "$SETKEEPER_TIMES" &
+sampler=$!
 
 logs=$(mktemp -d)
 declare -A beside=()
-trap 'for job in "${beside[@]}"; do kill -- "-$job" 2>/dev/null || true; done; rm -rf "$logs"' EXIT
+trap 'for job in "${beside[@]}"; do kill -- "-$job" 2>/dev/null || true; done; kill "$sampler" 2>/dev/null || true; rm -rf "$logs"' EXIT
 
 # stage COMMAND...: runs a command, and prints how long it took. If it fails, the run ends.
 stage() {
@@ -42,6 +45,16 @@ finish() {
   return "$code"
 }
 
+# Ends the recording of processor time, and prints the stages and the programs that took the most.
+print_times() {
+  kill "$sampler"
+  wait "$sampler"
+  printf '\nThe stages (target/times.tsv also has each test):\n'
+  awk -F '\t' '$2 == "stage" { printf "%6d s  %s\n", $1, $3 }' "$SETKEEPER_TIMES"
+  printf '\nProcessor time:\n'
+  awk -F '\t' '$2 == "cpu" && ++n <= 20 { printf "%6d s  %s\n", $1, $3 }' "$SETKEEPER_TIMES"
+}
+
 # Repeats why the stages of `finish` failed, because a CI service may show only the end of a log.
 print_failures() {
   [ ! -e "$logs/failures" ] || cat "$logs/failures"
@@ -57,6 +70,13 @@ when_idle() {
   fi
 }
 
+# Prints the home of a JDK 25, in which Maven compiles without starting javac. Prints $JAVA_HOME if /usr/lib/jvm has none.
+jdk() {
+  local release
+  release=$(grep -ls '^JAVA_VERSION="25[."]' /usr/lib/jvm/*/release | head -n 1) || true
+  if [ -x "${release%/*}/bin/javac" ] && [ -n "$release" ]; then echo "${release%/*}"; else echo "${JAVA_HOME:-}"; fi
+}
+
 # The first of the seeds that belong to this state of the control loop and the simulator. A change elsewhere keeps it.
 first_new_seed() {
   local hash
@@ -66,4 +86,4 @@ first_new_seed() {
 
 # The numbers of fixed and of new seeds that .ci/run plays. .ci/full goes on after them.
 # shellcheck disable=SC2034
-fixed_seeds=1000 new_seeds=2000
+fixed_seeds=1000 new_seeds=500
