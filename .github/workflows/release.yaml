@@ -10,6 +10,11 @@ permissions: {}
 concurrency: release-${{ github.ref }}
 
 jobs:
+  test:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/full.yaml
+
   # The JDKs from which the archives for other platforms get their runtimes. Zulu includes jmods, and Temurin does not.
   jdk:
     strategy:
@@ -37,7 +42,7 @@ jobs:
         retention-days: 7
 
   publish:
-    needs: jdk
+    needs: [test, jdk]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:
@@ -55,8 +60,6 @@ jobs:
       with:
         pattern: jdk-*
         path: ${{ runner.temp }}/jdks
-    - name: Test
-      run: mvn -B -ntp verify
     - name: Install Debian's signing keys
       run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring
     - name: Log in to the registry

@@ -1,0 +1,34 @@
+# Builds every push, and runs the unit tests and the static checks: see CONTRIBUTING.md.
+name: CI
+
+on:
+  push:
+    branches: ['**']
+  pull_request:
+
+permissions: {}
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  verify:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        persist-credentials: false
+    - uses: actions/setup-java@v5
+      with:
+        distribution: temurin
+        java-version: 25
+        cache: maven
+    - uses: mamba-org/setup-micromamba@v2
+    - name: Test
+      run: mvn -B -ntp verify && .ci/report cli/target ./*/*/target
+    - name: Check
+      run: .ci/check

@@ -1,0 +1,69 @@
+# Runs .ci/run and every part of .ci/full, each on a machine of its own: see CONTRIBUTING.md.
+name: Full test suite
+
+on:
+  schedule:
+  - cron: '23 2 * * *'
+  workflow_dispatch:
+  workflow_call:
+
+permissions: {}
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      contents: read
+    outputs:
+      commands: ${{ steps.list.outputs.commands }}
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        persist-credentials: false
+    - id: list
+      run: echo "commands=$(.ci/full --list | jq -Rnc '[".ci/run", ".ci/full " + inputs]')" >>"$GITHUB_OUTPUT"
+
+  test:
+    needs: list
+    name: ${{ matrix.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        command: ${{ fromJSON(needs.list.outputs.commands) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    permissions:
+      contents: read
+    # The scripts need Debian 12 and root. The test cluster also needs cgroups, loop devices, and a file system that is no overlay.
+    container:
+      image: debian:12
+      options: --privileged --init --cgroupns=host
+      volumes:
+      - /dev:/dev
+      - /lib/modules:/lib/modules:ro
+      - /mnt:/tmp
+    steps:
+    - name: Install Maven
+      run: apt-get -qq update && apt-get -qq -y --no-install-recommends install bzip2 ca-certificates curl git maven procps python3
+    - uses: actions/checkout@v5
+      with:
+        persist-credentials: false
+    - uses: actions/setup-java@v5
+      with:
+        distribution: temurin
+        java-version: 25
+    - uses: mamba-org/setup-micromamba@v2
+    - name: Test
+      env:
+        COMMAND: ${{ matrix.command }}
+        SETKEEPER_CLUSTER: /tmp/cluster
+      run: sh -c "$COMMAND"
+    - if: ${{ !cancelled() }}
+      uses: actions/upload-artifact@v6
+      with:
+        name: reports-${{ strategy.job-index }}
+        path: |
+          target/times.tsv
+          target/reports
+        retention-days: 14
