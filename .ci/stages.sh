@@ -47,8 +47,7 @@ finish() {
 
 # Ends the recording of processor time, and prints the stages and the programs that took the most.
 print_times() {
-  kill "$sampler"
-  wait "$sampler"
+  { kill "$sampler" && wait "$sampler"; } || echo '.ci/cpu has failed, so the processor times are missing' >&2
   printf '\nThe stages (target/times.tsv also has each test):\n'
   awk -F '\t' '$2 == "stage" { printf "%6d s  %s\n", $1, $3 }' "$SETKEEPER_TIMES"
   printf '\nProcessor time:\n'

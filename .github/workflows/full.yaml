@@ -45,7 +45,10 @@ jobs:
       - /mnt:/tmp
     steps:
     - name: Install Maven
-      run: apt-get -qq update && apt-get -qq -y --no-install-recommends install bzip2 ca-certificates curl git maven procps python3
+      run: |
+        chmod 1777 /tmp
+        apt-get -qq update
+        apt-get -qq -y --no-install-recommends install bzip2 ca-certificates curl git maven procps python3
     - uses: actions/checkout@v5
       with:
         persist-credentials: false

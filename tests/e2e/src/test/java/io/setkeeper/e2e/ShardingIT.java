@@ -8,6 +8,7 @@ import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Bank;
 import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -45,8 +46,10 @@ class ShardingIT {
         assertThat(bank.accountsByShard())
             .isEqualTo(Map.of("shop-shard-0", 50, "shop-shard-1", 50));
 
-        assertThat(setkeeper.ok("drain", "shard", "shop-shard-0", "--no-remove"))
-            .doesNotContain("kubectl delete");
+        Run held = setkeeper.run("drain", "shard", "shop-shard-0", "--no-remove");
+        assertThat(held.err())
+            .contains("its removal is on hold", "drain shard shop-shard-0 --remove");
+        assertThat(held.exitCode()).isEqualTo(1);
         assertThat(bank.accountsByShard()).isEqualTo(Map.of("shop-shard-1", 100));
         assertThat(setkeeper.ok("drain", "shard", "shop-shard-0", "--remove"))
             .contains("kubectl delete");

@@ -14,6 +14,9 @@ import java.util.Optional;
  * The calls of {@code setkeeper} that the tests have made with a real mongod, in the file that
  * {@value #VARIABLE} names. Without that variable, nothing is recorded. A line has the arguments of
  * one call, separated by tabs.
+ *
+ * <p>A call that {@link Cli} or {@link Shell} runs to its end is recorded only if it succeeds. One
+ * from {@link Cli#builder} is recorded whatever its result, because the test may kill it.
  */
 public final class CommandLog {
   public static final String VARIABLE = "SETKEEPER_COMMANDS";
