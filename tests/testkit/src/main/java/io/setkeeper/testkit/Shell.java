@@ -17,13 +17,6 @@ import java.util.List;
  * @param directory the working directory
  */
 public record Shell(Cli setkeeper, Path directory) {
-  private static final String LAUNCHER =
-      """
-      #!/bin/sh
-      (IFS='\t'; printf '%%s\\n' "$*") >>%s
-      exec %s "$@"
-      """;
-
   /** A shell in the working directory of the CLI. */
   public static Shell of(Cli setkeeper) {
     var directory = setkeeper.builder().directory();
@@ -37,7 +30,14 @@ public record Shell(Cli setkeeper, Path directory) {
     try (TempFolder bin = TempFolder.create("bin-")) {
       Path launcher = bin.path().resolve("setkeeper");
       Path calls = Files.createFile(bin.path().resolve("calls"));
-      Files.writeString(launcher, LAUNCHER.formatted(quoted(calls.toString()), program));
+      Files.writeString(
+          launcher,
+          """
+          #!/bin/sh
+          (IFS='\t'; printf '%%s\\n' "$*") >>%s
+          exec %s "$@"
+          """
+              .formatted(quoted(calls.toString()), program));
       Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
       builder.environment().merge("PATH", bin.path().toString(), (old, own) -> own + ":" + old);
       Run run =
