@@ -72,6 +72,7 @@ class NodeIT {
     try (TestSet original = TestSet.inNamespace("outage").backups().start();
         TestSet restored = TestSet.in(set.target(), "outage-restored", "mongo")) {
       original.awaitConverged();
+      original.backups().awaitArchived(Instant.EPOCH);
       orders(original).insertOne(order);
       Instant time = Backups.thisSecond();
       original.backups().awaitArchived(time);
