@@ -94,7 +94,7 @@ public record Agent(BackupSettings settings, Path work) {
       Role role = new Role(mongods, settings.mongod(), foreign);
       BackupCatalog catalog = new BackupCatalog(reports, Optional.of(settings.keep().period()));
       OplogSource source =
-          new OplogSource(mongod, role::ahead, it -> remote(it, settings.access()));
+          new OplogSource(mongod, role::ahead, role::others, it -> remote(it, settings.access()));
       Archiver archiver = new Archiver(source, role, repository, catalog, work.resolve("oplog"));
       RestoreVerifier verifier =
           new RestoreVerifier(

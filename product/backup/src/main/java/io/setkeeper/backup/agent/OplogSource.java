@@ -8,6 +8,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.system.Poll;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -16,22 +17,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The choice of the mongod whose oplog is archived: this pod's, or the primary while this pod's is
- * behind, as it is during a long lock.
+ * The choice of the mongod whose oplog is archived. It is this pod's, with two exceptions:
+ *
+ * <ul>
+ *   <li>the primary, while this pod's mongod is behind, as it is during a long lock;
+ *   <li>another member, while this pod's oplog begins after the archive's end, as it does after an
+ *       initial sync.
+ * </ul>
  *
  * <p>Why the archive is the same: only entries that a majority has are read, and those are equal on
- * all members. The primary is read only if it has the last entry that was read. So only this pod's
- * mongod can begin the archive, or show that it has a gap.
+ * all members. Another member is read only if it has the last entry that was read. So only this
+ * pod's mongod can begin the archive, or show that it has a gap.
  *
  * @param own this pod's mongod
  * @param ahead the primary while this pod's mongod is behind it; otherwise empty
+ * @param others the other members whose oplog can be read
  * @param connect opens a client of another member
  */
 record OplogSource(
-    MongoClient own, Supplier<Optional<HostPort>> ahead, Function<HostPort, MongoClient> connect) {
+    MongoClient own,
+    Supplier<Optional<HostPort>> ahead,
+    Supplier<List<HostPort>> others,
+    Function<HostPort, MongoClient> connect) {
   private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
 
-  /** If the primary can't be read, it is asked again after this time. */
+  /** A choice that is only second best is made again after this time. */
   private static final Duration AGAIN = Duration.ofSeconds(10);
 
   /**
@@ -52,9 +62,7 @@ record OplogSource(
    * @param last the last entry that was read; empty if the archive begins
    */
   Chosen after(Optional<OpTime> last) {
-    return ahead
-        .get()
-        .flatMap(primary -> last.flatMap(entry -> ifItHas(primary, entry)))
+    return last.flatMap(entry -> primaryIfAhead(entry).or(() -> longerOplog(entry)))
         .orElseGet(this::thisPods);
   }
 
@@ -63,19 +71,37 @@ record OplogSource(
     return new Chosen(own, () -> ahead.get().isEmpty() || !again.isOver(), () -> {});
   }
 
-  private Optional<Chosen> ifItHas(HostPort primary, OpTime entry) {
-    MongoClient client = connect.apply(primary);
+  private Optional<Chosen> primaryIfAhead(OpTime entry) {
+    Optional<HostPort> primary = ahead.get();
+    return primary.flatMap(
+        it -> ifItHas(it, entry, "This member is lagging", () -> ahead.get().equals(primary)));
+  }
+
+  private Optional<Chosen> longerOplog(OpTime entry) {
+    if (OplogTail.has(own, entry) || OplogTail.goesBackTo(own, entry)) {
+      return Optional.empty();
+    }
+    String reason = "This member's oplog begins after " + entry.words();
+    for (HostPort member : others.get()) {
+      Poll again = Poll.of(AGAIN, AGAIN);
+      Optional<Chosen> chosen = ifItHas(member, entry, reason, () -> !again.isOver());
+      if (chosen.isPresent()) {
+        return chosen;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Chosen> ifItHas(
+      HostPort member, OpTime entry, String reason, BooleanSupplier isBest) {
+    MongoClient client = connect.apply(member);
     try {
       if (OplogTail.has(client, entry)) {
-        LOG.info("This member is lagging, so the oplog is archived from {}", primary);
-        return Optional.of(
-            new Chosen(client, () -> ahead.get().equals(Optional.of(primary)), client::close));
+        LOG.info("{}, so the oplog is archived from {}", reason, member);
+        return Optional.of(new Chosen(client, isBest, client::close));
       }
     } catch (MongoException e) {
-      LOG.warn(
-          "This member is lagging, and the oplog of {} can't be read: {}",
-          primary,
-          FailureReason.of(e));
+      LOG.warn("{}, and the oplog of {} can't be read: {}", reason, member, FailureReason.of(e));
     }
     client.close();
     return Optional.empty();

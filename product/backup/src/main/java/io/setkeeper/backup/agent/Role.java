@@ -2,10 +2,13 @@ package io.setkeeper.backup.agent;
 
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PeerView;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.repository.history.BackupSource;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -116,6 +119,24 @@ final class Role {
   /** The set's primary while this pod's mongod is behind it; otherwise empty. */
   Optional<HostPort> ahead() {
     return seen.filter(_ -> lag() > 0).flatMap(Mongod.InSet::primary).map(Member::host);
+  }
+
+  /** The other members that are primary or secondary, as this pod's mongod sees them. */
+  List<HostPort> others() {
+    return seen.stream()
+        .flatMap(
+            in ->
+                in.peers().stream()
+                    .filter(peer -> peer.id() != in.selfId() && isReadable(peer))
+                    .flatMap(peer -> in.config().member(peer.id()).stream()))
+        .map(Member::host)
+        .toList();
+  }
+
+  private static boolean isReadable(PeerView peer) {
+    return peer.healthy()
+        && !peer.stalled()
+        && (peer.state() == MemberState.PRIMARY || peer.state() == MemberState.SECONDARY);
   }
 
   /** The seconds that this pod's mongod is behind the primary; 0 if they are too few to count. */

@@ -73,7 +73,7 @@ class ArchiveOutageIT {
       Spool spool = new Spool(files, 8 * MEGABYTE);
       OplogReader reader =
           new OplogReader(
-              new OplogSource(mongod, Optional::empty, _ -> mongod),
+              new OplogSource(mongod, Optional::empty, List::of, _ -> mongod),
               spool,
               Optional.of(first),
               () -> true,

@@ -31,17 +31,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A lock that lasts as long as the test needs, on the third of three real mongods. */
+/** The archive of three real mongods, while the third can't supply its own oplog. */
 @Tag("long")
 @Tag("releases")
 @Needs({Need.MONGOD, Need.RESTIC})
-class LongLockIT {
+class OplogSourceIT {
   private static final ConditionFactory SOON = await().atMost(Duration.ofMinutes(2));
   private static final int MEGABYTE = 1024 * 1024;
 
@@ -58,28 +59,12 @@ class LongLockIT {
         MongoClient primary = client(0);
         MongoClient member = client(2);
         Mongods mongods = new Mongods(MongodAccess.OPEN, HostPort::host, () -> {})) {
-      BackupSettings settings =
-          new BackupSettings(
-              Map.of(BackupSettings.PORT, ports.get(2).toString(), "HOSTNAME", "mongo-2"));
+      BackupSettings settings = settings(2);
       Role role = new Role(mongods, settings.mongod(), new ForeignMembers(settings));
-      initiate(primary, role);
-      SOON.ignoreExceptions().until(() -> write(primary, 1), _ -> true);
-      Repository repository =
-          new Repository(
-              Map.of(
-                  "RESTIC_REPOSITORY", folder.resolve("repository").toString(),
-                  "RESTIC_PASSWORD", "secret",
-                  "PATH", System.getenv("PATH")),
-              "shop/mongo",
-              folder.resolve("restic"));
-      repository.create();
-      Archiver archiver =
-          new Archiver(
-              new OplogSource(member, role::ahead, it -> Agent.remote(it, MongodAccess.OPEN)),
-              role,
-              repository,
-              catalog,
-              folder.resolve("oplog"));
+      initiate(primary, role, 3);
+      SOON.until(() -> refreshed(role).primary().isPresent());
+      Repository repository = repository();
+      Archiver archiver = archiver(member, role, repository);
       Thread archiving = Thread.ofVirtual().start(() -> archive(archiver));
       try {
         SOON.until(() -> archiver.active().isPresent());
@@ -98,7 +83,7 @@ class LongLockIT {
 
         SOON.until(() -> orders(member).listIndexes().into(new ArrayList<>()).size() == 2);
         SOON.until(() -> refreshed(role).ahead().isEmpty());
-        awaitArchived(attempt, write(primary, 1));
+        awaitArchived(archiver, attempt.set(), write(primary, 1));
         assertThat(lock().held()).isFalse();
         assertThat(catalog.backups().stretches())
             .as("the archive has no gap")
@@ -110,11 +95,91 @@ class LongLockIT {
     }
   }
 
+  @Test
+  void aMemberContinuesTheArchiveWithoutAGapAfterItsInitialSync() throws Exception {
+    try (Background _ = mongod();
+        Background _ = mongod();
+        Background _ = mongod();
+        MongoClient primary = client(0);
+        MongoClient former = client(1);
+        MongoClient added = client(2);
+        Mongods mongods = new Mongods(MongodAccess.OPEN, HostPort::host, () -> {})) {
+      Role first = new Role(mongods, settings(1).mongod(), new ForeignMembers(settings(1)));
+      initiate(primary, first, 2);
+      Repository repository = repository();
+      archiveAWrite(archiver(former, first, repository), primary);
+      OpTime end = catalog.backups().stretches().getLast().to();
+      var _ = write(primary, 1);
+
+      primary.getDatabase("admin").runCommand(withTheThirdMember(primary));
+      Role next = new Role(mongods, settings(2).mongod(), new ForeignMembers(settings(2)));
+      SOON.until(() -> write(primary, 1), _ -> refreshed(next).duty().isPresent());
+      SOON.ignoreExceptions().until(() -> OplogTail.newest(added).isPresent());
+      assertThat(OplogTail.has(added, end)).isFalse();
+      archiveAWrite(archiver(added, next, repository), primary);
+
+      assertThat(catalog.backups().stretches().getLast().from())
+          .as("the start of the new member's part of the archive")
+          .isEqualTo(end);
+    }
+  }
+
+  private Document withTheThirdMember(MongoClient primary) {
+    Document config =
+        primary
+            .getDatabase("admin")
+            .runCommand(new Document("replSetGetConfig", 1))
+            .get("config", Document.class);
+    List<Document> members = new ArrayList<>(config.getList("members", Document.class));
+    members.add(member(2));
+    config.append("members", members).append("version", config.getInteger("version") + 1);
+    return new Document("replSetReconfig", config);
+  }
+
+  private void archiveAWrite(Archiver archiver, MongoClient primary) throws InterruptedException {
+    Thread archiving = Thread.ofVirtual().start(() -> archive(archiver));
+    try {
+      String set = SOON.until(archiver::active, Optional::isPresent).orElseThrow();
+      awaitArchived(archiver, set, write(primary, 1));
+    } finally {
+      archiving.interrupt();
+      archiving.join();
+    }
+  }
+
+  private BackupSettings settings(int member) {
+    return new BackupSettings(
+        Map.of(BackupSettings.PORT, ports.get(member).toString(), "HOSTNAME", "mongo-" + member));
+  }
+
+  private Repository repository() throws InterruptedException {
+    Repository repository =
+        new Repository(
+            Map.of(
+                "RESTIC_REPOSITORY", folder.resolve("repository").toString(),
+                "RESTIC_PASSWORD", "secret",
+                "PATH", System.getenv("PATH")),
+            "shop/mongo",
+            folder.resolve("restic"));
+    repository.create();
+    return repository;
+  }
+
+  private Archiver archiver(MongoClient member, Role role, Repository repository) {
+    return new Archiver(
+        new OplogSource(
+            member, role::ahead, role::others, it -> Agent.remote(it, MongodAccess.OPEN)),
+        role,
+        repository,
+        catalog,
+        folder.resolve("oplog"));
+  }
+
   private void lockForLong(CopyAttempt attempt, MongoClient primary) {
     CopyAttempt.LockedWork slowCopy =
         goesOn -> {
           OpTime during = write(primary, 1);
-          awaitArchived(attempt, during);
+          awaitArchived(attempt.archiver(), attempt.set(), during);
           assertThat(OplogTail.newestHere(attempt.mongod())).isLessThan(during);
 
           var _ =
@@ -143,10 +208,9 @@ class LongLockIT {
     return Optional.ofNullable(report.get()).flatMap(it -> it.progress().lock()).orElseThrow();
   }
 
-  private void awaitArchived(CopyAttempt attempt, OpTime entry) {
-    attempt.archiver().hurry(entry);
-    SOON.until(
-        () -> catalog.backups().archived(attempt.set()).orElse(OpTime.NONE).compareTo(entry) >= 0);
+  private void awaitArchived(Archiver archiver, String set, OpTime entry) {
+    archiver.hurry(entry);
+    SOON.until(() -> catalog.backups().archived(set).orElse(OpTime.NONE).compareTo(entry) >= 0);
   }
 
   private static void archive(Archiver archiver) {
@@ -174,15 +238,22 @@ class LongLockIT {
     return role;
   }
 
-  private void initiate(MongoClient primary, Role role) {
-    String config =
-        ("{replSetInitiate: {_id: 'rs0', members: [{_id: 0, host: '127.0.0.1:%d'},"
-                + " {_id: 1, host: '127.0.0.1:%d', priority: 0},"
-                + " {_id: 2, host: '127.0.0.1:%d', priority: 0}]}}")
-            .formatted(ports.toArray());
+  private void initiate(MongoClient primary, Role role, int members) {
+    Document config =
+        new Document("_id", "rs0")
+            .append("members", IntStream.range(0, members).mapToObj(this::member).toList());
     SOON.ignoreExceptions()
-        .until(() -> primary.getDatabase("admin").runCommand(Document.parse(config)) != null);
-    SOON.until(() -> refreshed(role).primary().isPresent());
+        .until(
+            () -> primary.getDatabase("admin").runCommand(new Document("replSetInitiate", config)),
+            _ -> true);
+    SOON.until(() -> refreshed(role).duty().isPresent());
+    SOON.ignoreExceptions().until(() -> write(primary, 1), _ -> true);
+  }
+
+  private Document member(int id) {
+    return new Document("_id", id)
+        .append("host", "127.0.0.1:" + ports.get(id))
+        .append("priority", id == 0 ? 1 : 0);
   }
 
   private MongoClient client(int member) {
