@@ -21,29 +21,13 @@ import org.junit.jupiter.api.Test;
  * The tests of {@code setkeeper auth}, under clients that would notice a write that counts twice.
  */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
+@Tag("long")
 @Order(0)
 class AuthIT {
   private static final String LOGIN = "shop:secret";
   private static final String REPLACING = "Replacing the pods";
 
   @Test
-  void aSingleMemberGetsALoginOnceTheRiskForWritesIsAccepted() {
-    try (TestSet set = TestSet.inNamespace("auth-single").replicas(1).start()) {
-      Cli setkeeper = set.cli();
-      set.awaitReady(1);
-
-      assertThat(set.refused("auth", "on", "--require").err())
-          .contains("no other member can take over", "--accept-double-writes");
-
-      assertThat(setkeeper.ok("auth", "on", "--require", "--accept-double-writes"))
-          .containsSubsequence(
-              "can be applied twice", "Created the Secret", "clients must authenticate");
-      requiresALogin(set);
-    }
-  }
-
-  @Test
-  @Tag("long")
   void aRunningSetGetsALoginInSpiteOfKillsAndEachWriteCountsOnce() {
     try (TestSet set = TestSet.inNamespace("auth").start()) {
       Cli setkeeper = withAUser(set);
@@ -71,7 +55,6 @@ class AuthIT {
   }
 
   @Test
-  @Tag("long")
   void backupsGoOnWhileTheLoginComesAndGoes() {
     try (TestSet set = TestSet.inNamespace("auth-backups").backups().start()) {
       Cli setkeeper = withAUser(set);

@@ -434,8 +434,9 @@ class LifecycleIT {
           assertThat(
                   terminal.type(
                       Printed.command(
-                          said, "setkeeper upgrade", "--finish", "-f " + installation.files())))
-              .contains("with all its features");
+                              said, "setkeeper upgrade", "--finish", "-f " + installation.files())
+                          + " --backup-first"))
+              .containsSubsequence("found identical data", "with all its features");
           UpgradeIT.runs(set, next, next);
           assertThat(terminal.run(documented(UPGRADE, "--back")).err()).contains("Can't roll back");
           applyAgain();

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The tests of {@code setkeeper tls} and {@code rotate certificates}. The long ones come first: a
- * set gets TLS, gets other certificates, requires TLS, and gives it back. So the others begin
- * without TLS, whether or not the long ones have run.
+ * The tests of {@code setkeeper tls} and {@code rotate certificates}. A set gets TLS, gets other
+ * certificates, requires TLS, and gives it back. Then it gets TLS with a CA of its own.
  */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 @Order(0)
 class TlsIT {
   private static final String SECRET = "mongo-tls";
@@ -52,7 +52,6 @@ class TlsIT {
 
   /** As happens to a file that went through a variable, its line feeds are lost. */
   @Test
-  @Tag("long")
   @Order(1)
   void aFileThatMongodRefusesStopsAtTheFirstPodAndTheSetGoesOn() throws Exception {
     String[] on = {"tls", "on", "--secret", SECRET};
@@ -74,7 +73,6 @@ class TlsIT {
   }
 
   @Test
-  @Tag("long")
   @Order(2)
   void aRenewalThatWasKilledGoesOnWithoutARestart() throws Exception {
     String[] rotate = renewal();
@@ -89,7 +87,6 @@ class TlsIT {
   }
 
   @Test
-  @Tag("long")
   @Order(3)
   void theMembersGetAnotherCaInSpiteOfInterruptions() throws Exception {
     authority = Authority.rsa();
@@ -111,7 +108,6 @@ class TlsIT {
   }
 
   @Test
-  @Tag("long")
   @Order(4)
   @ClusterNeeds(ClusterNeeds.Thing.LOCAL_PODS)
   void clientsWithoutTlsAreShutOutOnRequestAndLetInAgain() throws Exception {
@@ -124,7 +120,6 @@ class TlsIT {
   }
 
   @Test
-  @Tag("long")
   @Order(5)
   @ClusterNeeds(ClusterNeeds.Thing.LOCAL_PODS)
   void tlsIsRequiredOnceNoClientIsLeftWithoutIt() throws Exception {
@@ -144,7 +139,6 @@ class TlsIT {
 
   /** A client without TLS can begin to write once all members accept it again. */
   @Test
-  @Tag("long")
   @Order(6)
   void theSetGivesTlsBack() throws Exception {
     underAWriterAtASandboxsProxies(
@@ -200,7 +194,6 @@ class TlsIT {
   }
 
   @Test
-  @Tag("long")
   @Order(10)
   void aLostCaIsReplacedInTwoCalls() throws Exception {
     set.client().secrets().inNamespace(set.namespace()).withName("mongo-ca").delete();

@@ -37,6 +37,8 @@ class UpgradeIT {
   private String next;
   private TestSet set;
   private Cli setkeeper;
+  private Seen before;
+  private Seen adopted;
 
   @BeforeAll
   void anAdoptedSetOfTheFirstRelease() throws Exception {
@@ -48,12 +50,8 @@ class UpgradeIT {
     setkeeper = set.cli();
     Legacy legacy = Legacy.start(set, 3);
     OldSidecar.byNames(set).form(List.of(0, 1, 2));
-    Seen before = set.awaitWhole(3, 3);
-
-    Seen after = legacy.adopt(Legacy.Swap.IN_PLACE, now -> now.isWhole(3) && now.voters() == 3);
-
-    assertThat(after.setId()).isEqualTo(before.setId());
-    assertThat(set.ids()).isEqualTo(Map.of("mongo-0", 0, "mongo-1", 1, "mongo-2", 2));
+    before = set.awaitWhole(3, 3);
+    adopted = legacy.adopt(Legacy.Swap.IN_PLACE, now -> now.isWhole(3) && now.voters() == 3);
   }
 
   @AfterAll
@@ -61,6 +59,13 @@ class UpgradeIT {
     if (set != null) {
       set.close();
     }
+  }
+
+  @Test
+  @Order(0)
+  void theAdoptedSetKeepsItsIdAndThoseOfItsMembers() {
+    assertThat(adopted.setId()).isEqualTo(before.setId());
+    assertThat(set.ids()).isEqualTo(Map.of("mongo-0", 0, "mongo-1", 1, "mongo-2", 2));
   }
 
   @Test
@@ -97,6 +102,7 @@ class UpgradeIT {
   }
 
   @Test
+  @Tag("long")
   @Order(3)
   void theMembersGoBackToTheFormerReleaseInSpiteOfInterruptions() throws Exception {
     // This has nothing to do if the test before has run.

@@ -15,16 +15,17 @@ import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Shell;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The upgrade and the restore of the smallest sharded cluster that can have backups. {@link
- * ClusterDayTwoIT} and {@link ShardedRestoreIT} add interruptions and a second shard. The restored
- * cluster also changes its authentication mode, which {@link ShardedSecurityIT} covers in full.
+ * The upgrade and the restore of the smallest sharded clusters. {@link ClusterDayTwoIT}, {@link
+ * ShardedRestoreIT} and {@link ShardedSecurityIT} add interruptions and a second shard.
  */
 @Needs({Need.MONGOD, Need.FORMER_MONGOD, Need.RESTIC})
 class ClusterUpgradeAndRestoreIT {
@@ -44,20 +45,93 @@ class ClusterUpgradeAndRestoreIT {
   }
 
   @Test
+  void anUpgradedClusterKeepsItsDataAndChangesItsAuthenticationMode() {
+    up(Need.FORMER_MONGOD, 1);
+    ConnectionString original = openTheBank();
+
+    upgrade(original);
+
+    assertThat(step("auth", "off", "--for-clients", TIMEOUT))
+        .containsSubsequence(
+            "shop-config: Replacing", "shop-shard-0: Replacing", "shop-router: Replacing all pods");
+    try (MongoClient anonymous =
+        MongoClients.create("mongodb://" + original.getHosts().getFirst())) {
+      assertTransfers(anonymous, "before", "after", "anonymous");
+    }
+  }
+
+  @Test
+  void aRestoredClusterHasTheWritesAndTheUsersOfTheOriginal() {
+    up(Need.MONGOD, 3, "--backup=" + directory.resolve("repository"));
+
+    restore(openTheBank(), "before", "restored");
+  }
+
+  @Test
+  @Tag("long")
   void theRestoreOfAnUpgradedClusterHasTheWritesOfBothVersions() {
-    upWithTheFormerVersion();
-    ConnectionString original = lastLine(step("uri", "--login"));
-    try (MongoClient client = MongoClients.create(original)) {
+    up(Need.FORMER_MONGOD, 3, "--backup=" + directory.resolve("repository"));
+    ConnectionString original = openTheBank();
+
+    assertThat(upgrade(original, "--backup-first"))
+        .containsSubsequence("Requested a base backup", "shop-config: Replacing");
+
+    restore(original, "before", "after", "restored");
+  }
+
+  private void up(Need mongod, int members, String... options) {
+    String manifests = directory.resolve("shop").toString();
+    setkeeper
+        .bare()
+        .ok(
+            "create",
+            "shop",
+            "--database=" + Bank.DATABASE,
+            "--shards=1",
+            "--routers=1",
+            "--replicas=" + members,
+            "--mongodb=" + version(mongod),
+            "-o",
+            manifests);
+    step(
+        words(
+            options,
+            "up",
+            "--detach",
+            "--timeout=600",
+            "--mongod=" + mongod.program(),
+            "-f",
+            manifests));
+    step("status", "--wait", TIMEOUT);
+  }
+
+  /** Makes the transfer {@code before}, and returns the application's connection string. */
+  private ConnectionString openTheBank() {
+    ConnectionString uri = lastLine(step("uri", "--login"));
+    try (MongoClient client = MongoClients.create(uri)) {
       new Bank(client).open();
       new Bank(client).transfer("before", 1);
     }
+    return uri;
+  }
 
-    upgrade();
-    try (MongoClient client = MongoClients.create(original)) {
-      assertThat(version(client)).startsWith(version(Need.MONGOD));
+  /** Upgrades the cluster, makes the transfer {@code after}, and returns the command's output. */
+  private String upgrade(ConnectionString uri, String... options) {
+    String to = version(Need.MONGOD);
+    String upgraded = step(words(options, "upgrade", "--to", to, "--mongod", Cli.MONGOD, TIMEOUT));
+    assertThat(upgraded)
+        .containsSubsequence(
+            "shop-config: Replacing", "shop-shard-0: Replacing", "shop-router: Replacing");
+    assertThat(Shell.of(setkeeper).follow(upgraded, "setkeeper upgrade", "--finish"))
+        .contains("through a router");
+    try (MongoClient client = MongoClients.create(uri)) {
+      assertThat(version(client)).startsWith(to);
       new Bank(client).transfer("after", 1);
     }
+    return upgraded;
+  }
 
+  private void restore(ConnectionString original, String... transfers) {
     step("backup", "now", TIMEOUT);
     ConnectionString restored =
         lastLine(step("restore", "--to=latest", "--into=restored", "--replicas=1", TIMEOUT));
@@ -69,63 +143,19 @@ class ClusterUpgradeAndRestoreIT {
                 .applyConnectionString(restored)
                 .credential(requireNonNull(original.getCredential()))
                 .build())) {
-      new Bank(client).transfer("restored", 1);
-      var transfers = Map.of("before", List.of(1L), "after", List.of(1L), "restored", List.of(1L));
-      assertThat(new Bank(client).audit())
-          .isEqualTo(new Bank.Audit(Bank.SUM, List.of(), transfers));
-    }
-    assertThat(step("auth", "off", "--for-clients", "--namespace=restored", TIMEOUT))
-        .containsSubsequence(
-            "shop-config: Replacing", "shop-shard-0: Replacing", "shop-router: Replacing all pods");
-    try (MongoClient anonymous =
-        MongoClients.create("mongodb://" + restored.getHosts().getFirst())) {
-      new Bank(anonymous).transfer("anonymous", 1);
+      assertTransfers(client, transfers);
     }
   }
 
-  private void upWithTheFormerVersion() {
-    String manifests = directory.resolve("shop").toString();
-    setkeeper
-        .bare()
-        .ok(
-            "create",
-            "shop",
-            "--database=" + Bank.DATABASE,
-            "--shards=1",
-            "--routers=1",
-            "--mongodb=" + version(Need.FORMER_MONGOD),
-            "-o",
-            manifests);
-    step(
-        "up",
-        "--detach",
-        "--timeout=600",
-        "--mongod=" + Need.FORMER_MONGOD.program(),
-        "--backup=" + directory.resolve("repository"),
-        "-f",
-        manifests);
-    step("status", "--wait", TIMEOUT);
+  /** Makes the last of these transfers, and checks that the bank has them all. */
+  private static void assertTransfers(MongoClient client, String... names) {
+    new Bank(client).transfer(names[names.length - 1], 1);
+    var transfers = Stream.of(names).collect(Collectors.toMap(it -> it, _ -> List.of(1L)));
+    assertThat(new Bank(client).audit()).isEqualTo(new Bank.Audit(Bank.SUM, List.of(), transfers));
   }
 
-  private void upgrade() {
-    String upgraded =
-        step(
-            "upgrade",
-            "--to",
-            version(Need.MONGOD),
-            "--mongod",
-            Cli.MONGOD,
-            "--backup-first",
-            TIMEOUT);
-    assertThat(upgraded)
-        .containsSubsequence(
-            "Requested a base backup",
-            "shop-config: Replacing",
-            "shop-shard-0: Replacing",
-            "shop-router: Replacing");
-
-    assertThat(Shell.of(setkeeper).follow(upgraded, "setkeeper upgrade", "--finish"))
-        .contains("through a router");
+  private static String[] words(String[] options, String... command) {
+    return Stream.concat(Stream.of(command), Stream.of(options)).toArray(String[]::new);
   }
 
   /** Runs a command that must succeed, and keeps its output in the test's report. */

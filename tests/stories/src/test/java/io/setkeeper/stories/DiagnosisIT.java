@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,16 +28,17 @@ class DiagnosisIT {
 
   @Test
   void statusNamesEachDamagedSecretAndItsRemedyWorks() {
-    shell().ok("setkeeper create shop --replicas 1");
-    set.cli().up("-f", set.folder().resolve("shop").toString());
-    awaitNoProblem(1);
+    up(1);
 
     deleteTheTlsSecret();
     changeTheKeyFile();
     changeThePassword();
-    set.cli().ok("scale", "statefulset/shop", "--replicas=3");
-    awaitNoProblem(3);
-    replaceTheCa();
+  }
+
+  private void up(int members) {
+    shell().ok("setkeeper create shop --replicas " + members);
+    set.cli().up("-f", set.folder().resolve("shop").toString());
+    awaitNoProblem(members);
   }
 
   private void deleteTheTlsSecret() {
@@ -66,7 +68,10 @@ class DiagnosisIT {
     awaitNoProblem(1);
   }
 
-  private void replaceTheCa() {
+  @Test
+  @Tag("long")
+  void aForeignCaIsNamedAndNoMemberIsCalledDown() {
+    up(3);
     Authority other = Authority.named("other");
     patch(
         "shop-tls",

@@ -1,15 +1,18 @@
 package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
+import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -19,9 +22,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Commands on a set from {@code create} with one member, where a rolling restart takes least time.
- * The end-to-end tests of TLS and authentication add writers and interruptions.
+ * The end-to-end tests of upgrades, TLS and authentication add writers and interruptions.
  */
-@Needs(Need.MONGOD)
+@Needs({Need.MONGOD, Need.FORMER_MONGOD, Need.KUBECTL})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SingleMemberIT {
   @RegisterExtension private static final TestSet set = TestSet.inSandbox().stopped().build();
@@ -31,8 +34,23 @@ class SingleMemberIT {
   @BeforeAll
   static void up() {
     String files = set.folder().resolve("shop").toString();
-    setkeeper.bare().ok("create", "shop", "-n", "default", "--replicas=1", "-o", files);
-    setkeeper.up("-f", files);
+    String former = "--mongodb=" + release(Need.FORMER_MONGOD);
+    setkeeper.bare().ok("create", "shop", "-n", "default", "--replicas=1", former, "-o", files);
+    setkeeper.ok(
+        "up", "--detach", "--timeout=180", "--mongod=" + Need.FORMER_MONGOD.program(), "-f", files);
+  }
+
+  @Test
+  @Order(0)
+  void anUpgradeIsRolledBackAndRepeated() {
+    String[] upgrade = {"upgrade", "--to=" + release(Need.MONGOD), "--mongod=" + Cli.MONGOD};
+    setkeeper.ok(upgrade);
+
+    assertThat(setkeeper.ok("upgrade", "--back")).contains("again");
+    assertThat(setkeeper.ok("status")).contains("MongoDB " + release(Need.FORMER_MONGOD));
+
+    setkeeper.ok(upgrade);
+    assertThat(setkeeper.ok("status")).contains("MongoDB " + release(Need.MONGOD));
   }
 
   @Test
@@ -101,7 +119,41 @@ class SingleMemberIT {
     assertThat(mongodCommand()).doesNotContain("--keyFile");
   }
 
-  /** The command line of the running mongod. */
+  @Test
+  @Order(6)
+  void authenticationIsEnabledOnceTheRiskForWritesIsAccepted() {
+    setkeeper.ok("auth", "off", "--accept-double-writes");
+    set.kubectl().ok("delete", "secret", "shop-auth", "--ignore-not-found");
+    try (MongoClient client = set.connect()) {
+      client.getDatabase("admin").runCommand(new Document("dropAllUsersFromDatabase", 1));
+    }
+
+    assertThat(set.refused("auth", "on", "--require").all())
+        .contains("no other member can take over", "--accept-double-writes");
+
+    assertThat(setkeeper.ok("auth", "on", "--require", "--accept-double-writes"))
+        .containsSubsequence(
+            "can be applied twice", "Created the Secret", "clients must authenticate");
+    assertThat(setkeeper.ok("status")).contains("Warning: TLS is disabled");
+    assertThatThrownBy(set.orders()::ids).hasMessageContaining("requires authentication");
+  }
+
+  @Test
+  @Order(7)
+  void tlsIsEnabledWithANewCa() {
+    setkeeper.ok("tls", "off");
+    set.kubectl().ok("delete", "secret", "shop-tls", "shop-ca", "--ignore-not-found");
+
+    assertThat(setkeeper.ok("tls", "on"))
+        .containsSubsequence("Created the Secret shop-ca", "--tlsMode preferTLS", "--require");
+    assertThat(mongodCommand()).contains("preferTLS");
+  }
+
+  private static String release(Need mongod) {
+    return Versions.release(mongod.program()).orElseThrow().toString();
+  }
+
+  /** The command of mongod's container in the running pod. */
   private static String mongodCommand() {
     return set.pod("shop-0").getSpec().getContainers().getFirst().getCommand().toString();
   }
