@@ -643,8 +643,6 @@
                     <argument>--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</argument>
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
                     <argument>-XX:+UseSerialGC</argument>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-XX:ReservedCodeCacheSize=240m</argument>
                     <argument>-cp</argument>
                     <classpath />
                     <argument>${project.basedir}/.build/Analyze.java</argument>

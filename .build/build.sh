@@ -63,7 +63,7 @@ maven() {
   local code
   while sleep 1 >/dev/null; do echo || exit; done 2>/dev/null &
   (cd "$here" && JAVA_HOME=$jdk PATH=$jdk/bin:$PATH SETKEEPER_CHECKS=no \
-    mvn -B -ntp "$@" -am -Dtoolchain.jdk.mode=IfMatch -Dmaven.test.skip=true package 2>&1 </dev/null) | tee "$log"
+    mvn -B -ntp "$@" -am -Dmaven.test.skip=true package 2>&1 </dev/null) | tee "$log"
   code=$?
   kill $! 2>/dev/null
   return $code

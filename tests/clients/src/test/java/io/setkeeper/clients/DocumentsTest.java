@@ -41,7 +41,8 @@ class DocumentsTest {
   void theReadmesTestCommandIsTheOneThatTheBuildRuns() throws IOException {
     assertThat(Readme.named("README.md").commands()).contains("mvn verify");
     assertThat(Files.readAllLines(Checkout.ROOT.resolve(".ci/run")))
-        .contains("JAVA_HOME=$(jdk) stage mvn -B verify", "start checks when_idle .ci/check");
+        .contains("JAVA_HOME=$(jdk) stage mvn -B verify")
+        .anyMatch(line -> line.contains("stage when_idle .ci/check"));
   }
 
   @Test
