@@ -14,6 +14,7 @@ import io.setkeeper.testkit.Needs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.stream.Stream;
 import org.bson.BsonTimestamp;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,7 @@ class BackupGapIT {
 
     Signals.sendIfAlive("STOP", backup);
     Instant inTheGap = set.orders().add("in the gap");
-    writeUntilTheOplogLacks(inTheGap);
+    writeUntilAllOplogsLack(inTheGap);
     Signals.sendIfAlive("KILL", backup);
 
     set.backups().await(it -> it.at("/restorable/from").asLong(0) > inTheGap.getEpochSecond());
@@ -50,8 +51,10 @@ class BackupGapIT {
   }
 
   /** mongod shortens its oplog only after a checkpoint, which it makes once a minute. */
-  private void writeUntilTheOplogLacks(Instant second) {
+  private void writeUntilAllOplogsLack(Instant second) {
     try (MongoClient client = set.connect();
+        MongoClient first = set.connect(0);
+        MongoClient other = set.connect(1);
         MongoClient member = set.connect(2)) {
       await()
           .atMost(Duration.ofMinutes(5))
@@ -66,7 +69,8 @@ class BackupGapIT {
                     .getDatabase("shop")
                     .getCollection("scans")
                     .insertOne(new Document("scan", new byte[1024 * 1024]));
-                return oldestSecond(member) > second.getEpochSecond();
+                return Stream.of(first, other, member)
+                    .allMatch(it -> oldestSecond(it) > second.getEpochSecond());
               });
     }
   }

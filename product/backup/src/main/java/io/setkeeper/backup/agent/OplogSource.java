@@ -44,6 +44,8 @@ record OplogSource(
   /** A choice that is only second best is made again after this time. */
   private static final Duration AGAIN = Duration.ofSeconds(10);
 
+  private static final Duration BEFORE_A_GAP = Duration.ofSeconds(30);
+
   /**
    * A mongod to read.
    *
@@ -61,9 +63,12 @@ record OplogSource(
    *
    * @param last the last entry that was read; empty if the archive begins
    */
-  Chosen after(Optional<OpTime> last) {
-    return last.flatMap(entry -> primaryIfAhead(entry).or(() -> longerOplog(entry)))
-        .orElseGet(this::thisPods);
+  Chosen after(Optional<OpTime> last) throws InterruptedException {
+    if (last.isEmpty()) {
+      return thisPods();
+    }
+    Optional<Chosen> primary = primaryIfAhead(last.get());
+    return primary.isPresent() ? primary.get() : longerOplog(last.get()).orElseGet(this::thisPods);
   }
 
   private Chosen thisPods() {
@@ -73,37 +78,58 @@ record OplogSource(
 
   private Optional<Chosen> primaryIfAhead(OpTime entry) {
     Optional<HostPort> primary = ahead.get();
-    return primary.flatMap(
-        it -> ifItHas(it, entry, "This member is lagging", () -> ahead.get().equals(primary)));
+    try {
+      return primary.flatMap(
+          it -> ifItHas(it, entry, "This member is lagging", () -> ahead.get().equals(primary)));
+    } catch (MongoException e) {
+      LOG.warn(
+          "This member is lagging, and the primary's oplog can't be read: {}", FailureReason.of(e));
+      return Optional.empty();
+    }
   }
 
-  private Optional<Chosen> longerOplog(OpTime entry) {
+  /** A gap is permanent, so a member that does not answer is asked again for a while. */
+  private Optional<Chosen> longerOplog(OpTime entry) throws InterruptedException {
     if (OplogTail.has(own, entry) || OplogTail.goesBackTo(own, entry)) {
       return Optional.empty();
     }
     String reason = "This member's oplog begins after " + entry.words();
-    for (HostPort member : others.get()) {
-      Poll again = Poll.of(AGAIN, AGAIN);
-      Optional<Chosen> chosen = ifItHas(member, entry, reason, () -> !again.isOver());
-      if (chosen.isPresent()) {
-        return chosen;
+    Poll attempts = Poll.of(AGAIN, BEFORE_A_GAP);
+    boolean isUnknown;
+    do {
+      List<HostPort> members = others.get();
+      isUnknown = members.isEmpty();
+      for (HostPort member : members) {
+        Poll again = Poll.of(AGAIN, AGAIN);
+        try {
+          Optional<Chosen> chosen = ifItHas(member, entry, reason, () -> !again.isOver());
+          if (chosen.isPresent()) {
+            return chosen;
+          }
+        } catch (MongoException e) {
+          LOG.warn("{}, and that of {} can't be read: {}", reason, member, FailureReason.of(e));
+          isUnknown = true;
+        }
       }
-    }
+    } while (isUnknown && attempts.pause());
     return Optional.empty();
   }
 
   private Optional<Chosen> ifItHas(
       HostPort member, OpTime entry, String reason, BooleanSupplier isBest) {
     MongoClient client = connect.apply(member);
+    boolean has = false;
     try {
-      if (OplogTail.has(client, entry)) {
-        LOG.info("{}, so the oplog is archived from {}", reason, member);
-        return Optional.of(new Chosen(client, isBest, client::close));
+      has = OplogTail.has(client, entry);
+    } finally {
+      if (!has) {
+        client.close();
       }
-    } catch (MongoException e) {
-      LOG.warn("{}, and the oplog of {} can't be read: {}", reason, member, FailureReason.of(e));
     }
-    client.close();
-    return Optional.empty();
+    if (!has) {
+      return Optional.empty();
+    }
+    LOG.info("{}, so the oplog is archived from {}", reason, member);
+    return Optional.of(new Chosen(client, isBest, client::close));
   }
 }

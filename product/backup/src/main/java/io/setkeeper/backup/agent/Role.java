@@ -8,6 +8,7 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.repository.history.BackupSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -121,13 +122,14 @@ final class Role {
     return seen.filter(_ -> lag() > 0).flatMap(Mongod.InSet::primary).map(Member::host);
   }
 
-  /** The other members that are primary or secondary, as this pod's mongod sees them. */
+  /** The other members that are primary or secondary, beginning with the one that lags least. */
   List<HostPort> others() {
     return seen.stream()
         .flatMap(
             in ->
                 in.peers().stream()
                     .filter(peer -> peer.id() != in.selfId() && isReadable(peer))
+                    .sorted(Comparator.comparing(PeerView::applied).reversed())
                     .flatMap(peer -> in.config().member(peer.id()).stream()))
         .map(Member::host)
         .toList();

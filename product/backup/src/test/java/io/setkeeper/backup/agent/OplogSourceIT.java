@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive of three real mongods, while the third can't supply its own oplog. */
-@Tag("long")
 @Tag("releases")
 @Needs({Need.MONGOD, Need.RESTIC})
 class OplogSourceIT {
@@ -52,6 +51,7 @@ class OplogSourceIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
+  @Tag("long")
   void theArchiveGoesOnAndIndexBuildsAreNamedUntilHalfOfTheOplogIsWritten() throws Exception {
     try (Background _ = mongod();
         Background _ = mongod();
