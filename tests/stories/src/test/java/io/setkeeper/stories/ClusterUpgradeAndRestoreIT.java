@@ -51,13 +51,7 @@ class ClusterUpgradeAndRestoreIT {
 
     upgrade(original);
 
-    assertThat(step("auth", "off", "--for-clients", TIMEOUT))
-        .containsSubsequence(
-            "shop-config: Replacing", "shop-shard-0: Replacing", "shop-router: Replacing all pods");
-    try (MongoClient anonymous =
-        MongoClients.create("mongodb://" + original.getHosts().getFirst())) {
-      assertTransfers(anonymous, "before", "after", "anonymous");
-    }
+    admitAnonymousClients(original, "default", "before", "after", "anonymous");
   }
 
   @Test
@@ -76,7 +70,17 @@ class ClusterUpgradeAndRestoreIT {
     assertThat(upgrade(original, "--backup-first"))
         .containsSubsequence("Requested a base backup", "shop-config: Replacing");
 
-    restore(original, "before", "after", "restored");
+    ConnectionString restored = restore(original, "before", "after", "restored");
+    admitAnonymousClients(restored, "restored", "before", "after", "restored", "anonymous");
+  }
+
+  private void admitAnonymousClients(ConnectionString uri, String namespace, String... transfers) {
+    assertThat(step("auth", "off", "--for-clients", "--namespace=" + namespace, TIMEOUT))
+        .containsSubsequence(
+            "shop-config: Replacing", "shop-shard-0: Replacing", "shop-router: Replacing all pods");
+    try (MongoClient anonymous = MongoClients.create("mongodb://" + uri.getHosts().getFirst())) {
+      assertTransfers(anonymous, transfers);
+    }
   }
 
   private void up(Need mongod, int members, String... options) {
@@ -131,7 +135,7 @@ class ClusterUpgradeAndRestoreIT {
     return upgraded;
   }
 
-  private void restore(ConnectionString original, String... transfers) {
+  private ConnectionString restore(ConnectionString original, String... transfers) {
     step("backup", "now", TIMEOUT);
     ConnectionString restored =
         lastLine(step("restore", "--to=latest", "--into=restored", "--replicas=1", TIMEOUT));
@@ -145,6 +149,7 @@ class ClusterUpgradeAndRestoreIT {
                 .build())) {
       assertTransfers(client, transfers);
     }
+    return restored;
   }
 
   /** Makes the last of these transfers, and checks that the bank has them all. */

@@ -28,17 +28,17 @@ class DiagnosisIT {
 
   @Test
   void statusNamesEachDamagedSecretAndItsRemedyWorks() {
-    up(1);
+    damageAndRepairASingleMember();
+  }
+
+  private void damageAndRepairASingleMember() {
+    shell().ok("setkeeper create shop --replicas 1");
+    set.cli().up("-f", set.folder().resolve("shop").toString());
+    awaitNoProblem(1);
 
     deleteTheTlsSecret();
     changeTheKeyFile();
     changeThePassword();
-  }
-
-  private void up(int members) {
-    shell().ok("setkeeper create shop --replicas " + members);
-    set.cli().up("-f", set.folder().resolve("shop").toString());
-    awaitNoProblem(members);
   }
 
   private void deleteTheTlsSecret() {
@@ -70,8 +70,11 @@ class DiagnosisIT {
 
   @Test
   @Tag("long")
-  void aForeignCaIsNamedAndNoMemberIsCalledDown() {
-    up(3);
+  void aRepairedSetGainsMembersAndAForeignCaIsNamed() {
+    damageAndRepairASingleMember();
+    set.cli().ok("scale", "statefulset/shop", "--replicas=3");
+    awaitNoProblem(3);
+
     Authority other = Authority.named("other");
     patch(
         "shop-tls",

@@ -7,11 +7,13 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.fixture.TestSet;
+import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
+import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -42,7 +44,7 @@ class SingleMemberIT {
 
   @Test
   @Order(0)
-  void anUpgradeIsRolledBackAndRepeated() {
+  void anUpgradeIsRolledBackRepeatedAndFinished() {
     String[] upgrade = {"upgrade", "--to=" + release(Need.MONGOD), "--mongod=" + Cli.MONGOD};
     setkeeper.ok(upgrade);
 
@@ -50,6 +52,7 @@ class SingleMemberIT {
     assertThat(setkeeper.ok("status")).contains("MongoDB " + release(Need.FORMER_MONGOD));
 
     setkeeper.ok(upgrade);
+    assertThat(setkeeper.ok("upgrade", "--finish")).contains("with all its features");
     assertThat(setkeeper.ok("status")).contains("MongoDB " + release(Need.MONGOD));
   }
 
@@ -140,6 +143,18 @@ class SingleMemberIT {
 
   @Test
   @Order(7)
+  void aCertificateForAnotherNameIsRefused() {
+    Authority other = Authority.named("other");
+    set.putSecret(
+        "other",
+        Map.of("ca.crt", other.pem(), "tls-combined.pem", other.memberPem("db.example.com")));
+
+    assertThat(set.refused("tls", "on", "--secret", "other").all())
+        .contains("lacks the name *.shop.default.svc.cluster.local");
+  }
+
+  @Test
+  @Order(8)
   void tlsIsEnabledWithANewCa() {
     setkeeper.ok("tls", "off");
     set.kubectl().ok("delete", "secret", "shop-tls", "shop-ca", "--ignore-not-found");
