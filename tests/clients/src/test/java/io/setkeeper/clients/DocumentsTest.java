@@ -41,8 +41,10 @@ class DocumentsTest {
   void theReadmesTestCommandIsTheOneThatTheBuildRuns() throws IOException {
     assertThat(Readme.named("README.md").commands()).contains("mvn verify");
     assertThat(Files.readAllLines(Checkout.ROOT.resolve(".ci/run")))
-        .contains("JAVA_HOME=$(jdk) stage mvn -B verify")
-        .anyMatch(line -> line.contains("stage when_idle .ci/check"));
+        .contains(
+            "JAVA_HOME=$(jdk) stage mvn -B verify",
+            "  (stage when_idle .ci/check) || {",
+            "start checks check_and_simulate");
   }
 
   @Test

@@ -83,7 +83,9 @@ record OplogSource(
           it -> ifItHas(it, entry, "This member is lagging", () -> ahead.get().equals(primary)));
     } catch (MongoException e) {
       LOG.warn(
-          "This member is lagging, and the primary's oplog can't be read: {}", FailureReason.of(e));
+          "This member is lagging, and the oplog of {} can't be read: {}",
+          primary.orElseThrow(),
+          FailureReason.of(e));
       return Optional.empty();
     }
   }
