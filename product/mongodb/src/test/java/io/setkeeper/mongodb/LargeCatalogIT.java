@@ -13,6 +13,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.Queries;
 import io.setkeeper.mongodb.connection.Replies;
 import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.BareMongod;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -68,17 +69,8 @@ class LargeCatalogIT {
   }
 
   LargeCatalogIT(@TempDir Path folder) throws IOException {
-    int port;
-    try (ClosedPort free = ClosedPort.reserve()) {
-      port = free.number();
-    }
-    mongod =
-        Background.start(
-            new ProcessBuilder(
-                Need.MONGOD.program().toString(),
-                "--nounixsocket",
-                "--port=" + port,
-                "--dbpath=" + folder));
+    int port = ClosedPort.free();
+    mongod = BareMongod.start(folder, port);
     client = DirectClient.open(new HostPort("127.0.0.1", port), MongodAccess.OPEN, "test", TIMEOUT);
   }
 

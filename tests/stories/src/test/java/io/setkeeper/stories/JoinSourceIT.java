@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.BareMongod;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,13 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs({Need.MONGOD, Need.MONGOSH})
 class JoinSourceIT {
   private final Path folder;
-  private final int port;
+  private final int port = ClosedPort.free();
 
   JoinSourceIT(@TempDir Path folder) throws IOException {
     this.folder = folder;
-    try (ClosedPort free = ClosedPort.reserve()) {
-      port = free.number();
-    }
     Authority ca = Authority.named("old");
     Files.writeString(folder.resolve("ca.pem"), ca.pem());
     Files.writeString(folder.resolve("old.pem"), ca.memberPem("localhost"));
@@ -76,16 +73,10 @@ class JoinSourceIT {
 
   private Background start(String options) {
     String all =
-        "--nounixsocket --dbpath=data --tlsMode=requireTLS --tlsCAFile=ca.pem --tlsCertificateKeyFile=old.pem --port=%d %s"
-            .formatted(port, options);
-    Background mongod =
-        Background.start(
-            new ProcessBuilder(
-                    Stream.concat(
-                            Stream.of(Need.MONGOD.program().toString()),
-                            Stream.of(all.split(" ", -1)))
-                        .toList())
-                .directory(folder.toFile()));
+        "--dbpath=data --tlsMode=requireTLS --tlsCAFile=ca.pem --tlsCertificateKeyFile=old.pem "
+            + options;
+    ProcessBuilder command = BareMongod.command(Need.MONGOD.program(), port, all.split(" ", -1));
+    Background mongod = Background.start(command.directory(folder.toFile()));
     await()
         .atMost(Run.LONG)
         .until(

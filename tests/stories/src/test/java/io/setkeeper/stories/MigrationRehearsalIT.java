@@ -8,6 +8,7 @@ import com.mongodb.client.MongoClients;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.BareMongod;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
@@ -36,15 +37,8 @@ class MigrationRehearsalIT {
   private final Cli setkeeper = set.cli();
   private final Path folder = set.folder();
 
-  private final int port;
-  private final String source;
-
-  MigrationRehearsalIT() {
-    try (ClosedPort free = ClosedPort.reserve()) {
-      port = free.number();
-    }
-    source = "127.0.0.1:" + port;
-  }
+  private final int port = ClosedPort.free();
+  private final String source = "127.0.0.1:" + port;
 
   @Test
   void aWriterLosesNothingWhileThePrimaryMovesToTheSandboxAndBackAndAgain() throws IOException {
@@ -168,9 +162,7 @@ class MigrationRehearsalIT {
   private Background startInitiated() throws IOException {
     Background mongod = start("--replSet=legacy");
     try {
-      command(
-          direct(),
-          "{replSetInitiate: {_id: 'legacy', members: [{_id: 0, host: '%s'}]}}".formatted(source));
+      command(direct(), BareMongod.initiation("legacy", port));
       awaitLog(mongod, "Transition to primary complete");
       return mongod;
     } catch (RuntimeException | AssertionError e) {
@@ -180,15 +172,7 @@ class MigrationRehearsalIT {
   }
 
   private Background start(String... options) throws IOException {
-    Path data = Files.createDirectories(folder.resolve("data"));
-    Stream<String> usual =
-        Stream.of(
-            Need.MONGOD.program().toString(),
-            "--nounixsocket",
-            "--dbpath=" + data,
-            "--port=" + port);
-    Background mongod =
-        Background.start(new ProcessBuilder(Stream.concat(usual, Stream.of(options)).toList()));
+    Background mongod = BareMongod.start(folder.resolve("data"), port, options);
     awaitLog(mongod, "Waiting for connections");
     return mongod;
   }

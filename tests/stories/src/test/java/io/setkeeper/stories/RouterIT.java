@@ -27,6 +27,7 @@ import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.observe.ClusterSnapshotReader;
 import io.setkeeper.observe.PodTransport;
 import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.BareMongod;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -148,7 +149,7 @@ class RouterIT {
       start(
           name,
           config ? ClusterRole.CONFIG : ClusterRole.SHARD,
-          mongod.toString(),
+          mongod,
           config ? "--configsvr" : "--shardsvr",
           "--replSet=" + name,
           "--dbpath=" + Files.createDirectory(folder.resolve(name)));
@@ -163,7 +164,7 @@ class RouterIT {
     start(
         "router",
         ClusterRole.ROUTER,
-        mongod.resolveSibling("mongos").toString(),
+        mongod.resolveSibling("mongos"),
         "--configdb=cfg/" + address("cfg"));
     await()
         .atMost(TIMEOUT)
@@ -180,14 +181,10 @@ class RouterIT {
         .forEach(it -> run("cfg", "admin", "{setParameter: 1, %s: 0}".formatted(it)));
   }
 
-  private void start(String name, ClusterRole role, String... command) throws IOException {
-    try (ClosedPort free = ClosedPort.reserve()) {
-      addresses.put(name, new HostPort("127.0.0.1", free.number()));
-    }
-    HostPort host = address(name);
-    ProcessBuilder process = new ProcessBuilder(command);
-    process.command().addAll(List.of("--nounixsocket", "--port=" + host.port()));
-    processes.add(Background.start(process));
+  private void start(String name, ClusterRole role, Path program, String... options) {
+    HostPort host = new HostPort("127.0.0.1", ClosedPort.free());
+    addresses.put(name, host);
+    processes.add(Background.start(BareMongod.command(program, host.port(), options)));
     parts.add(
         new ClusterPart(
             role,

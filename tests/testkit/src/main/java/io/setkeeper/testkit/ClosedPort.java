@@ -21,6 +21,13 @@ public record ClosedPort(Socket socket) implements AutoCloseable {
     }
   }
 
+  /** Finds a free port and releases it, so that a server can listen on it. */
+  public static int free() {
+    try (ClosedPort port = reserve()) {
+      return port.number();
+    }
+  }
+
   /** The port's number. */
   public int number() {
     return socket.getLocalPort();

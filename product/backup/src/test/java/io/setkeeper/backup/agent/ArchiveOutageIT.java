@@ -17,6 +17,7 @@ import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.history.OplogSegment;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.BareMongod;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -44,7 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ArchiveOutageIT {
   private static final String SET = "6b06ee4c1e690628ad44c896";
   private static final int MEGABYTE = 1024 * 1024;
-  private static final ConditionFactory SOON = await().atMost(Duration.ofMinutes(2));
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final ConditionFactory SOON = await().atMost(TIMEOUT);
   private final AtomicLong disk = new AtomicLong(1000L * MEGABYTE);
   private volatile String said = "";
   private final BackupCatalog catalog =
@@ -53,16 +55,14 @@ class ArchiveOutageIT {
 
   @Test
   void theOplogCollectsOnTheDiskWithinItsRoomAndIsSavedWholeAfterwards() throws Exception {
-    int port;
-    try (ClosedPort free = ClosedPort.reserve()) {
-      port = free.number();
-    }
+    int port = ClosedPort.free();
     Path files = Files.createDirectories(folder.resolve("oplog"));
     try (Background _ = mongod(port);
         S3Server s3 = S3Server.start();
         MongoClient mongod =
             MongoClients.create("mongodb://127.0.0.1:%d/?directConnection=true".formatted(port))) {
-      initiate(mongod, port);
+      mongod.getDatabase("admin").runCommand(Document.parse(BareMongod.initiation("rs0", port)));
+      BareMongod.awaitPrimary(mongod, TIMEOUT);
       Map<String, String> environment = new HashMap<>(s3.variables("shop"));
       environment.put("RESTIC_PASSWORD", "secret");
       Repository repository = new Repository(environment, "shop/mongo", folder.resolve("restic"));
@@ -112,28 +112,8 @@ class ArchiveOutageIT {
   }
 
   private Background mongod(int port) throws Exception {
-    return Background.start(
-        new ProcessBuilder(
-            Need.MONGOD.program().toString(),
-            "--replSet=rs0",
-            "--bind_ip=127.0.0.1",
-            "--nounixsocket",
-            "--oplogSize=100",
-            "--port=" + port,
-            "--dbpath=" + Files.createDirectories(folder.resolve("member"))));
-  }
-
-  private static void initiate(MongoClient mongod, int port) {
-    String config =
-        "{replSetInitiate: {_id: 'rs0', members: [{_id: 0, host: '127.0.0.1:%d'}]}}"
-            .formatted(port);
-    mongod.getDatabase("admin").runCommand(Document.parse(config));
-    SOON.until(
-        () ->
-            mongod
-                .getDatabase("admin")
-                .runCommand(new Document("hello", 1))
-                .getBoolean("isWritablePrimary"));
+    return BareMongod.start(
+        folder.resolve("member"), port, "--replSet=rs0", "--bind_ip=127.0.0.1", "--oplogSize=100");
   }
 
   /** Writes orders of 100 kB, and returns the newest entry of the oplog. */

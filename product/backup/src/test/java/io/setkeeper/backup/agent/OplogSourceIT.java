@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
@@ -18,11 +19,11 @@ import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.BareMongod;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
@@ -116,11 +118,33 @@ class OplogSourceIT {
       SOON.until(() -> write(primary, 1), _ -> refreshed(next).duty().isPresent());
       SOON.ignoreExceptions().until(() -> OplogTail.newest(added).isPresent());
       assertThat(OplogTail.has(added, end)).isFalse();
+      assertAsksThePrimaryAgain(added, end);
       archiveAWrite(archiver(added, next, repository), primary);
 
       assertThat(catalog.backups().stretches().getLast().from())
           .as("the start of the new member's part of the archive")
           .isEqualTo(end);
+    }
+  }
+
+  /** The first connection fails. Choosing the member's own oplog then would record a gap. */
+  private void assertAsksThePrimaryAgain(MongoClient member, OpTime end)
+      throws InterruptedException {
+    AtomicInteger attempts = new AtomicInteger();
+    OplogSource source =
+        new OplogSource(
+            member,
+            Optional::empty,
+            () -> List.of(settings(0).mongod()),
+            _ -> {
+              if (attempts.incrementAndGet() == 1) {
+                throw new MongoException("no answer");
+              }
+              return client(0);
+            });
+    try (OplogSource.Chosen chosen = source.after(Optional.of(end))) {
+      assertThat(OplogTail.has(chosen.mongod(), end)).isTrue();
+      assertThat(attempts).hasValue(2);
     }
   }
 
@@ -262,17 +286,9 @@ class OplogSourceIT {
   }
 
   private Background mongod() throws IOException {
-    try (ClosedPort free = ClosedPort.reserve()) {
-      ports.add(free.number());
-    }
-    return Background.start(
-        new ProcessBuilder(
-            Need.MONGOD.program().toString(),
-            "--replSet=rs0",
-            "--bind_ip=127.0.0.1",
-            "--nounixsocket",
-            "--oplogSize=60",
-            "--port=" + ports.getLast(),
-            "--dbpath=" + Files.createDirectories(folder.resolve("member-" + ports.size()))));
+    ports.add(ClosedPort.free());
+    Path data = folder.resolve("member-" + ports.size());
+    return BareMongod.start(
+        data, ports.getLast(), "--replSet=rs0", "--bind_ip=127.0.0.1", "--oplogSize=60");
   }
 }

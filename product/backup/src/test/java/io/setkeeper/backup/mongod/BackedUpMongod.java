@@ -12,11 +12,11 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.testkit.BareMongod;
+import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class BackedUpMongod implements AutoCloseable {
     this.folder = folder;
     repository = new Repository(environment(), OF, folder.resolve("restic"));
     repository.create();
-    int port = freePort();
+    int port = ClosedPort.free();
     Path files = Files.createDirectories(folder.resolve("member"));
     List<String> options =
         List.of(
@@ -66,21 +66,13 @@ public final class BackedUpMongod implements AutoCloseable {
     boolean isPrimary = false;
     try {
       mongod.await(this::answers);
-      run(
-          "{replSetInitiate: {_id: 'rs0', members: [{_id: 0, host: '127.0.0.1:%d'}]}}"
-              .formatted(port));
+      run(BareMongod.initiation("rs0", port));
       mongod.awaitPrimary();
       isPrimary = true;
     } finally {
       if (!isPrimary) {
         mongod.close();
       }
-    }
-  }
-
-  static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 
@@ -259,7 +251,7 @@ public final class BackedUpMongod implements AutoCloseable {
   public static List<String> orders(Path files, String... options)
       throws IOException, InterruptedException {
     try (CloneMongod alone =
-        CloneMongod.start(Need.MONGOD.program(), files, freePort(), List.of(options))) {
+        CloneMongod.start(Need.MONGOD.program(), files, ClosedPort.free(), List.of(options))) {
       return alone
           .client()
           .getDatabase("shop")

@@ -8,6 +8,8 @@ import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.backup.oplog.SegmentFiles;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.testkit.BareMongod;
+import io.setkeeper.testkit.ClosedPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,23 +35,18 @@ final class BareServer implements AutoCloseable {
     Path key =
         Files.writeString(
             Files.createTempFile(Files.createDirectories(files).resolve(".."), "key", ""), KEY);
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                program.toString(),
-                "--port=" + port,
-                "--bind_ip=127.0.0.1",
-                "--nounixsocket",
-                "--keyFile=" + key,
-                "--setParameter=enableTestCommands=1"));
-    command.addAll(options);
+    ProcessBuilder builder =
+        BareMongod.command(
+            program,
+            port,
+            "--bind_ip=127.0.0.1",
+            "--keyFile=" + key,
+            "--setParameter=enableTestCommands=1");
+    builder.command().addAll(options);
     this.files = files;
     this.port = port;
     this.process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(Path.of(files + ".log").toFile())
-            .start();
+        builder.redirectErrorStream(true).redirectOutput(Path.of(files + ".log").toFile()).start();
     this.client =
         MongoClients.create(
             "mongodb://%s?directConnection=true&serverSelectionTimeoutMS=90000&heartbeatFrequencyMS=500"
@@ -78,7 +75,7 @@ final class BareServer implements AutoCloseable {
     return new BareServer(
         mongod.resolveSibling("mongos"),
         config.files.resolveSibling("router"),
-        BackedUpMongod.freePort(),
+        ClosedPort.free(),
         "admin:secret@HOST/admin",
         List.of("--configdb=" + config.address()));
   }
@@ -109,21 +106,12 @@ final class BareServer implements AutoCloseable {
   }
 
   void initiate() {
-    run(
-        "{replSetInitiate: {_id: '%s', members: [{_id: 0, host: '127.0.0.1:%d'}]}}"
-            .formatted(name(), port));
+    run(BareMongod.initiation(name(), port));
     awaitPrimary();
   }
 
   void awaitPrimary() {
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                client
-                    .getDatabase("admin")
-                    .runCommand(new Document("hello", 1))
-                    .getBoolean("isWritablePrimary"));
+    BareMongod.awaitPrimary(client, Duration.ofMinutes(1));
   }
 
   /**

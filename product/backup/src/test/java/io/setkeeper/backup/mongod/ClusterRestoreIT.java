@@ -16,6 +16,7 @@ import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import io.setkeeper.testkit.Bank;
+import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
@@ -108,7 +109,7 @@ class ClusterRestoreIT {
     bank.transfer("teller", 3);
     for (BareServer set : List.of(config, a, b)) {
       set.archive(repository(set.name()), copyOf(set), inFlight);
-      ports.put(set.name(), BackedUpMongod.freePort());
+      ports.put(set.name(), ClosedPort.free());
     }
   }
 
@@ -170,7 +171,7 @@ class ClusterRestoreIT {
   void furtherMembersHaveTheNewAddressesAndJoinUnlessATransactionIsPrepared() throws Exception {
     Map<String, List<Integer>> members = new LinkedHashMap<>();
     for (String set : List.of("settings", "a", "b")) {
-      members.put(set, List.of(BackedUpMongod.freePort(), BackedUpMongod.freePort()));
+      members.put(set, List.of(ClosedPort.free(), ClosedPort.free()));
     }
     List<String> seeds =
         members.entrySet().stream()
@@ -312,7 +313,7 @@ class ClusterRestoreIT {
   private BareServer original(String set, String role) throws IOException {
     return kept(
         BareServer.mongod(
-            Need.FORMER_MONGOD.program(), folder.resolve(set), BackedUpMongod.freePort(), role));
+            Need.FORMER_MONGOD.program(), folder.resolve(set), ClosedPort.free(), role));
   }
 
   private BareServer restored(String set, String role) throws Exception {

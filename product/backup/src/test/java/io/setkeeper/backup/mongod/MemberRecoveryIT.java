@@ -9,6 +9,7 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
@@ -42,8 +43,8 @@ class MemberRecoveryIT {
   private final int secondPort;
 
   MemberRecoveryIT() throws IOException {
-    firstPort = BackedUpMongod.freePort();
-    secondPort = BackedUpMongod.freePort();
+    firstPort = ClosedPort.free();
+    secondPort = ClosedPort.free();
   }
 
   @Test

@@ -8,6 +8,9 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Limit;
+import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.BareMongod;
+import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
@@ -93,22 +96,10 @@ class ShardIT {
       }
       assertThat(wasContacted(cluster)).isFalse();
 
-      Process withRole =
-          new ProcessBuilder(
-                  Need.MONGOD.program().toString(),
-                  "--shardsvr",
-                  "--replSet=rs0",
-                  "--dbpath=" + files,
-                  "--bind_ip=127.0.0.1",
-                  "--nounixsocket",
-                  "--port=" + BackedUpMongod.freePort())
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      try {
+      try (Background _ =
+          BareMongod.start(
+              files, ClosedPort.free(), "--shardsvr", "--replSet=rs0", "--bind_ip=127.0.0.1")) {
         Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> wasContacted(cluster));
-      } finally {
-        var _ = withRole.destroyForcibly().waitFor();
       }
     }
   }

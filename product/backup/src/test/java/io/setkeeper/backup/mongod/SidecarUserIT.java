@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.testkit.BareMongod;
+import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.nio.file.Path;
@@ -20,12 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 class SidecarUserIT {
   @Test
   void onlyTheSidecarsUserIsChangedAndOnlyAsFarAsItNeeds(@TempDir Path files) throws Exception {
-    HostPort host = new HostPort("127.0.0.1", BackedUpMongod.freePort());
+    HostPort host = new HostPort("127.0.0.1", ClosedPort.free());
     try (CloneMongod mongod =
         CloneMongod.start(Need.MONGOD.program(), files, host.port(), List.of("--replSet=rs0"))) {
-      run(
-          mongod,
-          "{replSetInitiate: {_id: 'rs0', members: [{_id: 0, host: '%s'}]}}".formatted(host));
+      run(mongod, BareMongod.initiation("rs0", host.port()));
       mongod.awaitPrimary();
       SidecarUser user = new SidecarUser(mongod);
 

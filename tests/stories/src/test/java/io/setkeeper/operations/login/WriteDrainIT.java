@@ -18,6 +18,7 @@ import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.BareMongod;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.CounterMain;
 import io.setkeeper.testkit.Need;
@@ -54,22 +55,11 @@ class WriteDrainIT {
   private record Server(HostPort address, Background process, MongoClient client)
       implements AutoCloseable {
     static Server start(Path key, String option) throws IOException {
-      HostPort address;
-      try (ClosedPort free = ClosedPort.reserve()) {
-        address = new HostPort("127.0.0.1", free.number());
-      }
-      Path data = Files.createDirectory(key.resolveSibling("data" + option));
-      ProcessBuilder mongod =
-          new ProcessBuilder(
-              Need.MONGOD.program().toString(),
-              "--replSet=rs0",
-              "--nounixsocket",
-              "--port=" + address.port(),
-              "--dbpath=" + data,
-              "--keyFile=" + key,
-              option);
-      return new Server(
-          address, Background.start(mongod), DirectClient.open(address, BY_KEY, "test", TIMEOUT));
+      HostPort address = new HostPort("127.0.0.1", ClosedPort.free());
+      Path data = key.resolveSibling("data" + option);
+      Background mongod =
+          BareMongod.start(data, address.port(), "--replSet=rs0", "--keyFile=" + key, option);
+      return new Server(address, mongod, DirectClient.open(address, BY_KEY, "test", TIMEOUT));
     }
 
     Document run(String command) {

@@ -11,6 +11,7 @@ import io.setkeeper.mongodb.Databases;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.testkit.Any;
 import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.BareMongod;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -47,21 +48,15 @@ class MongoToolsIT {
   private final List<String> said = new ArrayList<>();
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    int port;
-    try (ClosedPort free = ClosedPort.reserve()) {
-      port = free.number();
-    }
+  static void start(@TempDir Path data) throws IOException {
+    int port = ClosedPort.free();
     mongod =
-        Background.start(
-            new ProcessBuilder(
-                Need.MONGOD.program().toString(),
-                "--nounixsocket",
-                "--port=" + port,
-                "--dbpath=" + data,
-                "--wiredTigerCacheSizeGB=0.25",
-                "--setParameter=ttlMonitorEnabled=false",
-                "--setParameter=indexBuildMinAvailableDiskSpaceMB=0"));
+        BareMongod.start(
+            data,
+            port,
+            "--wiredTigerCacheSizeGB=0.25",
+            "--setParameter=ttlMonitorEnabled=false",
+            "--setParameter=indexBuildMinAvailableDiskSpaceMB=0");
     uri = "mongodb://127.0.0.1:%d/?serverSelectionTimeoutMS=180000".formatted(port);
     client = MongoClients.create(uri);
   }
