@@ -3,7 +3,6 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
-import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.fixture.SandboxSetup.BackupsBy;
 import io.setkeeper.fixture.TestSet;
@@ -26,7 +25,7 @@ class BackupUpgradeIT {
 
   @Test
   void theSecondsBeforeAnUpgradeCanBeReadAfterIt() {
-    MongoVersion former = Versions.release(Need.FORMER_MONGOD.program()).orElseThrow();
+    MongoVersion former = MongodVersion.of(Need.FORMER_MONGOD);
     Instant oldest = orderWithFeatures(former, new MongoVersion(former.major() - 1, 0), "oldest");
     Instant old = orderWithFeatures(former, former, "old");
 

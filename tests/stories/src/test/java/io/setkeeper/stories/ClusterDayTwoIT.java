@@ -7,7 +7,6 @@ import com.mongodb.MongoException;
 import com.mongodb.MongoSecurityException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.fixture.Orders;
 import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
@@ -54,7 +53,7 @@ class ClusterDayTwoIT {
             "--shards=1",
             "--replicas=1",
             "--routers=1",
-            "--mongodb=" + release(Need.FORMER_MONGOD),
+            "--mongodb=" + MongodVersion.of(Need.FORMER_MONGOD),
             "-o",
             files);
     setkeeper.ok("up", "-d", "--mongod", Need.FORMER_MONGOD.program().toString(), "-f", files);
@@ -63,10 +62,6 @@ class ClusterDayTwoIT {
   @BeforeEach
   void awaitHealth() {
     setkeeper.ok("status", "--wait", PATIENCE);
-  }
-
-  private static String release(Need mongod) {
-    return Versions.release(mongod.program()).orElseThrow().toString();
   }
 
   private String uri() {
@@ -86,7 +81,8 @@ class ClusterDayTwoIT {
   @Test
   @Order(1)
   void anUpgradeTurnsAroundGoesOnAndIsFinishedThroughARouter() {
-    String[] upgrade = {"upgrade", "--to", release(Need.MONGOD), "--mongod", Cli.MONGOD, PATIENCE};
+    String to = MongodVersion.of(Need.MONGOD).toString();
+    String[] upgrade = {"upgrade", "--to", to, "--mongod", Cli.MONGOD, PATIENCE};
     assertThat(set.refused("upgrade", "shop-shard-0", "--finish").all())
         .contains("upgrade cluster/shop");
     assertThat(set.refused("rotate", "password", "shop-config").all())

@@ -7,7 +7,6 @@ import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.testkit.Bank;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -79,7 +78,7 @@ class ClusterUpgradeAndRestoreIT {
         .containsSubsequence(
             "shop-config: Replacing", "shop-shard-0: Replacing", "shop-router: Replacing all pods");
     try (MongoClient anonymous = MongoClients.create("mongodb://" + uri.getHosts().getFirst())) {
-      assertTransfers(anonymous, transfers);
+      transferAndAudit(anonymous, transfers);
     }
   }
 
@@ -94,7 +93,7 @@ class ClusterUpgradeAndRestoreIT {
             "--shards=1",
             "--routers=1",
             "--replicas=" + members,
-            "--mongodb=" + version(mongod),
+            "--mongodb=" + MongodVersion.of(mongod),
             "-o",
             manifests);
     step(
@@ -121,7 +120,7 @@ class ClusterUpgradeAndRestoreIT {
 
   /** Upgrades the cluster, makes the transfer {@code after}, and returns the command's output. */
   private String upgrade(ConnectionString uri, String... options) {
-    String to = version(Need.MONGOD);
+    String to = MongodVersion.of(Need.MONGOD).toString();
     String upgraded = step(words(options, "upgrade", "--to", to, "--mongod", Cli.MONGOD, TIMEOUT));
     assertThat(upgraded)
         .containsSubsequence(
@@ -147,13 +146,13 @@ class ClusterUpgradeAndRestoreIT {
                 .applyConnectionString(restored)
                 .credential(requireNonNull(original.getCredential()))
                 .build())) {
-      assertTransfers(client, transfers);
+      transferAndAudit(client, transfers);
     }
     return restored;
   }
 
   /** Makes the last of these transfers, and checks that the bank has them all. */
-  private static void assertTransfers(MongoClient client, String... names) {
+  private static void transferAndAudit(MongoClient client, String... names) {
     new Bank(client).transfer(names[names.length - 1], 1);
     var transfers = Stream.of(names).collect(Collectors.toMap(it -> it, _ -> List.of(1L)));
     assertThat(new Bank(client).audit()).isEqualTo(new Bank.Audit(Bank.SUM, List.of(), transfers));
@@ -172,10 +171,6 @@ class ClusterUpgradeAndRestoreIT {
 
   private static ConnectionString lastLine(String output) {
     return new ConnectionString(output.lines().toList().getLast());
-  }
-
-  private static String version(Need mongod) {
-    return Versions.release(mongod.program()).orElseThrow().toString();
   }
 
   private static String version(MongoClient client) {

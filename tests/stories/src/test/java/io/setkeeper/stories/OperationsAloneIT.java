@@ -3,7 +3,6 @@ package io.setkeeper.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.mongodb.connection.MongodAccess;
@@ -47,8 +46,8 @@ class OperationsAloneIT {
 
   @Test
   void aCallerOfPlanAndStepUpgradesASetToTheEnd() {
-    MongoVersion former = Versions.release(Need.FORMER_MONGOD.program()).orElseThrow();
-    MongoVersion next = Versions.release(Need.MONGOD.program()).orElseThrow();
+    MongoVersion former = MongodVersion.of(Need.FORMER_MONGOD);
+    MongoVersion next = MongodVersion.of(Need.MONGOD);
     StateFolder state = new StateFolder(sandbox.cli().state());
     SandboxPlace place = new SandboxPlace(state, new Environment(Map.of()));
     UpgradeRequest request =

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
@@ -36,7 +35,7 @@ class SingleMemberIT {
   @BeforeAll
   static void up() {
     String files = set.folder().resolve("shop").toString();
-    String former = "--mongodb=" + release(Need.FORMER_MONGOD);
+    String former = "--mongodb=" + MongodVersion.of(Need.FORMER_MONGOD);
     setkeeper.bare().ok("create", "shop", "-n", "default", "--replicas=1", former, "-o", files);
     setkeeper.ok(
         "up", "--detach", "--timeout=180", "--mongod=" + Need.FORMER_MONGOD.program(), "-f", files);
@@ -45,15 +44,17 @@ class SingleMemberIT {
   @Test
   @Order(0)
   void anUpgradeIsRolledBackRepeatedAndFinished() {
-    String[] upgrade = {"upgrade", "--to=" + release(Need.MONGOD), "--mongod=" + Cli.MONGOD};
+    String[] upgrade = {
+      "upgrade", "--to=" + MongodVersion.of(Need.MONGOD), "--mongod=" + Cli.MONGOD
+    };
     setkeeper.ok(upgrade);
 
     assertThat(setkeeper.ok("upgrade", "--back")).contains("again");
-    assertThat(setkeeper.ok("status")).contains("MongoDB " + release(Need.FORMER_MONGOD));
+    assertThat(setkeeper.ok("status")).contains("MongoDB " + MongodVersion.of(Need.FORMER_MONGOD));
 
     setkeeper.ok(upgrade);
     assertThat(setkeeper.ok("upgrade", "--finish")).contains("with all its features");
-    assertThat(setkeeper.ok("status")).contains("MongoDB " + release(Need.MONGOD));
+    assertThat(setkeeper.ok("status")).contains("MongoDB " + MongodVersion.of(Need.MONGOD));
   }
 
   @Test
@@ -162,10 +163,6 @@ class SingleMemberIT {
     assertThat(setkeeper.ok("tls", "on"))
         .containsSubsequence("Created the Secret shop-ca", "--tlsMode preferTLS", "--require");
     assertThat(mongodCommand()).contains("preferTLS");
-  }
-
-  private static String release(Need mongod) {
-    return Versions.release(mongod.program()).orElseThrow().toString();
   }
 
   /** The command of mongod's container in the running pod. */

@@ -1,0 +1,14 @@
+package io.setkeeper.stories;
+
+import io.setkeeper.backup.mongod.Versions;
+import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.testkit.Need;
+
+/** The version of a real mongod that a test needs. */
+final class MongodVersion {
+  private MongodVersion() {}
+
+  static MongoVersion of(Need mongod) {
+    return Versions.release(mongod.program()).orElseThrow();
+  }
+}
