@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.testkit.MongoWire;
+import io.setkeeper.testkit.TcpServer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,24 +33,21 @@ public final class FakeMongod implements Closeable {
     Conversation greet(Socket client);
   }
 
-  private final ServerSocket server;
-  private final Host host;
-  private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+  private final TcpServer server;
+  private final HostPort address;
   private final List<BsonDocument> asked = new CopyOnWriteArrayList<>();
   private final Set<String> opQueries = ConcurrentHashMap.newKeySet();
 
-  private FakeMongod(ServerSocket server, Host host) {
-    this.server = server;
-    this.host = host;
+  private FakeMongod(ServerSocket socket, Host host) {
+    address = new HostPort(socket.getInetAddress().getHostAddress(), socket.getLocalPort());
+    server = new TcpServer(socket, client -> talk(client, host.greet(client)));
   }
 
   /** Starts a fake mongod on a free port of the address. */
   public static FakeMongod start(ServerSocketFactory sockets, String address, Host host) {
     try {
-      FakeMongod mongod =
-          new FakeMongod(sockets.createServerSocket(0, 50, InetAddress.getByName(address)), host);
-      Thread.ofVirtual().start(mongod::accept);
-      return mongod;
+      return new FakeMongod(
+          sockets.createServerSocket(0, 50, InetAddress.getByName(address)), host);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -60,7 +58,7 @@ public final class FakeMongod implements Closeable {
   }
 
   public HostPort address() {
-    return new HostPort(server.getInetAddress().getHostAddress(), server.getLocalPort());
+    return address;
   }
 
   /** Every command that arrived, except for the driver's heartbeats. */
@@ -91,47 +89,23 @@ public final class FakeMongod implements Closeable {
 
   @Override
   public void close() {
-    try {
-      server.close();
-      for (Socket client : clients) {
-        client.close();
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    server.close();
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Socket client = server.accept();
-        clients.add(client);
-        Thread.ofVirtual().start(() -> talk(client));
+  private void talk(Socket client, Conversation conversation) throws IOException {
+    while (true) {
+      MongoWire.Request request = MongoWire.read(client.getInputStream());
+      BsonDocument command = request.command();
+      if (request.isOpQuery()) {
+        opQueries.add(command.getFirstKey());
       }
-    } catch (IOException e) {
-      // closed
-    }
-  }
-
-  private void talk(Socket client) {
-    try (client) {
-      Conversation conversation = host.greet(client);
-      while (true) {
-        MongoWire.Request request = MongoWire.read(client.getInputStream());
-        BsonDocument command = request.command();
-        if (request.isOpQuery()) {
-          opQueries.add(command.getFirstKey());
-        }
-        if (!isHeartbeat(command)) {
-          asked.add(command);
-        }
-        if (command.containsKey("maxAwaitTimeMS")) {
-          awaitTheEnd(client);
-        }
-        MongoWire.reply(client.getOutputStream(), request, conversation.answer(command));
+      if (!isHeartbeat(command)) {
+        asked.add(command);
       }
-    } catch (IOException e) {
-      // the client has disconnected, or this mongod was closed
+      if (command.containsKey("maxAwaitTimeMS")) {
+        awaitTheEnd(client);
+      }
+      MongoWire.reply(client.getOutputStream(), request, conversation.answer(command));
     }
   }
 

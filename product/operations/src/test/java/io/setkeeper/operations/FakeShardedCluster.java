@@ -16,10 +16,8 @@ import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.testkit.MongoWire;
+import io.setkeeper.testkit.TcpServer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.InstantSource;
 import java.util.List;
@@ -52,7 +50,7 @@ public final class FakeShardedCluster implements AutoCloseable {
   public volatile boolean isBalancing = true;
 
   private final Trial trial = new Trial();
-  private final List<ServerSocket> servers = new CopyOnWriteArrayList<>();
+  private final List<TcpServer> servers = new CopyOnWriteArrayList<>();
   private final List<String> databases = new CopyOnWriteArrayList<>();
   private volatile String features = "7.0";
 
@@ -151,29 +149,19 @@ public final class FakeShardedCluster implements AutoCloseable {
   }
 
   private int listen(String name) {
-    try {
-      ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-      servers.add(server);
-      Thread.startVirtualThread(() -> serve(server, name));
-      return server.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TcpServer server = TcpServer.start(client -> serve(client, name));
+    servers.add(server);
+    return server.port();
   }
 
-  private void serve(ServerSocket server, String name) {
-    try (Socket client = server.accept()) {
-      Thread.startVirtualThread(() -> serve(server, name));
-      while (true) {
-        MongoWire.Request request = MongoWire.read(client.getInputStream());
-        String prepared = replies.get(name + " " + request.command().getFirstKey());
-        BsonDocument reply =
-            BsonDocument.parse(prepared == null ? answer(name, request.command()) : prepared);
-        reply.putIfAbsent("ok", new BsonInt32(1));
-        MongoWire.reply(client.getOutputStream(), request, reply);
-      }
-    } catch (IOException closed) {
-      // The client has disconnected, or the test is over.
+  private void serve(Socket client, String name) throws IOException {
+    while (true) {
+      MongoWire.Request request = MongoWire.read(client.getInputStream());
+      String prepared = replies.get(name + " " + request.command().getFirstKey());
+      BsonDocument reply =
+          BsonDocument.parse(prepared == null ? answer(name, request.command()) : prepared);
+      reply.putIfAbsent("ok", new BsonInt32(1));
+      MongoWire.reply(client.getOutputStream(), request, reply);
     }
   }
 
@@ -244,11 +232,9 @@ public final class FakeShardedCluster implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     trial.close();
-    for (ServerSocket server : servers) {
-      server.close();
-    }
+    servers.forEach(TcpServer::close);
   }
 
   private record Loopback() implements Place {

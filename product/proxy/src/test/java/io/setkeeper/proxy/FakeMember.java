@@ -1,15 +1,12 @@
 package io.setkeeper.proxy;
 
+import io.setkeeper.testkit.TcpServer;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bson.BsonDocument;
@@ -28,17 +25,15 @@ final class FakeMember implements AutoCloseable {
 
   private final String name;
   private final FakeSet set;
-  private final ServerSocket listener;
-  private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+  private final TcpServer listener;
   private final AtomicInteger ids = new AtomicInteger(1_000_000);
   private final AtomicInteger inserts = new AtomicInteger();
   private final List<BsonDocument> hellos = new CopyOnWriteArrayList<>();
 
-  FakeMember(String name, FakeSet set) throws IOException {
+  FakeMember(String name, FakeSet set) {
     this.name = name;
     this.set = set;
-    this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    Thread.ofVirtual().start(this::accept);
+    this.listener = TcpServer.start(this::serve);
   }
 
   MemberAddress address() {
@@ -46,7 +41,7 @@ final class FakeMember implements AutoCloseable {
   }
 
   Upstream upstream() {
-    return Upstream.tcp("127.0.0.1", listener.getLocalPort());
+    return Upstream.tcp("127.0.0.1", listener.port());
   }
 
   int inserts() {
@@ -59,42 +54,21 @@ final class FakeMember implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     listener.close();
-    for (Socket client : clients) {
-      client.close();
-    }
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Socket client = listener.accept();
-        clients.add(client);
-        Thread.ofVirtual().start(() -> serve(client));
+  private void serve(Socket client) throws IOException, InterruptedException {
+    DataInputStream in = new DataInputStream(client.getInputStream());
+    OutputStream out = client.getOutputStream();
+    while (true) {
+      byte[] length = in.readNBytes(4);
+      if (length.length < 4) {
+        return;
       }
-    } catch (IOException closed) {
-      // The test is over.
-    }
-  }
-
-  private void serve(Socket client) {
-    try (client;
-        DataInputStream in = new DataInputStream(client.getInputStream())) {
-      OutputStream out = client.getOutputStream();
-      while (true) {
-        byte[] length = in.readNBytes(4);
-        if (length.length < 4) {
-          return;
-        }
-        byte[] message = Arrays.copyOf(length, Wire.intAt(length, 0));
-        in.readFully(message, 4, message.length - 4);
-        answer(message, out);
-      }
-    } catch (IOException gone) {
-      // The client has closed its connection.
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      byte[] message = Arrays.copyOf(length, Wire.intAt(length, 0));
+      in.readFully(message, 4, message.length - 4);
+      answer(message, out);
     }
   }
 

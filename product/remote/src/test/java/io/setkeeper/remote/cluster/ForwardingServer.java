@@ -1,12 +1,11 @@
 package io.setkeeper.remote.cluster;
 
+import io.setkeeper.testkit.TcpServer;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -25,19 +24,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class ForwardingServer implements AutoCloseable {
   private static final String WEB_SOCKET = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
 
-  private final ServerSocket server;
+  private final TcpServer server;
   private final Optional<String> refusal;
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
   /** Starts the server. */
-  ForwardingServer(Optional<String> refusal) throws IOException {
+  ForwardingServer(Optional<String> refusal) {
     this.refusal = refusal;
-    this.server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    Thread.ofVirtual().start(this::accept);
+    this.server = TcpServer.start(this::serve);
   }
 
   String url() {
-    return "http://127.0.0.1:" + server.getLocalPort();
+    return "http://127.0.0.1:" + server.port();
   }
 
   /** The request lines so far. */
@@ -45,29 +43,17 @@ final class ForwardingServer implements AutoCloseable {
     return requests;
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Socket socket = server.accept();
-        Thread.ofVirtual().start(() -> serve(socket));
-      }
-    } catch (IOException closed) {
-      // the test has ended
-    }
-  }
-
-  private void serve(Socket socket) {
-    try (socket) {
-      String key = readRequest(socket);
-      OutputStream out = socket.getOutputStream();
-      if (refusal.isPresent()) {
-        out.write(
-            ("HTTP/1.1 " + refusal.get() + "\r\nContent-Length: 0\r\n\r\n")
-                .getBytes(StandardCharsets.US_ASCII));
-        return;
-      }
+  private void serve(Socket socket) throws IOException {
+    String key = readRequest(socket);
+    OutputStream out = socket.getOutputStream();
+    if (refusal.isPresent()) {
       out.write(
-          """
+          ("HTTP/1.1 " + refusal.get() + "\r\nContent-Length: 0\r\n\r\n")
+              .getBytes(StandardCharsets.US_ASCII));
+      return;
+    }
+    out.write(
+        """
           HTTP/1.1 101 Switching Protocols\r
           Upgrade: websocket\r
           Connection: Upgrade\r
@@ -75,14 +61,11 @@ final class ForwardingServer implements AutoCloseable {
           Sec-WebSocket-Protocol: v4.channel.k8s.io\r
           \r
           """
-              .formatted(accepted(key))
-              .getBytes(StandardCharsets.US_ASCII));
-      frame(out, new byte[] {0, 0x69, (byte) 0x89});
-      frame(out, new byte[] {1, 0x69, (byte) 0x89});
-      echo(new DataInputStream(socket.getInputStream()), out);
-    } catch (IOException | NoSuchAlgorithmException over) {
-      // the client has disconnected
-    }
+            .formatted(accepted(key))
+            .getBytes(StandardCharsets.US_ASCII));
+    frame(out, new byte[] {0, 0x69, (byte) 0x89});
+    frame(out, new byte[] {1, 0x69, (byte) 0x89});
+    echo(new DataInputStream(socket.getInputStream()), out);
   }
 
   private String readRequest(Socket socket) throws IOException {
@@ -99,11 +82,15 @@ final class ForwardingServer implements AutoCloseable {
     return key;
   }
 
-  private static String accepted(String key) throws NoSuchAlgorithmException {
-    return Base64.getEncoder()
-        .encodeToString(
-            MessageDigest.getInstance("SHA-1")
-                .digest((key + WEB_SOCKET).getBytes(StandardCharsets.US_ASCII)));
+  private static String accepted(String key) {
+    try {
+      return Base64.getEncoder()
+          .encodeToString(
+              MessageDigest.getInstance("SHA-1")
+                  .digest((key + WEB_SOCKET).getBytes(StandardCharsets.US_ASCII)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private static void echo(DataInputStream in, OutputStream out) throws IOException {
@@ -134,7 +121,7 @@ final class ForwardingServer implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     server.close();
   }
 }

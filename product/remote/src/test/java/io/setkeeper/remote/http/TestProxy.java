@@ -1,10 +1,10 @@
 package io.setkeeper.remote.http;
 
+import io.setkeeper.testkit.TcpServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,20 +15,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * one port of this machine. So a test can use any name.
  */
 public final class TestProxy implements AutoCloseable {
-  private final ServerSocket listener;
+  private final TcpServer listener;
   private final int port;
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
   /** Starts the proxy. */
-  public TestProxy(int port) throws IOException {
+  public TestProxy(int port) {
     this.port = port;
-    this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    Thread.ofVirtual().start(this::accept);
+    this.listener = TcpServer.start(this::serve);
   }
 
   /** The proxy's own port on 127.0.0.1. */
   public int port() {
-    return listener.getLocalPort();
+    return listener.port();
   }
 
   /** The requests so far: an HTTP head each, or {@code SOCKS host}. */
@@ -36,20 +35,8 @@ public final class TestProxy implements AutoCloseable {
     return requests;
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Socket client = listener.accept();
-        Thread.ofVirtual().start(() -> serve(client));
-      }
-    } catch (IOException closed) {
-      // the test has ended
-    }
-  }
-
-  private void serve(Socket client) {
-    try (client;
-        Socket server = new Socket()) {
+  private void serve(Socket client) throws IOException, InterruptedException {
+    try (Socket server = new Socket()) {
       server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
       InputStream in = client.getInputStream();
       int first = in.read();
@@ -64,8 +51,6 @@ public final class TestProxy implements AutoCloseable {
       Thread back = Thread.ofVirtual().start(() -> copy(server, client));
       copy(client, server);
       back.join();
-    } catch (IOException | InterruptedException over) {
-      // the client has disconnected
     }
   }
 
@@ -90,7 +75,7 @@ public final class TestProxy implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     listener.close();
   }
 }
