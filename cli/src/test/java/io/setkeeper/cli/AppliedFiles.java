@@ -16,9 +16,8 @@ import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.testkit.FakeApi;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,8 +32,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The output of {@code create --backup}, and a fake API server to which it has been applied. */
 public final class AppliedFiles implements AutoCloseable {
-  public record Output(int code, String out, String err) {}
-
   public final FakeApi api = new FakeApi();
   public final Path directory;
   private final Path kubeconfig;
@@ -45,7 +42,7 @@ public final class AppliedFiles implements AutoCloseable {
     directory = temporary.resolve("shop");
     kubeconfig = api.kubeconfig(temporary);
     kube = Kube.open(kubeconfig);
-    Output created =
+    Run created =
         plain(
             Stream.concat(
                 Stream.of(
@@ -61,7 +58,7 @@ public final class AppliedFiles implements AutoCloseable {
                     "-o",
                     directory.toString()),
                 Stream.of(options)));
-    assertThat(created.code()).as(created.err()).isZero();
+    assertThat(created.exitCode()).as(created.err()).isZero();
     for (Item item : ManifestFiles.read(paths(), "shop", true).objects().items()) {
       objects.put(item.toString(), (ObjectNode) item.tree());
       change(item.toString(), _ -> {});
@@ -139,24 +136,19 @@ public final class AppliedFiles implements AutoCloseable {
     Files.writeString(directory.resolve(file), edit.apply(text(file)));
   }
 
-  public Output check() {
+  public Run check() {
     return run("check", directory.toString());
   }
 
-  public Output run(String... words) {
+  public Run run(String... words) {
     return plain(
         Stream.concat(
             Stream.of(words),
             Stream.of("--kubeconfig", kubeconfig.toString(), "--context", "prod")));
   }
 
-  public static Output plain(Stream<String> words) {
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    int code =
-        Main.run(
-            words.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
-    return new Output(code, out.toString(), err.toString());
+  public static Run plain(Stream<String> words) {
+    return InProcess.run(words.toList());
   }
 
   @Override

@@ -3,8 +3,6 @@ package io.setkeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.cli.option.FormatOption;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +23,7 @@ class CommandHelpTest {
   }
 
   private static String help(String command) {
-    StringWriter text = new StringWriter();
-    PrintWriter out = new PrintWriter(text, true);
-    assertThat(Main.run((command + " --help").strip().split(" ", -1), out, out)).isZero();
-    return text.toString();
+    return InProcess.run((command + " --help").strip().split(" ", -1)).succeeded().all();
   }
 
   private static CommandSpec parse(String line) {

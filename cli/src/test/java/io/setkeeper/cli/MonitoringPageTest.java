@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.text.ParsedFile;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -17,12 +15,10 @@ class MonitoringPageTest {
   @Test
   void thePodMonitorAndItsPolicySelectTheSidecarsOfANewSet(@TempDir Path directory)
       throws IOException {
-    StringWriter output = new StringWriter();
-    PrintWriter out = new PrintWriter(output, true);
     String[] create = {
       "create", "shop", "-n", "shop", "--image=example.org/keeper:1", "-o", directory.toString()
     };
-    assertThat(Main.run(create, out, out)).as("%s", output).isZero();
+    InProcess.run(create).succeeded();
     JsonNode pod =
         spec("StatefulSet", Files.readString(directory.resolve("statefulset.yaml")))
             .path("template");

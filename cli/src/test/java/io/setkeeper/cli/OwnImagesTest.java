@@ -1,11 +1,9 @@
 package io.setkeeper.cli;
 
+import static io.setkeeper.cli.InProcess.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.testkit.Run;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -13,13 +11,6 @@ import org.junit.jupiter.api.Test;
 class OwnImagesTest {
   private static final String SIDECAR = "registry.example/db/helper:1";
   private static final String BACKUP = "registry.example/db/saver:1";
-
-  private static Run run(String... args) {
-    var out = new StringWriter();
-    var err = new StringWriter();
-    int code = Main.run(args, new PrintWriter(out, true), new PrintWriter(err, true));
-    return new Run(List.of(args), code, out.toString(), err.toString());
-  }
 
   private static Run modernize(String... more) {
     Stream<String> args =

@@ -11,8 +11,6 @@ import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,12 +51,7 @@ class ShardedFilesTest {
     String withImage = command.replaceFirst("^(create|modernize)", "$0 " + IMAGE);
     List<String> words =
         Stream.concat(Stream.of(withImage.split(" ", -1)), Stream.of(last.toString())).toList();
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    int code =
-        Main.run(
-            words.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
-    return new Run(words, code, out.toString(), err.toString());
+    return InProcess.run(words);
   }
 
   private static List<String> texts(Path path) {

@@ -2,10 +2,9 @@ package io.setkeeper.cli.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.Main;
+import io.setkeeper.cli.InProcess;
 import io.setkeeper.cli.option.ExitCode;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,36 +23,24 @@ class UpgradeCommandTest {
   })
   void anImageOnTheWayNeedsAReleaseBeforeTheLastOne(
       String goal, String via, String message, @TempDir Path folder) {
-    StringWriter printed = new StringWriter();
-    PrintWriter out = new PrintWriter(printed, true);
+    Run run = InProcess.run("upgrade", goal, "--via", via, "--state", folder.toString());
 
-    int exitCode =
-        Main.run(
-            new String[] {"upgrade", goal, "--via", via, "--state", folder.toString()}, out, out);
-
-    assertThat(exitCode).isEqualTo(ExitCode.WRONG);
-    assertThat(printed.toString()).contains(message);
+    assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG);
+    assertThat(run.all()).contains(message);
   }
 
   @Test
   void bothAnswersToTheOfferOfABackupAreRefusedBeforeTheSetIsRead(@TempDir Path folder) {
-    StringWriter printed = new StringWriter();
-    PrintWriter out = new PrintWriter(printed, true);
+    Run run =
+        InProcess.run(
+            "upgrade",
+            "--finish",
+            "--backup-first",
+            "--no-backup-first",
+            "--state",
+            folder.toString());
 
-    int exitCode =
-        Main.run(
-            new String[] {
-              "upgrade",
-              "--finish",
-              "--backup-first",
-              "--no-backup-first",
-              "--state",
-              folder.toString()
-            },
-            out,
-            out);
-
-    assertThat(exitCode).isEqualTo(ExitCode.WRONG);
-    assertThat(printed.toString()).contains("can't be combined with --no-backup-first");
+    assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG);
+    assertThat(run.all()).contains("can't be combined with --no-backup-first");
   }
 }

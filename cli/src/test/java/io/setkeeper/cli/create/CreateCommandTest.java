@@ -1,8 +1,8 @@
 package io.setkeeper.cli.create;
 
+import static io.setkeeper.cli.InProcess.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.Main;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -21,8 +21,6 @@ import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.SandboxSecrets;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -41,13 +39,6 @@ class CreateCommandTest {
   private static final String BACKUP = "--backup=s3:https://s3.example.org/shop";
 
   @TempDir private Path folder = Path.of("");
-
-  private static Run run(String... words) {
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    int code = Main.run(words, new PrintWriter(out, true), new PrintWriter(err, true));
-    return new Run(List.of(words), code, out.toString(), err.toString());
-  }
 
   private Run create(String given) {
     String words = given.contains("--image=") ? given : given + " " + IMAGE;

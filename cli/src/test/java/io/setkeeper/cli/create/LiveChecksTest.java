@@ -2,16 +2,14 @@ package io.setkeeper.cli.create;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.Main;
+import io.setkeeper.cli.InProcess;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,16 +22,11 @@ class LiveChecksTest {
          "command": ["mongod", "--replSet=shop", "--tlsMode=requireTLS", "--keyFile=/key", "FLAG"]}]}}
       """;
 
-  private final FakeApi api;
+  @AutoClose private final FakeApi api;
   @TempDir private Path folder = Path.of("");
 
   LiveChecksTest() throws IOException {
     api = new FakeApi().with("GET /version", "{\"major\": \"1\", \"minor\": \"34\"}");
-  }
-
-  @AfterEach
-  void stop() {
-    api.close();
   }
 
   @Test
@@ -100,11 +93,6 @@ class LiveChecksTest {
     List<String> words = new ArrayList<>(List.of(given));
     words.addAll(
         List.of("--image=example.org/a/keeper:1", "--kubeconfig=" + api.kubeconfig(folder)));
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    int code =
-        Main.run(
-            words.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
-    return new Run(words, code, out.toString(), err.toString());
+    return InProcess.run(words);
   }
 }

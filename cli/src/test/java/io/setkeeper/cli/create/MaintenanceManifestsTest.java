@@ -2,7 +2,7 @@ package io.setkeeper.cli.create;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.Main;
+import io.setkeeper.cli.InProcess;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -13,8 +13,6 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.files.SourceReader;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,12 +40,7 @@ class MaintenanceManifestsTest {
                 Stream.of(command.split(" ", -1)).map(it -> it.replace('_', ' ')),
                 Stream.of(folder.toString()))
             .toList();
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    int code =
-        Main.run(
-            words.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
-    return new Run(words, code, out.toString(), err.toString());
+    return InProcess.run(words);
   }
 
   private List<JsonNode> all(String kind) {

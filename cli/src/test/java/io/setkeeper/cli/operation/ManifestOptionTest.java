@@ -20,6 +20,7 @@ import io.setkeeper.remote.cluster.Place;
 import io.setkeeper.server.SandboxPlace;
 import io.setkeeper.server.StateFolder;
 import io.setkeeper.testkit.Printed;
+import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,23 +42,18 @@ class ManifestOptionTest {
   private static final String SECRETS = "private/secrets.yaml";
   private static final String IMAGE = "mongo:8.0.23";
 
-  private AppliedFiles shop;
+  @AutoClose private AppliedFiles shop;
 
   @BeforeEach
   void create(@TempDir Path directory) throws IOException {
     shop = new AppliedFiles(directory);
   }
 
-  @AfterEach
-  void close() {
-    shop.close();
-  }
-
   private EditedFiles files(Aspect aspect) {
     return new EditedFiles(shop.paths(), shop.live("shop", aspect));
   }
 
-  private AppliedFiles.Output scale(Path files) {
+  private Run scale(Path files) {
     return shop.run("scale", "sts/shop", "--replicas=5", "-f", files.toString());
   }
 
@@ -75,9 +71,9 @@ class ManifestOptionTest {
   void theFilesOfAnotherNamespaceAreRefusedBeforeAnyChange() throws IOException {
     shop.edit(FILE, it -> it.replace("namespace: shop", "namespace: test"));
 
-    AppliedFiles.Output output = scale(shop.directory);
+    Run output = scale(shop.directory);
 
-    assertThat(output.code()).isEqualTo(2);
+    assertThat(output.exitCode()).isEqualTo(2);
     assertThat(output.err()).contains("StatefulSet shop of namespace 'shop' is not in");
     assertThat(shop.api.requests()).allMatch(it -> it.startsWith("GET"));
     assertThat(shop.check().out()).contains("[apply-new]");
@@ -164,9 +160,9 @@ class ManifestOptionTest {
     String before = shop.text(FILE);
     shop.edit(FILE, it -> it.replace(text, by));
 
-    AppliedFiles.Output found = shop.check();
+    Run found = shop.check();
     assertThat(found.out()).as(found.err()).contains(finding);
-    assertThat(found.code()).isEqualTo(code);
+    assertThat(found.exitCode()).isEqualTo(code);
 
     String remedy = Printed.command(found.out(), "setkeeper check");
     assertThat(AppliedFiles.plain(Stream.of(remedy.split(" ", -1)).skip(1)).out())
@@ -279,7 +275,7 @@ class ManifestOptionTest {
     String before = shop.text(FILE);
     shop.replace("\"env\":[", "\"env\":[{\"name\":\"MONGO_PASSWORD\",\"value\":\"hunter2\"},");
 
-    assertThat(shop.run("check", shop.directory.toString(), "--fix").code()).isZero();
+    assertThat(shop.run("check", shop.directory.toString(), "--fix").exitCode()).isZero();
 
     assertThat(shop.text(FILE)).contains("$PASSWORD").isEqualTo(before);
   }
@@ -301,9 +297,9 @@ class ManifestOptionTest {
   void aFileOfAParentChartOrOfAnotherToolIsRefusedBeforeAnyChange(String text) throws IOException {
     Path file = shop.asRelease(text);
 
-    AppliedFiles.Output output = scale(file);
+    Run output = scale(file);
 
-    assertThat(output.code()).isEqualTo(2);
+    assertThat(output.exitCode()).isEqualTo(2);
     assertThat(output.err()).contains("not that of a parent chart");
     assertThat(file).hasContent(text);
     assertThat(shop.api.requests()).allMatch(it -> it.startsWith("GET"));

@@ -2,10 +2,9 @@ package io.setkeeper.cli.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.Main;
+import io.setkeeper.cli.InProcess;
 import io.setkeeper.cli.option.ExitCode;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,19 +28,11 @@ class DeploymentOptionsTest {
         "--mongod-option=--quiet --notablescan | repeat --mongod-option"
       })
   void aMistakeIsNamedBeforeAnythingStarts(String option, String message, @TempDir Path folder) {
-    StringWriter printed = new StringWriter();
-    PrintWriter out = new PrintWriter(printed, true);
+    Run run =
+        InProcess.run("up", option, "--mongod=standin", "--state", folder.toString(), "--", "true");
 
-    int exitCode =
-        Main.run(
-            new String[] {
-              "up", option, "--mongod=standin", "--state", folder.toString(), "--", "true"
-            },
-            out,
-            out);
-
-    assertThat(exitCode).isEqualTo(ExitCode.WRONG);
-    assertThat(printed.toString()).contains(message);
+    assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG);
+    assertThat(run.all()).contains(message);
     assertThat(folder).isEmptyDirectory();
   }
 }

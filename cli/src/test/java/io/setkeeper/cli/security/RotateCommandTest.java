@@ -2,10 +2,9 @@ package io.setkeeper.cli.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.cli.Main;
+import io.setkeeper.cli.InProcess;
 import io.setkeeper.cli.option.ExitCode;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import io.setkeeper.testkit.Run;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,14 +19,9 @@ class RotateCommandTest {
   })
   void aFileThatIsNotThereIsNamed(String verb, String option, String remedy, @TempDir Path folder) {
     String file = folder.resolve("gone").toString();
-    StringWriter printed = new StringWriter();
-    PrintWriter out = new PrintWriter(printed, true);
+    Run run = InProcess.run("rotate", verb, option, file, "--state", folder.toString());
 
-    int exitCode =
-        Main.run(
-            new String[] {"rotate", verb, option, file, "--state", folder.toString()}, out, out);
-
-    assertThat(exitCode).isEqualTo(ExitCode.WRONG);
-    assertThat(printed.toString()).contains(file + " can't be read", remedy);
+    assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG);
+    assertThat(run.all()).contains(file + " can't be read", remedy);
   }
 }
