@@ -1,5 +1,6 @@
 package io.setkeeper.cli.operation;
 
+import static io.setkeeper.cli.operation.WordingTest.WORDING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,15 +17,9 @@ import io.setkeeper.operations.Operation;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.operations.wording.Wording;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
-import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.server.SandboxPlace;
-import io.setkeeper.server.StateFolder;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.Problem;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -35,22 +30,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OperationRunnerTest {
-  private static final Wording WORDING =
-      new Wording(
-          new SandboxPlace(new StateFolder(Path.of("/srv/box")), new Environment(Map.of())),
-          new MongoSet(
-              "shop",
-              "db",
-              "rs0",
-              3,
-              0,
-              "db",
-              "cluster.local",
-              "mongo",
-              27017,
-              false,
-              false,
-              List.of()));
   private static final StepResult DONE = new StepResult.Done(texts("done"));
   private static final StepResult WAITING = new StepResult.Waiting(text("db-2 syncs"));
 

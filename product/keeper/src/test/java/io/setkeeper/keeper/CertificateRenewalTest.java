@@ -12,10 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests of the renewal with a mongod that reads its own file when it is told to. */
@@ -105,15 +102,7 @@ class CertificateRenewalTest {
 
   @Test
   void aSetThatIsPausedOrNotKnownKeepsItsCertificateUntilItMayBeChanged() {
-    AnnotationSpec paused =
-        new AnnotationSpec(
-            true,
-            OptionalInt.empty(),
-            Map.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Set.of(),
-            List.of());
+    AnnotationSpec paused = AnnotationSpec.NONE.pausing(true);
     inFile = NEW;
     looksFor(Duration.ofMinutes(5));
     pass(Sets.statefulSet().withAnnotations(paused));

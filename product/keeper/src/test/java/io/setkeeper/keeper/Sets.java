@@ -96,25 +96,20 @@ public final class Sets {
 
   /** The snapshot of the sidecar of mongo-0. */
   public static Snapshot snapshot(List<Pod> pods, Mongod own) {
+    return snapshot(statefulSet(), pods, Map.of("mongo-0", own));
+  }
+
+  public static Snapshot snapshot(
+      StatefulSetView set, List<Pod> pods, Map<String, Mongod> mongods) {
     return new Snapshot(
-        "mongo-0",
-        statefulSet(),
-        pods,
-        List.of(),
-        new SetRecord.None(),
-        new LeaseView.Free(),
-        Map.of("mongo-0", own));
+        "mongo-0", set, pods, List.of(), new SetRecord.None(), new LeaseView.Free(), mongods);
   }
 
   /** The same snapshot after a scale-down that removes mongo-0. */
   public static Snapshot scaledAway(List<Pod> pods, Map<String, Mongod> mongods) {
-    return new Snapshot(
-        "mongo-0",
+    return snapshot(
         new StatefulSetView.Known("default", "mongo", 2, 1, false, false, AnnotationSpec.NONE),
         pods,
-        List.of(),
-        new SetRecord.None(),
-        new LeaseView.Free(),
         mongods);
   }
 

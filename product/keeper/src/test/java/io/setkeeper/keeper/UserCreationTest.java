@@ -6,18 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.SetRecord;
-import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class UserCreationTest {
@@ -36,17 +30,7 @@ class UserCreationTest {
           events::add);
 
   private void pass(StatefulSetView set, Mongod own) {
-    creation.taken(
-        Sets.rests(
-            new Snapshot(
-                "mongo-0",
-                set,
-                Sets.pods(),
-                List.of(),
-                new SetRecord.None(),
-                new LeaseView.Free(),
-                Map.of("mongo-0", own))),
-        Instant.EPOCH);
+    creation.taken(Sets.rests(Sets.snapshot(Sets.pods(), own).with(set)), Instant.EPOCH);
   }
 
   /**
@@ -86,15 +70,7 @@ class UserCreationTest {
 
   @Test
   void aPausedSetGetsNoUser() {
-    AnnotationSpec paused =
-        new AnnotationSpec(
-            true,
-            OptionalInt.empty(),
-            Map.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Set.of(),
-            List.of());
+    AnnotationSpec paused = AnnotationSpec.NONE.pausing(true);
     pass(new StatefulSetView.Known("default", "mongo", 3, 0, false, false, paused), locked());
     pass(new StatefulSetView.Unknown("the API server is away"), locked());
     assertThat(created).isZero();

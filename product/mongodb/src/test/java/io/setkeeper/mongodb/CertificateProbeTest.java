@@ -35,15 +35,7 @@ class CertificateProbeTest {
   }
 
   private Mongods mongods() {
-    TlsSettings tls =
-        new TlsSettings(
-            Optional.of(OURS.ca(folder)),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            false);
+    TlsSettings tls = TlsSettings.trusting(OURS.ca(folder));
     return new Mongods(
         new MongodAccess(Optional.empty(), Optional.of(tls)),
         Timeouts.FAR,

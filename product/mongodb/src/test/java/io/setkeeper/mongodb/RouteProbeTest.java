@@ -12,7 +12,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,15 +28,7 @@ class RouteProbeTest {
   @TempDir Path folder;
 
   private RouteProbe.Result ask(int port, Duration timeout) {
-    TlsSettings tls =
-        new TlsSettings(
-            Optional.of(OURS.ca(folder)),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            false);
+    TlsSettings tls = TlsSettings.trusting(OURS.ca(folder));
     return new RouteProbe(tls, timeout).ask(new HostPort(HOST, port), true);
   }
 

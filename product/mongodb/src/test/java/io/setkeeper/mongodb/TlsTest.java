@@ -128,15 +128,7 @@ class TlsTest {
   @Test
   void aMissingFileIsReportedAtOnce() {
     Path missing = folder.resolve("no-such.crt");
-    TlsSettings settings =
-        new TlsSettings(
-            Optional.of(missing),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            false);
+    TlsSettings settings = TlsSettings.trusting(missing);
     assertThatThrownBy(() -> mongods(settings, HOST))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(missing.toString());

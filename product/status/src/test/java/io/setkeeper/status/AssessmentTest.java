@@ -1,28 +1,25 @@
 package io.setkeeper.status;
 
+import static io.setkeeper.status.explain.Snapshots.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.ConfigVersion;
-import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
-import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.explain.Snapshots;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -34,29 +31,7 @@ import org.junit.jupiter.api.Test;
  */
 class AssessmentTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
-  private static final MongoSet SET =
-      new MongoSet(
-          "shop",
-          "db",
-          "rs0",
-          3,
-          0,
-          "db",
-          "cluster.local",
-          "mongo",
-          27017,
-          false,
-          false,
-          List.of());
-  private static final AnnotationSpec NO_WISHES =
-      new AnnotationSpec(
-          false,
-          OptionalInt.empty(),
-          Map.of(),
-          Optional.empty(),
-          Optional.empty(),
-          Set.of(),
-          List.of());
+  private static final MongoSet SET = Snapshots.set(3);
   private static final Third WELL = new Third(MemberState.SECONDARY, 0, 0, 0, 2);
 
   /** The state of db-2. */
@@ -105,33 +80,29 @@ class AssessmentTest {
         .returns(List.of("db-2 is syncing: its state is STARTUP2"), SetStatus::issues);
   }
 
-  private static ReplicaSetConfig config(Third third) {
-    return new ReplicaSetConfig(
-        "rs0",
-        new ConfigVersion(2, 7),
-        List.of(Member.voter(0, host(0)), Member.voter(1, host(1)), member(third)),
-        Optional.of("65aa"));
+  private static List<Member> members(Third third) {
+    return List.of(Member.voter(0, host(0)), Member.voter(1, host(1)), member(third));
   }
 
   private static SetStatus status(Third third) {
-    ReplicaSetConfig config = config(third);
+    List<Member> members = members(third);
     return status(
         third,
         Map.of(
             "db-0",
-            mongod(0, config, third.state(), third.lagSeen()),
+            mongod(0, members, third.state(), third.lagSeen()),
             "db-1",
-            mongod(1, config, third.state(), third.lagSeen()),
+            mongod(1, members, third.state(), third.lagSeen()),
             "db-2",
-            mongod(2, config, third.state(), third.lag())));
+            mongod(2, members, third.state(), third.lag())));
   }
 
   private static SetStatus status(Third third, Map<String, Mongod> answers) {
     Snapshot look =
         new Snapshot(
             "db-0",
-            new StatefulSetView.Known("shop", "db", 3, 0, false, true, NO_WISHES),
-            IntStream.range(0, 3).mapToObj(AssessmentTest::pod).toList(),
+            new StatefulSetView.Known("shop", "db", 3, 0, false, true, AnnotationSpec.NONE),
+            IntStream.range(0, 3).mapToObj(Snapshots::pod).toList(),
             List.of(),
             new SetRecord.Initiated("1", "65aa", 2, Optional.empty(), List.of(), 7, Set.of()),
             new LeaseView.Held("db-0", NOW.minusSeconds(60)),
@@ -147,38 +118,13 @@ class AssessmentTest {
         2, host(2), 1, priority, third.delay() > 0, third.delay(), false, false, Map.of());
   }
 
-  private static Mongod mongod(int self, ReplicaSetConfig config, MemberState third, long lag) {
+  private static Mongod mongod(int self, List<Member> members, MemberState third, long lag) {
     List<PeerView> peers =
         List.of(
             PeerView.of(0, MemberState.PRIMARY, true, new OpTime(2, 1000, 1)),
             PeerView.of(1, MemberState.SECONDARY, true, new OpTime(2, 1000, 1)),
             PeerView.of(2, third, true, new OpTime(2, 1000 - lag, 1)));
-    return new Mongod.InSet(
-        self,
-        peers.get(self).state(),
-        self == 0,
-        2,
-        config,
-        self == 0,
-        peers,
-        Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
-        true);
-  }
-
-  private static HostPort host(int ordinal) {
-    return HostPort.parse("db-%d.db.shop.svc.cluster.local:27017".formatted(ordinal));
-  }
-
-  private static Pod pod(int ordinal) {
-    return new Pod(
-        "db-" + ordinal,
-        ordinal,
-        "uid-" + ordinal,
-        host(ordinal),
-        Optional.of("10.0.0." + ordinal),
-        true,
-        Optional.empty(),
-        Optional.empty());
+    return Snapshots.inSet(self, members, peers);
   }
 
   private static PodInfo info(int ordinal, int ready) {
@@ -211,17 +157,7 @@ class AssessmentTest {
             PeerView.of(0, MemberState.DOWN, false, OpTime.NONE),
             PeerView.of(1, MemberState.DOWN, false, OpTime.NONE),
             PeerView.of(2, MemberState.SECONDARY, true, new OpTime(2, 1000, 1)));
-    Mongod own =
-        new Mongod.InSet(
-            2,
-            MemberState.SECONDARY,
-            false,
-            2,
-            config(WELL),
-            false,
-            peers,
-            Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
-            true);
+    Mongod own = Snapshots.inSet(2, members(WELL), peers);
     return status(WELL, Map.of("db-0", others, "db-1", others, "db-2", own));
   }
 }

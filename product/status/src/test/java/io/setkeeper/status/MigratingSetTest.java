@@ -6,7 +6,6 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.reconcile.Reconciler;
 import io.setkeeper.core.state.AnnotationSpec;
-import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.LeaseView;
@@ -16,13 +15,13 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.explain.Snapshots;
 import io.setkeeper.status.migration.MigrationStatus;
 import io.setkeeper.status.problem.Commands;
 import io.setkeeper.status.problem.FolderPlace;
@@ -43,20 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class MigratingSetTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
-  private static final MongoSet SET =
-      new MongoSet(
-          "shop",
-          "db",
-          "rs0",
-          1,
-          0,
-          "db",
-          "cluster.local",
-          "mongo",
-          27017,
-          false,
-          false,
-          List.of());
+  private static final MongoSet SET = Snapshots.set(1);
   private static final HostPort SOURCE = HostPort.parse("db-0.db.old.svc.cluster.local");
   private static final HostPort POD = HostPort.parse(SET.host("db-0"));
   private static final Member HIDDEN = new Member(1, POD, 0, 0, true, 0, false, false, Map.of());
@@ -162,33 +148,17 @@ class MigratingSetTest {
 
   private static Mongod sourceThatSees(MemberState pod) {
     Mongod.InSet view = mongod(FOLLOWING, MemberState.PRIMARY, pod);
-    return new Mongod.InSet(
-        0,
-        MemberState.PRIMARY,
-        true,
-        2,
-        view.config(),
-        true,
-        view.peers(),
-        view.heartbeatInterval(),
-        true);
+    return Snapshots.inSet(0, FOLLOWING, view.peers());
   }
 
   private static Mongod.InSet mongod(List<Member> members, MemberState source, MemberState own) {
     OpTime applied = new OpTime(2, 1000, 1);
-    boolean isPrimary = own == MemberState.PRIMARY;
-    return new Mongod.InSet(
+    return Snapshots.inSet(
         1,
-        own,
-        isPrimary,
-        2,
-        new ReplicaSetConfig("rs0", new ConfigVersion(2, 7), members, Optional.of("65aa")),
-        isPrimary,
+        members,
         List.of(
             PeerView.of(0, source, source.readable(), applied),
-            PeerView.of(1, own, own != MemberState.DOWN, applied)),
-        Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
-        true);
+            PeerView.of(1, own, own != MemberState.DOWN, applied)));
   }
 
   private List<PodInfo> pods() {

@@ -102,7 +102,7 @@ public final class Asked {
         List.of());
   }
 
-  static AnnotationSpec unreadable(String annotation) {
+  public static AnnotationSpec unreadable(String annotation) {
     return new AnnotationSpec(
         false,
         OptionalInt.empty(),

@@ -263,20 +263,7 @@ class JoiningTest {
     UsersView missing = new UserScene().declares("a", UserScene.APP).view();
     assertThat(JoinWorld.decide(world.snapshot(0).withUsers(missing)))
         .matches(it -> it instanceof Decision.Act(Action.OnSource(_, Action.ChangeUser _), _));
-    UsersView differing =
-        new UsersView.Known(
-            new UserAnnotations(Map.of()),
-            List.of(
-                new UsersView.Declared(
-                    "a",
-                    UserScene.APP,
-                    List.of(),
-                    List.of(),
-                    List.of("password"),
-                    new UsersView.Binding.Current())),
-            List.of(),
-            List.of(new UsersView.Stored(UserScene.APP, "1", Optional.of("a"))),
-            Map.of());
+    UsersView differing = existingUser("a", "a", "password");
     assertThat(JoinWorld.decide(world.snapshot(0).withUsers(differing)).reason().what())
         .startsWith("Not changing existing users");
   }
@@ -284,23 +271,27 @@ class JoiningTest {
   @Test
   void anUnchangedUserOfTheSourceMovesToItsNewSecret() {
     world.settle();
-    UsersView copied =
-        new UsersView.Known(
-            new UserAnnotations(Map.of()),
-            List.of(
-                new UsersView.Declared(
-                    "new",
-                    UserScene.APP,
-                    List.of(),
-                    List.of(),
-                    List.of(),
-                    new UsersView.Binding.Current())),
-            List.of(),
-            List.of(new UsersView.Stored(UserScene.APP, "1", Optional.of("old"))),
-            Map.of());
+    UsersView copied = existingUser("new", "old");
 
     assertThat(JoinWorld.decide(world.snapshot(0).withUsers(copied)))
         .matches(it -> it instanceof Decision.Act(Action.OnSource(_, Action.ChangeUser _), _));
+  }
+
+  /** A user that one Secret declares, and that is stored with the name of the same or another. */
+  private static UsersView existingUser(String declaredBy, String storedBy, String... differences) {
+    return new UsersView.Known(
+        new UserAnnotations(Map.of()),
+        List.of(
+            new UsersView.Declared(
+                declaredBy,
+                UserScene.APP,
+                List.of(),
+                List.of(),
+                List.of(differences),
+                new UsersView.Binding.Current())),
+        List.of(),
+        List.of(new UsersView.Stored(UserScene.APP, "1", Optional.of(storedBy))),
+        Map.of());
   }
 
   private static Optional<String> objection(Snapshot snapshot) {

@@ -154,18 +154,7 @@ public final class Scene {
   }
 
   public Scene zone(int ordinal, String zone) {
-    return change(
-        ordinal,
-        p ->
-            new Pod(
-                p.name(),
-                ordinal,
-                p.uid(),
-                p.host(),
-                p.address(),
-                p.running(),
-                p.grace(),
-                Optional.of(zone)));
+    return change(ordinal, p -> p.in(Optional.of(zone)));
   }
 
   Scene onNodes(String... nodes) {

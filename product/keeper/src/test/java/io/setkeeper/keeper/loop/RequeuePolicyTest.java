@@ -83,14 +83,7 @@ class RequeuePolicyTest {
 
   private static Snapshot askedThePrimary(Mongod said) {
     Snapshot seen = Sets.snapshot(Sets.pods(), Sets.inSet(0, SECONDARY, PRIMARY, SECONDARY));
-    return new Snapshot(
-        seen.self(),
-        seen.statefulSet(),
-        seen.pods(),
-        seen.claims(),
-        seen.record(),
-        seen.lease(),
-        Map.of("mongo-0", seen.ownMongod(), "mongo-1", said));
+    return seen.withMongods(Map.of("mongo-0", seen.ownMongod(), "mongo-1", said));
   }
 
   @Test

@@ -8,17 +8,16 @@ import io.setkeeper.core.loop.Reconciliation;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.ReplicaSetConfig;
-import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.SidecarMemory;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.keeper.Sets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,13 +46,9 @@ final class Scenes {
   }
 
   static Snapshot snapshot(Mongod own, boolean fresh) {
-    return new Snapshot(
-        "mongo-0",
+    return Sets.snapshot(
         new StatefulSetView.Known("default", "mongo", 2, 0, false, fresh, AnnotationSpec.NONE),
         List.of(),
-        List.of(),
-        new SetRecord.None(),
-        new LeaseView.Free(),
         Map.of("mongo-0", own));
   }
 
@@ -78,11 +73,7 @@ final class Scenes {
   }
 
   static Reconciliation rests() {
-    return new Reconciliation(
-        snapshot(primary(), false),
-        new Decision.Converged(Reason.of("rule", "Nothing to do", "all is well")),
-        Optional.empty(),
-        SidecarMemory.NONE);
+    return Sets.rests(snapshot(primary(), false));
   }
 
   static Reconciliation acted(Outcome outcome) {

@@ -5,11 +5,8 @@ import static io.setkeeper.core.state.MemberState.SECONDARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.SetRecord;
-import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.keeper.Sets;
 import io.setkeeper.keeper.prestop.ExitPreparation.SyncSourceChange;
 import java.util.HashMap;
@@ -24,15 +21,7 @@ class SyncSourceChangeTest {
     for (int member = 0; member < states.length; member++) {
       answers.putIfAbsent("mongo-" + member, Sets.inSet(member, states));
     }
-    return SyncSourceChange.beforeExit(
-        new Snapshot(
-            "mongo-0",
-            Sets.statefulSet(),
-            Sets.pods(),
-            List.of(),
-            new SetRecord.None(),
-            new LeaseView.Free(),
-            answers));
+    return SyncSourceChange.beforeExit(Sets.snapshot(Sets.statefulSet(), Sets.pods(), answers));
   }
 
   @Test

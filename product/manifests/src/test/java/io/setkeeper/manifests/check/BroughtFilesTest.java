@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.model.Bundle;
-import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Requirements;
 import io.setkeeper.manifests.modernize.Result;
+import io.setkeeper.manifests.modernize.Runs;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -81,10 +81,7 @@ class BroughtFilesTest {
   }
 
   private static Result modernize(String text) {
-    return Modernizer.modernize(
-        List.of(new Source("db.yaml", text)),
-        new ModernizeOptions(
-            "setkeeper/keeper:1.0", false, Optional.empty(), Optional.empty(), "default"));
+    return Modernizer.modernize(List.of(new Source("db.yaml", text)), Runs.PLAIN);
   }
 
   private static String object(String kind, String content) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.modernize.Requirements;
+import io.setkeeper.manifests.modernize.Runs;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.util.List;
 import java.util.Optional;
@@ -23,27 +24,13 @@ class ChecksTest {
       metadata: {name: db}
       spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: db}}
       ---
-      apiVersion: apps/v1
-      kind: StatefulSet
-      metadata: {name: db}
-      spec:
-        serviceName: db
-        replicas: 3
-        selector: {matchLabels: {app: db}}
-        template:
-          metadata: {labels: {app: db}}
-          spec:
-            containers:
-            - name: mongo
-              image: mongo:8.0
-              args: [--replSet, rs0]
-              volumeMounts: [{name: data, mountPath: /data/db}]
-            - name: sidecar
-              image: setkeeper/keeper:1.0
-              env: [{name: MONGO_SIDECAR_POD_LABELS, value: app=db}]
-        volumeClaimTemplates:
-        - {metadata: {name: data}}
-      """;
+      """
+          + Runs.withSidecar(
+              """
+              - name: sidecar
+                image: setkeeper/keeper:1.0
+                env: [{name: MONGO_SIDECAR_POD_LABELS, value: app=db}]
+              """);
 
   private static List<Finding> findings(String text) {
     return Checks.run(Scope.ofFiles(bundle(text), Optional.empty()));

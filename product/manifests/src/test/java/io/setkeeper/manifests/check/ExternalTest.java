@@ -13,6 +13,7 @@ import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.modernize.Modernizer;
+import io.setkeeper.manifests.modernize.Runs;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.rule.ExternalRoutes;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -58,17 +59,7 @@ class ExternalTest {
       """;
 
   private static String modernized(String text, NetworkSettings wish) {
-    ModernizeOptions options =
-        new ModernizeOptions(
-            "setkeeper/keeper:1.0",
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            "default",
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            wish);
+    ModernizeOptions options = Runs.PLAIN.withNetwork(wish);
     return Modernizer.modernize(List.of(new Source("db.yaml", text)), options)
         .files()
         .getFirst()

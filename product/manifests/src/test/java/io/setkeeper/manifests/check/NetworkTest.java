@@ -8,6 +8,7 @@ import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Note;
 import io.setkeeper.manifests.modernize.Result;
+import io.setkeeper.manifests.modernize.Runs;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.network.Mesh;
 import io.setkeeper.manifests.text.ParsedFile;
@@ -81,17 +82,7 @@ class NetworkTest {
   }
 
   private static Result modernize(String text, NetworkSettings wish) {
-    ModernizeOptions options =
-        new ModernizeOptions(
-            "setkeeper/keeper:1.0",
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            "default",
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            wish);
+    ModernizeOptions options = Runs.PLAIN.withNetwork(wish);
     return Modernizer.modernize(List.of(new Source("db.yaml", text)), options);
   }
 

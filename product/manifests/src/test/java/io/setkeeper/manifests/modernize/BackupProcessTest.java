@@ -44,11 +44,7 @@ class BackupProcessTest {
       """;
 
   private static JsonNode pod(Result result) {
-    return Manifest.objects(result).stream()
-        .filter(object -> object.path("kind").asString().equals("StatefulSet"))
-        .findFirst()
-        .orElseThrow()
-        .at("/spec/template/spec");
+    return Runs.statefulSet(result).at("/spec/template/spec");
   }
 
   @Test

@@ -15,40 +15,17 @@ import tools.jackson.databind.JsonNode;
 class MongodLivenessTest {
   private static final String GRACE = "/livenessProbe/terminationGracePeriodSeconds";
   private static final String SET =
-      """
-      apiVersion: apps/v1
-      kind: StatefulSet
-      metadata: {name: db}
-      spec:
-        serviceName: db
-        replicas: 3
-        selector: {matchLabels: {app: db}}
-        template:
-          metadata: {labels: {app: db}}
-          spec:
-            containers:
-            - name: mongo
-              image: mongo:8.0
-              args: [--replSet, rs0]
-              volumeMounts: [{name: data, mountPath: /data/db}]
-            - name: setkeeper
-              image: setkeeper/keeper:1.0
-              env:
-              - {name: MONGO_SIDECAR_POD_LABELS, value: app=db}
-              - {name: SETKEEPER_HTTP_PORT, value: "9000"}
-        volumeClaimTemplates:
-        - {metadata: {name: data}}
-      """;
-
-  private static JsonNode statefulSet(Result result) {
-    return Manifest.objects(result).stream()
-        .filter(it -> it.path("kind").asString().equals("StatefulSet"))
-        .findFirst()
-        .orElseThrow();
-  }
+      Runs.withSidecar(
+          """
+          - name: setkeeper
+            image: setkeeper/keeper:1.0
+            env:
+            - {name: MONGO_SIDECAR_POD_LABELS, value: app=db}
+            - {name: SETKEEPER_HTTP_PORT, value: "9000"}
+          """);
 
   private static Container mongod(Result result) {
-    return PodTemplate.of(statefulSet(result)).containers().getFirst();
+    return PodTemplate.of(Runs.statefulSet(result)).containers().getFirst();
   }
 
   private static String withProbe(String probe) {
@@ -108,7 +85,7 @@ class MongodLivenessTest {
 
   @Test
   void aBackupKeepsTheProbe() {
-    JsonNode kept = KeptStatefulSet.of(statefulSet(Runs.of(SET))).orElseThrow();
+    JsonNode kept = KeptStatefulSet.of(Runs.statefulSet(Runs.of(SET))).orElseThrow();
 
     assertThat(RestartProbe.isIn(PodTemplate.of(kept).containers().getFirst())).isTrue();
   }

@@ -16,29 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OwnImagesTest {
   private static final String HELPER = "r.example/db/helper:1";
   private static final String OLD =
-      """
-      apiVersion: apps/v1
-      kind: StatefulSet
-      metadata: {name: db}
-      spec:
-        serviceName: db
-        replicas: 3
-        selector: {matchLabels: {app: db}}
-        template:
-          metadata: {labels: {app: db}}
-          spec:
-            containers:
-            - name: mongo
-              image: mongo:8.0
-              args: [--replSet, rs0]
-              volumeMounts: [{name: data, mountPath: /data/db}]
-            - name: sidecar
-              image: cvallance/mongo-k8s-sidecar
-              env:
-              - {name: MONGO_SIDECAR_POD_LABELS, value: app=db}
-        volumeClaimTemplates:
-        - {metadata: {name: data}}
-      """;
+      Runs.withSidecar(
+          """
+          - name: sidecar
+            image: cvallance/mongo-k8s-sidecar
+            env:
+            - {name: MONGO_SIDECAR_POD_LABELS, value: app=db}
+          """);
 
   /** The options for two images. An empty name is one that the user did not give. */
   private static ModernizeOptions options(String image, String backupImage, boolean backup) {

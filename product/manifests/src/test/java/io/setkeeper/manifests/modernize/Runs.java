@@ -11,15 +11,41 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Shortcuts that modernize a text. */
-final class Runs {
-  static final ModernizeOptions PLAIN =
+public final class Runs {
+  public static final ModernizeOptions PLAIN =
       new ModernizeOptions(
           "setkeeper/keeper:1.0", false, Optional.empty(), Optional.empty(), "default");
   private static final Path RECIPE = Path.of("../../examples/mongo");
 
   private Runs() {}
+
+  /** The manifest of a sound StatefulSet, with this list item as its second container. */
+  public static String withSidecar(String container) {
+    return """
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: db}
+    spec:
+      serviceName: db
+      replicas: 3
+      selector: {matchLabels: {app: db}}
+      template:
+        metadata: {labels: {app: db}}
+        spec:
+          containers:
+          - name: mongo
+            image: mongo:8.0
+            args: [--replSet, rs0]
+            volumeMounts: [{name: data, mountPath: /data/db}]
+    %s
+      volumeClaimTemplates:
+      - {metadata: {name: data}}
+    """
+        .formatted(container.indent(6).stripTrailing());
+  }
 
   static ModernizeOptions target(String version) {
     return new ModernizeOptions(
@@ -76,6 +102,13 @@ final class Runs {
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
+  }
+
+  static JsonNode statefulSet(Result result) {
+    return Manifest.objects(result).stream()
+        .filter(it -> it.path("kind").asString().equals("StatefulSet"))
+        .findFirst()
+        .orElseThrow();
   }
 
   static List<String> what(Result result) {

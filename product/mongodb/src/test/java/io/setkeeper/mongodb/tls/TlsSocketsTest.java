@@ -9,9 +9,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.util.Optional;
 import javax.net.ssl.SSLException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +21,7 @@ class TlsSocketsTest {
   private static final Authority OURS = Authority.named("our-ca");
 
   @TempDir Path folder;
-  private ServerSocket mongod = closed();
+  @AutoClose private ServerSocket mongod = closed();
 
   private static ServerSocket closed() {
     try {
@@ -48,21 +47,8 @@ class TlsSocketsTest {
     }
   }
 
-  @AfterEach
-  void stop() throws IOException {
-    mongod.close();
-  }
-
   private TlsSockets sockets() {
-    return new TlsSockets(
-        new TlsSettings(
-            Optional.of(OURS.ca(folder)),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            false));
+    return new TlsSockets(TlsSettings.trusting(OURS.ca(folder)));
   }
 
   @Test

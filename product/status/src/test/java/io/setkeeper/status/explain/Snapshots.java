@@ -14,17 +14,16 @@ import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SetRecord;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.remote.cluster.MongoSet;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Snapshots of a set {@code db} with the pods db-0, db-1 and so on, whose primary is db-0. */
-final class Snapshots {
+public final class Snapshots {
   static final Instant AT = Instant.parse("2026-01-01T12:00:00Z");
 
   private Snapshots() {}
@@ -49,7 +48,8 @@ final class Snapshots {
     }
     return new Snapshot(
         "db-0",
-        new StatefulSetView.Known("default", "db", pods, 0, false, true, annotations(paused)),
+        new StatefulSetView.Known(
+            "default", "db", pods, 0, false, true, AnnotationSpec.NONE.pausing(paused)),
         IntStream.range(0, pods).mapToObj(Snapshots::pod).toList(),
         List.of(),
         new SetRecord.Initiated("1", "65aa", hosts.size() - 1).havingCommitted(config(members)),
@@ -62,7 +62,7 @@ final class Snapshots {
         look.self(), look.statefulSet(), look.pods(), look.claims(), record, look.lease(), mongods);
   }
 
-  static HostPort host(int ordinal) {
+  public static HostPort host(int ordinal) {
     return HostPort.parse("db-%d.db.shop.svc.cluster.local:27017".formatted(ordinal));
   }
 
@@ -75,18 +75,23 @@ final class Snapshots {
     return IntStream.range(0, count).mapToObj(i -> new HostPort("10.0.0." + i, 27017)).toList();
   }
 
-  private static AnnotationSpec annotations(boolean paused) {
-    return new AnnotationSpec(
-        paused,
-        OptionalInt.empty(),
-        Map.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
+  public static MongoSet set(int replicas) {
+    return new MongoSet(
+        "shop",
+        "db",
+        "rs0",
+        replicas,
+        0,
+        "db",
+        "cluster.local",
+        "mongo",
+        27017,
+        false,
+        false,
         List.of());
   }
 
-  private static Pod pod(int ordinal) {
+  public static Pod pod(int ordinal) {
     return new Pod(
         "db-" + ordinal,
         ordinal,
@@ -103,16 +108,25 @@ final class Snapshots {
   }
 
   private static Mongod inSet(int self, List<Member> members) {
-    return new Mongod.InSet(
-        self,
-        state(self),
-        self == 0,
-        2,
-        config(members),
-        self == 0,
+    List<PeerView> peers =
         members.stream()
             .map(m -> PeerView.of(m.id(), state(m.id()), true, new OpTime(2, 1000 - m.id(), 1)))
-            .toList(),
+            .toList();
+    return inSet(self, members, peers);
+  }
+
+  /** The answer of a member, whose own state is among those of the peers. */
+  public static Mongod.InSet inSet(int self, List<Member> members, List<PeerView> peers) {
+    MemberState state = peers.get(self).state();
+    boolean isPrimary = state == MemberState.PRIMARY;
+    return new Mongod.InSet(
+        self,
+        state,
+        isPrimary,
+        2,
+        config(members),
+        isPrimary,
+        peers,
         Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
         true);
   }

@@ -21,6 +21,10 @@ class MongodImageTest {
   private static final MongodImage NATIVE = new MongodImage(List.of("/usr/bin/mongod"), false);
 
   private static ContainerRequest request(String... command) {
+    return mounting("/etc/keys", Path.of("/p/keys"), command);
+  }
+
+  private static ContainerRequest mounting(String mountPath, Path volume, String... command) {
     return new ContainerRequest(
         "default",
         "mongo-0",
@@ -30,7 +34,7 @@ class MongodImageTest {
         List.of(command),
         List.of(),
         Map.of(),
-        Map.of("/data/db", Path.of("/v/claim"), "/etc/keys", Path.of("/p/keys")),
+        Map.of("/data/db", Path.of("/v/claim"), mountPath, volume),
         Path.of("/p/mongo"));
   }
 
@@ -139,17 +143,14 @@ class MongodImageTest {
         systemLog: {destination: file, path: /var/log/mongod.log}
         """);
     ContainerRequest request =
-        new ContainerRequest(
-            "default",
-            "mongo-0",
-            "127.79.1.10",
-            "mongo",
-            "mongo",
-            List.of("mongod", "--config", "/etc/mongo/mongod.conf", "--replSet", "rs1"),
-            List.of(),
-            Map.of(),
-            Map.of("/data/db", Path.of("/v/claim"), "/etc/mongo", folder),
-            Path.of("/p/mongo"));
+        mounting(
+            "/etc/mongo",
+            folder,
+            "mongod",
+            "--config",
+            "/etc/mongo/mongod.conf",
+            "--replSet",
+            "rs1");
     Launch launch = STAND_IN.launch(request);
     assertThat(String.join(" ", launch.command()))
         .isEqualTo(
