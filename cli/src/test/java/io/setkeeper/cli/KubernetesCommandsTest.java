@@ -13,7 +13,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +39,7 @@ class KubernetesCommandsTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   @TempDir private Path folder = Path.of("");
-  private final FakeApi api = start();
+  @AutoClose private final FakeApi api = start();
 
   private static FakeApi start() {
     try {
@@ -55,11 +55,6 @@ class KubernetesCommandsTest {
         .with("GET " + SETS + "/mongo", MONGO)
         .with("GET " + PODS, items("mongo-1", "mongo-0", "web-0"))
         .with("GET " + PODS + "/mongo-0", POD.formatted("mongo-0"));
-  }
-
-  @AfterEach
-  void close() {
-    api.close();
   }
 
   private static String items(String... pods) {

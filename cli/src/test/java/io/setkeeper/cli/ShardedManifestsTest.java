@@ -11,7 +11,7 @@ import io.setkeeper.operations.sync.RemovedShard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,16 +20,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files and the Helm values of a sharded cluster follow its changes. */
 class ShardedManifestsTest {
-  private AppliedFiles shop;
+  @AutoClose private AppliedFiles shop;
 
   @BeforeEach
   void create(@TempDir Path directory) throws IOException {
     shop = new AppliedFiles(directory, "--shards", "2");
-  }
-
-  @AfterEach
-  void close() {
-    shop.close();
   }
 
   @Test

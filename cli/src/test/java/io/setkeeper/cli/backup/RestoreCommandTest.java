@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +38,7 @@ class RestoreCommandTest {
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
-  private final FakeApi api;
+  @AutoClose private final FakeApi api;
   private final Path kubeconfig;
 
   RestoreCommandTest(@TempDir Path directory) throws IOException {
@@ -49,11 +49,6 @@ class RestoreCommandTest {
             .with("GET " + CORE, "{}")
             .with("POST " + SETS, SET);
     kubeconfig = api.kubeconfig(directory);
-  }
-
-  @AfterEach
-  void close() {
-    api.close();
   }
 
   private int run(String command) {

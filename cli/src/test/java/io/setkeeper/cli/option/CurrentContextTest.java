@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CurrentContextTest {
   private static final String PODS = "GET /api/v1/namespaces/shop/pods";
 
-  private final FakeApi api;
+  @AutoClose private final FakeApi api;
   private final Path home;
   private final Map<String, String> variables = new HashMap<>();
 
@@ -40,11 +40,6 @@ class CurrentContextTest {
             home.resolve("current"), "apiVersion: v1\nkind: Config\ncurrent-context: prod\n");
     variables.put("HOME", home.toString());
     variables.put("KUBECONFIG", current + File.pathSeparator + rest);
-  }
-
-  @AfterEach
-  void close() {
-    api.close();
   }
 
   private Run run(String words) {

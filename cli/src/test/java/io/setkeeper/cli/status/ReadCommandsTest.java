@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,7 @@ class ReadCommandsTest {
   private static final String SETS = "GET /apis/apps/v1/namespaces/shop/statefulsets";
   private static final String CORE = "GET /api/v1/namespaces/shop/";
 
-  private final FakeApi api;
+  @AutoClose private final FakeApi api;
   private final Path kubeconfig;
   private final List<String> sets = new ArrayList<>();
   private final List<String> pods = new ArrayList<>();
@@ -85,11 +85,6 @@ class ReadCommandsTest {
 
   private static String list(List<String> items) {
     return "{\"metadata\": {}, \"items\": " + items + "}";
-  }
-
-  @AfterEach
-  void close() {
-    api.close();
   }
 
   private int run(String command, PrintWriter out, StringWriter err) {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,17 +45,12 @@ class StatusOfAllTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   private final List<String> sets = new ArrayList<>();
-  private final FakeApi api;
+  @AutoClose private final FakeApi api;
   private final Path kubeconfig;
 
   StatusOfAllTest(@TempDir Path folder) throws IOException {
     api = new FakeApi();
     kubeconfig = api.kubeconfig(folder);
-  }
-
-  @AfterEach
-  void close() {
-    api.close();
   }
 
   private void add(String namespace, String statefulSet) {

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,16 +31,11 @@ class VolumeServiceClientTest {
           List.of("network.ping-timeout 10"),
           1);
 
-  private FakeVolumeService service;
+  @AutoClose private FakeVolumeService service;
 
   @BeforeEach
   void start() throws IOException {
     service = new FakeVolumeService();
-  }
-
-  @AfterEach
-  void stop() {
-    service.close();
   }
 
   @Test

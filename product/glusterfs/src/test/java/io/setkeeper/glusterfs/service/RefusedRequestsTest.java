@@ -11,7 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RefusedRequestsTest {
 
   @TempDir private Path folder = Path.of("");
-  private RunningService service;
+  @AutoClose private RunningService service;
   private FakeGluster gluster;
   private HeketiClient client;
 
@@ -31,11 +31,6 @@ class RefusedRequestsTest {
     service = new RunningService(folder);
     gluster = service.gluster;
     client = service.client();
-  }
-
-  @AfterEach
-  void stop() {
-    service.close();
   }
 
   @ParameterizedTest

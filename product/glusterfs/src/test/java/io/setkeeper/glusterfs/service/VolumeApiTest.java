@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ class VolumeApiTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir private Path folder = Path.of("");
-  private RunningService service;
+  @AutoClose private RunningService service;
   private FakeGluster gluster;
   private HeketiClient client;
 
@@ -35,11 +35,6 @@ class VolumeApiTest {
     service = new RunningService(folder);
     gluster = service.gluster;
     client = service.client();
-  }
-
-  @AfterEach
-  void stop() {
-    service.close();
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,16 +23,11 @@ class ConnectionsTest {
   private static final String POST = "POST /backup HTTP/1.1\r\n";
 
   private final Semaphore mayEnd = new Semaphore(0);
-  private Endpoints endpoints;
+  @AutoClose private Endpoints endpoints;
 
   @BeforeEach
   void start() throws IOException {
     endpoints = listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-  }
-
-  @AfterEach
-  void end() {
-    endpoints.close();
   }
 
   @ParameterizedTest

@@ -14,14 +14,14 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class EndpointsTest {
-  private Endpoints endpoints;
+  @AutoClose private Endpoints endpoints;
 
   @BeforeEach
   void listen() throws IOException {
@@ -36,11 +36,6 @@ class EndpointsTest {
                   throw new IllegalStateException("a bug");
                 }),
             Map.of("/backup", text -> EndpointResponse.ok("noted " + text)));
-  }
-
-  @AfterEach
-  void end() {
-    endpoints.close();
   }
 
   private HttpResponse<String> get(String path) throws IOException, InterruptedException {

@@ -12,7 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ class RestartProbeTest {
   private static final String REQUEST = "POST /restart-probe HTTP/1.0\r\nContent-Length: 0\r\n\r\n";
   private static final Result SILENT_SUCCESS = new Result(0, "");
 
-  private ServerSocket sidecar;
+  @AutoClose private ServerSocket sidecar;
 
   private record Result(int exitCode, String output) {}
 
@@ -34,11 +34,6 @@ class RestartProbeTest {
   void listen() throws IOException {
     sidecar = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
     sidecar.setSoTimeout(30_000);
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    sidecar.close();
   }
 
   private static ObjectNode container(String yaml) {

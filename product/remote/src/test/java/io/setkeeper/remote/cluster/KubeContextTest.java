@@ -20,7 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KubeContextTest {
   private static final String EXEC_VERSION = "client.authentication.k8s.io/v1";
   private final Map<String, String> environment = new HashMap<>();
-  private TlsApi api = start(headers -> true);
+  @AutoClose private TlsApi api = start(headers -> true);
   @TempDir private Path folder = Path.of("");
 
   private static TlsApi start(java.util.function.Predicate<Headers> accepted) {
@@ -45,11 +45,6 @@ class KubeContextTest {
   @BeforeEach
   void writeAuthority() throws Exception {
     Files.writeString(folder.resolve("ca.pem"), api.authority());
-  }
-
-  @AfterEach
-  void stop() {
-    api.close();
   }
 
   /** Uses another server, which refuses some requests. */

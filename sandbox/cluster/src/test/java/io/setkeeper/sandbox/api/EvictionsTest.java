@@ -18,7 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +34,7 @@ class EvictionsTest {
   private static final String ONE_AT_A_TIME = "maxUnavailable: 1, selector: {}";
 
   @TempDir private Path state = Path.of("");
-  private TestServer server;
+  @AutoClose private TestServer server;
 
   @BeforeEach
   void start() throws Exception {
@@ -60,11 +60,6 @@ class EvictionsTest {
       server.store().create(Kinds.POD, pod);
       status(name, "Running", "True");
     }
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   @ParameterizedTest

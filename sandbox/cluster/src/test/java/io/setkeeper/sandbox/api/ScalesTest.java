@@ -9,7 +9,7 @@ import io.setkeeper.sandbox.store.Part;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,17 +30,12 @@ class ScalesTest {
       """;
 
   @TempDir private Path state = Path.of("");
-  private TestServer server;
+  @AutoClose private TestServer server;
 
   @BeforeEach
   void start() throws Exception {
     server = new TestServer(state);
     assertThat(server.ask("POST", SETS, Map.of(), STATEFUL_SET).code()).isEqualTo(201);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   @Test

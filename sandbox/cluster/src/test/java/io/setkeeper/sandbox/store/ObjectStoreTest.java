@@ -10,7 +10,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,16 +18,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 class ObjectStoreTest {
   @TempDir Path folder;
-  private ObjectStore store;
+  @AutoClose private ObjectStore store;
 
   @BeforeEach
   void open() {
     store = ObjectStore.open(folder, Kinds.all(), Admission.OPEN, Clock.systemUTC());
-  }
-
-  @AfterEach
-  void close() {
-    store.close();
   }
 
   private static ObjectNode configMap(String name) {

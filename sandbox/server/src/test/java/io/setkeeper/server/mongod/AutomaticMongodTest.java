@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AutomaticMongodTest {
   private final List<String> told = new ArrayList<>();
   @TempDir private Path folder = Path.of("");
-  private final ClosedPort closed = ClosedPort.reserve();
+  @AutoClose private final ClosedPort closed = ClosedPort.reserve();
 
   private MongodProgram choose(Map<String, String> environment) {
     return new AutomaticMongod(
@@ -34,11 +34,6 @@ class AutomaticMongodTest {
     Files.writeString(file, "#!/bin/sh\n" + script + "\n");
     assertThat(file.toFile().setExecutable(true)).isTrue();
     return file;
-  }
-
-  @AfterEach
-  void release() {
-    closed.close();
   }
 
   private Map<String, String> offline() {

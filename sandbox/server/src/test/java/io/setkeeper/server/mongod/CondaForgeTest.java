@@ -23,7 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,13 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CondaForgeTest {
   private final List<String> told = new CopyOnWriteArrayList<>();
   private final Map<String, String> variables = new HashMap<>();
-  private final ClosedPort closed = ClosedPort.reserve();
+  @AutoClose private final ClosedPort closed = ClosedPort.reserve();
   @TempDir private Path folder = Path.of("");
-
-  @AfterEach
-  void release() {
-    closed.close();
-  }
 
   private FakeTool tool(String name, String script) throws IOException {
     return FakeTool.at(folder.resolve("bin").resolve(name), script);

@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,12 +33,7 @@ class MongodDownloadTest {
   private static final String WORKS = "echo db version v8.0.9";
   private final List<String> told = new ArrayList<>();
   @TempDir private Path folder = Path.of("");
-  private final ClosedPort closed = ClosedPort.reserve();
-
-  @AfterEach
-  void release() {
-    closed.close();
-  }
+  @AutoClose private final ClosedPort closed = ClosedPort.reserve();
 
   private Map<String, String> offline() {
     return ReleaseServer.environment(folder, closed.number());
