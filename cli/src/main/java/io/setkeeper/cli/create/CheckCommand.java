@@ -21,6 +21,7 @@ import io.setkeeper.server.manifest.Manifests;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -78,7 +79,8 @@ public final class CheckCommand implements Callable<Integer> {
     if (fixes) {
       throw new Refusal("--fix needs a Kubernetes cluster to copy from", "Add --context CONTEXT");
     }
-    return report(read(place.givenNamespace().orElse(Manifests.DEFAULT_NAMESPACE)), List.of());
+    return report(
+        read(place.givenNamespace().orElse(Manifests.DEFAULT_NAMESPACE)), List.of(), Set.of());
   }
 
   private int compare(KubeSession at) {
@@ -87,7 +89,7 @@ public final class CheckCommand implements Callable<Integer> {
       live.fix().forEach(streams.err()::println);
     }
     Bundle objects = read(at.namespace());
-    return report(objects, live.findings(objects));
+    return report(objects, live.findings(objects), live.storageClasses());
   }
 
   private Bundle read(String namespace) {
@@ -98,8 +100,9 @@ public final class CheckCommand implements Callable<Integer> {
     return objects;
   }
 
-  private int report(Bundle objects, List<Finding> ofApply) {
-    Scope files = Scope.ofFiles(objects, kubernetes.map(KubernetesVersion::parse));
+  private int report(Bundle objects, List<Finding> ofApply, Set<String> storageClasses) {
+    Scope files =
+        new Scope(objects, Set.of(), kubernetes.map(KubernetesVersion::parse), storageClasses);
     List<Finding> findings =
         Stream.of(ofApply, Checks.run(files), PrivilegeCheck.findings(objects))
             .flatMap(List::stream)

@@ -253,6 +253,18 @@ class ManifestOptionTest {
   }
 
   @Test
+  void checkAcceptsAStorageClassThatOnlyTheClusterHas() throws IOException {
+    shop.edit(FILE, it -> it.replaceFirst("( +)accessModes:", "$1storageClassName: fast\n$0"));
+    assertThat(shop.check().out()).contains("StorageClass fast", "[storage-class]");
+
+    shop.api.with(
+        "GET /apis/storage.k8s.io/v1/storageclasses",
+        "{\"items\": [{\"metadata\": {\"name\": \"fast\"}}]}");
+
+    assertThat(shop.check().out()).doesNotContain("[storage-class]");
+  }
+
+  @Test
   void checkReportsADummyKeyButDoesNotWriteTheLiveOne() throws IOException {
     shop.edit(SECRETS, it -> it.replaceFirst("  key: .*", "  key: changeme"));
 

@@ -109,7 +109,12 @@ public final class Checks {
 
   /** The findings for every replica set and for the routers of sharded clusters, errors first. */
   public static List<Finding> run(Scope scope) {
-    Scope seen = new Scope(scope.objects().withVariables(), scope.complete(), scope.kubernetes());
+    Scope seen =
+        new Scope(
+            scope.objects().withVariables(),
+            scope.complete(),
+            scope.kubernetes(),
+            scope.storageClasses());
     UnmanagedSets unmanaged = new UnmanagedSets(seen.objects());
     List<DeclaredSet> sets =
         seen.objects().sets().filter(set -> !unmanaged.covers(set.item())).toList();

@@ -11,11 +11,22 @@ import java.util.Set;
  * @param complete the kinds of which all objects of the namespace are known. Of other kinds, the
  *     cluster may have more than the files show.
  * @param kubernetes the version of the cluster; empty if it is unknown
+ * @param storageClasses the names of further StorageClasses that the cluster is known to have
  */
-public record Scope(Bundle objects, Set<String> complete, Optional<KubernetesVersion> kubernetes) {
-  /** Copies the set. */
+public record Scope(
+    Bundle objects,
+    Set<String> complete,
+    Optional<KubernetesVersion> kubernetes,
+    Set<String> storageClasses) {
+  /** Copies the sets. */
   public Scope {
     complete = Set.copyOf(complete);
+    storageClasses = Set.copyOf(storageClasses);
+  }
+
+  /** A scope that knows only the StorageClasses among its objects. */
+  public Scope(Bundle objects, Set<String> complete, Optional<KubernetesVersion> kubernetes) {
+    this(objects, complete, kubernetes, Set.of());
   }
 
   /** The scope of files that may not be everything. */

@@ -31,7 +31,7 @@ final class StorageClassCheck implements Check {
   public Stream<Finding> findings(DeclaredSet set, Scope scope) {
     return set.claims().stream()
         .flatMap(claim -> ClaimClasses.of(claim).stream())
-        .filter(name -> !name.isEmpty())
+        .filter(name -> !name.isEmpty() && !scope.storageClasses().contains(name))
         .distinct()
         .filter(
             name ->

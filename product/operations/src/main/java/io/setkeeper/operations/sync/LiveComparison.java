@@ -4,12 +4,15 @@ import io.setkeeper.manifests.check.Finding;
 import io.setkeeper.manifests.drift.ApplyCheck;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.drift.LiveNamespace;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The part of {@code check} that compares files with a Kubernetes cluster. It only reads there. */
@@ -21,6 +24,13 @@ public record LiveComparison(KubeSession at, List<String> paths) {
   public List<Finding> findings(Bundle files) {
     String fix = EditedFiles.fixCommand(paths, at.place().options(at.namespace()));
     return new ApplyCheck(files, this::namespace, fix).findings();
+  }
+
+  /** The names of the cluster's StorageClasses; none if the user may not list them. */
+  public Set<String> storageClasses() {
+    return at.kube().listIfAllowed(Kind.STORAGE_CLASS, "").orElse(List.of()).stream()
+        .map(Json::name)
+        .collect(Collectors.toSet());
   }
 
   /** Copies every aspect into the files, and returns a line about each changed file. */
