@@ -16,6 +16,7 @@ import io.setkeeper.server.mongod.MongodProgram;
 import io.setkeeper.standin.replset.ServerReplies;
 import io.setkeeper.status.MongodVersion;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,9 @@ public final class Images {
   /** Those of Setkeeper's own manifests. The first can't be changed while mongod runs. */
   private static final List<String> FAILOVER_PARAMETERS =
       List.of("oplogNetworkTimeoutBufferSeconds=1", "oplogFetcherSteadyStateMaxFetcherRestarts=0");
+
+  /** Collecting diagnostic data (FTDC) takes about 40 % of an idle mongod's processor time. */
+  private static final String NO_DIAGNOSTIC_DATA = "diagnosticDataCollectionEnabled=false";
 
   private Images() {}
 
@@ -81,11 +85,12 @@ public final class Images {
   static ImageLauncher of(MongodProgram.Native program, boolean quickFailover) {
     boolean isSupported =
         MongoVersion.parse(program.version()).filter(it -> it.isSince(5, 0)).isPresent();
+    List<String> parameters = new ArrayList<>(List.of(NO_DIAGNOSTIC_DATA));
+    if (quickFailover && isSupported) {
+      parameters.addAll(FAILOVER_PARAMETERS);
+    }
     return new Identified(
-        new MongodImage(
-            List.of(program.binary().toString()),
-            false,
-            quickFailover && isSupported ? FAILOVER_PARAMETERS : List.of()),
+        new MongodImage(List.of(program.binary().toString()), false, parameters),
         MongodVersion.MONGOD_ID + program.version());
   }
 

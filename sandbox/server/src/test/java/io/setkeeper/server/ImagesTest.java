@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ImagesTest {
+  private static final String FTDC = "--setParameter=diagnosticDataCollectionEnabled=";
   private static final String BUFFER = "--setParameter=oplogNetworkTimeoutBufferSeconds=";
   private static final String RESTARTS =
       "--setParameter=oplogFetcherSteadyStateMaxFetcherRestarts=0";
@@ -37,13 +38,19 @@ class ImagesTest {
 
   @Test
   void mongodGetsTheFailoverParametersThatItsManifestLacks() {
-    assertThat(parameters("8.0.4", true)).containsExactly(BUFFER + 1, RESTARTS);
-    assertThat(parameters("8.0.4", true, BUFFER + 9)).containsExactly(BUFFER + 9, RESTARTS);
+    assertThat(parameters("8.0.4", true)).containsExactly(FTDC + false, BUFFER + 1, RESTARTS);
+    assertThat(parameters("8.0.4", true, BUFFER + 9))
+        .containsExactly(BUFFER + 9, FTDC + false, RESTARTS);
   }
 
   @Test
-  void aSandboxForTestsAndAnOldVersionGetNone() {
-    assertThat(parameters("8.0.4", false)).isEmpty();
-    assertThat(parameters("4.4.29", true)).isEmpty();
+  void aManifestCanEnableDiagnosticData() {
+    assertThat(parameters("8.0.4", false, FTDC + true)).containsExactly(FTDC + true);
+  }
+
+  @Test
+  void aSandboxForTestsAndAnOldVersionGetNoFailoverParameters() {
+    assertThat(parameters("8.0.4", false)).containsExactly(FTDC + false);
+    assertThat(parameters("4.4.29", true)).containsExactly(FTDC + false);
   }
 }
