@@ -643,6 +643,8 @@
                     <argument>--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</argument>
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
                     <argument>-XX:+UseSerialGC</argument>
+                    <argument>-Xms2g</argument>
+                    <argument>-XX:+UseTransparentHugePages</argument>
                     <argument>-cp</argument>
                     <classpath />
                     <argument>${project.basedir}/.build/Analyze.java</argument>
