@@ -3,6 +3,7 @@ package io.setkeeper.server;
 import io.setkeeper.remote.ErrorLog;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.kubeconfig.ClientWarmUp;
+import io.setkeeper.sandbox.node.ProcessGroups;
 import io.setkeeper.server.mongod.MongodProgram;
 import io.setkeeper.system.Poll;
 import io.setkeeper.system.ProcessEnd;
@@ -195,7 +196,10 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
     }
     dist.training().ifPresent(folder -> command.addAll(List.of("--train", folder.toString())));
     try {
-      return new ProcessBuilder(command)
+      // Linux divides the processors between sessions, and each container has one. In the session
+      // of
+      // a busy build, the API server and the sidecars would get a fraction of one mongod's share.
+      return new ProcessBuilder(ProcessGroups.inOwnSession(command))
           .directory(state.path().toFile())
           .redirectErrorStream(true)
           .redirectInput(Path.of("/dev/null").toFile())

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.fixture.TestSet;
+import io.setkeeper.server.ServerProcess;
+import io.setkeeper.server.StateFolder;
 import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
@@ -163,6 +165,15 @@ class SingleMemberIT {
     assertThat(setkeeper.ok("tls", "on"))
         .containsSubsequence("Created the Secret shop-ca", "--tlsMode preferTLS", "--require");
     assertThat(mongodCommand()).contains("preferTLS");
+  }
+
+  @Test
+  void theSandboxsServerLeadsItsOwnSession() {
+    String pid =
+        Long.toString(ServerProcess.require(new StateFolder(setkeeper.state())).process().pid());
+
+    assertThat(Run.of(new ProcessBuilder("ps", "-o", "sid=", "-p", pid), Run.SHORT).out().strip())
+        .isEqualTo(pid);
   }
 
   /** The command of mongod's container in the running pod. */

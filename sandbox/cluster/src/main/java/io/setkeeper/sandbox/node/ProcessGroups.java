@@ -5,7 +5,6 @@ import io.setkeeper.system.Signals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,19 +13,24 @@ import java.util.stream.Stream;
  * own session and process group. Signals from a terminal, such as Ctrl-C, then do not reach it, and
  * its children can be found after it has exited.
  */
-final class ProcessGroups {
+public final class ProcessGroups {
   private static final boolean SETSID = Files.isExecutable(Path.of("/usr/bin/setsid"));
 
   private ProcessGroups() {}
 
+  /** The command that runs another one in its own session, with the same process ID. */
+  public static List<String> inOwnSession(List<String> command) {
+    return SETSID
+        ? Stream.concat(Stream.of("/usr/bin/setsid"), command.stream()).toList()
+        : command;
+  }
+
   /** Starts a process in its own group, with its errors in its output. */
   static Process start(Launch launch, Path folder) throws IOException {
-    List<String> command = new ArrayList<>(launch.command());
-    if (SETSID) {
-      command.addFirst("/usr/bin/setsid");
-    }
     ProcessBuilder builder =
-        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        new ProcessBuilder(inOwnSession(launch.command()))
+            .directory(folder.toFile())
+            .redirectErrorStream(true);
     builder.environment().clear();
     builder.environment().putAll(launch.environment());
     return builder.start();
