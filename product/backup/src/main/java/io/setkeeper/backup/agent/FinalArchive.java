@@ -18,17 +18,30 @@ import io.setkeeper.system.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The upload of the end of the oplog after a {@link WriteStop}. It continues where the repository
  * ends, so it works in any pod. Segments that several pods upload are identical where they overlap.
  *
+ * @param others each opens a client of the mongod in another pod
  * @param set the {@code replicaSetId}
  * @param folder a directory for the entries on their way to the repository
  */
-record FinalArchive(MongoClient mongod, Repository repository, String set, Path folder) {
+record FinalArchive(
+    MongoClient mongod,
+    List<Supplier<MongoClient>> others,
+    Repository repository,
+    String set,
+    Path folder) {
+  private static final Logger LOG = LoggerFactory.getLogger(FinalArchive.class);
+
   /**
    * The time for which a part of a sharded cluster extends its archive beyond its stop. The cluster
    * is restored to a second that all parts have, and the others may stop a little later.
@@ -100,13 +113,40 @@ record FinalArchive(MongoClient mongod, Repository repository, String set, Path 
     return Math.max(last.seconds(), stopped.getEpochSecond()) + idle;
   }
 
+  /**
+   * Uploads a range of the oplog. After an initial sync, this pod's oplog can begin within it. Then
+   * another member supplies the first part, but only as far as it is committed, because those
+   * entries are equal on all members.
+   */
   private Backups upload(Backups before, OpTime from, OpTime to, OptionalLong completeThrough)
       throws InterruptedException {
     Backups backups = before;
+    OpTime archived = from;
+    for (Supplier<MongoClient> connect : others) {
+      if (OplogTail.hasHere(mongod, archived)) {
+        break;
+      }
+      try (MongoClient other = connect.get()) {
+        if (OplogTail.has(other, archived)) {
+          OpTime committed = Collections.min(List.of(OplogTail.newest(other).orElse(archived), to));
+          backups = uploadFrom(other, backups, archived, committed, OptionalLong.empty());
+          archived = committed;
+        }
+      } catch (MongoException e) {
+        LOG.warn("The oplog of another member can't be read: {}", FailureReason.of(e));
+      }
+    }
+    return uploadFrom(mongod, backups, archived, to, completeThrough);
+  }
+
+  private Backups uploadFrom(
+      MongoClient member, Backups before, OpTime from, OpTime to, OptionalLong completeThrough)
+      throws InterruptedException {
+    Backups backups = before;
     try (Spool spool = new Spool(DataFiles.empty(folder), SetArchive.STRETCH_SIZE);
-        OplogTail tail = OplogTail.openLocal(mongod, from)) {
+        OplogTail tail = OplogTail.openLocal(member, from)) {
       if (!tail.begin().equals(from)) {
-        throw new BackupFailure("the oplog no longer has the last archived entry");
+        throw new BackupFailure("no member that answers has the last archived entry");
       }
       do {
         while (!spool.isFull() && spool.last().filter(it -> it.compareTo(to) >= 0).isEmpty()) {

@@ -7,6 +7,8 @@ import io.setkeeper.core.backup.SetShutdown;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.connection.DirectClient;
+import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.restic.Repository;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -66,6 +69,9 @@ record Termination(BackupSettings settings, MongoClient mongod, Repository repos
             FinalArchive archive =
                 new FinalArchive(
                     mongod,
+                    otherPods(shutdown, in).entrySet().stream()
+                        .map(it -> clientOf(new MongodAddress(it.getKey(), it.getValue())))
+                        .toList(),
                     repository,
                     in.config().replicaSetId().orElse(""),
                     work.resolve("final-oplog"));
@@ -106,21 +112,36 @@ record Termination(BackupSettings settings, MongoClient mongod, Repository repos
 
   private WriteStop.Result stopWrites(SetShutdown shutdown, Mongod.InSet member)
       throws InterruptedException {
-    HostPort own = settings.mongod();
-    String ownName = member.self().map(it -> it.host().host()).orElse(own.host());
+    Map<HostPort, String> others = otherPods(shutdown, member);
+    try (Mongods mongods =
+        new Mongods(settings.access(), it -> others.getOrDefault(it, ownName(member)), () -> {})) {
+      return new WriteStop(mongods, settings.mongod(), others.keySet(), member.config()).run();
+    }
+  }
+
+  /** The host names of the other pods' mongods, by address. The names may no longer resolve. */
+  private Map<HostPort, String> otherPods(SetShutdown shutdown, Mongod.InSet member) {
     Map<HostPort, String> others = new HashMap<>();
     shutdown
         .pods()
         .forEach(
             (pod, address) -> {
               if (!pod.equals(settings.pod())) {
-                others.put(new HostPort(address, own.port()), hostname(ownName, pod));
+                others.put(
+                    new HostPort(address, settings.mongod().port()),
+                    hostname(ownName(member), pod));
               }
             });
-    try (Mongods mongods =
-        new Mongods(settings.access(), it -> others.getOrDefault(it, ownName), () -> {})) {
-      return new WriteStop(mongods, own, others.keySet(), member.config()).run();
-    }
+    return others;
+  }
+
+  private String ownName(Mongod.InSet member) {
+    return member.self().map(it -> it.host().host()).orElse(settings.mongod().host());
+  }
+
+  private Supplier<MongoClient> clientOf(MongodAddress member) {
+    return () ->
+        DirectClient.openAt(member, settings.access(), "setkeeper-backup", Agent.CLIENT_TIMEOUT);
   }
 
   /**

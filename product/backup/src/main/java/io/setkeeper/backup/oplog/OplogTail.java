@@ -93,7 +93,16 @@ public final class OplogTail implements AutoCloseable {
 
   /** Whether a majority has an entry. */
   public static boolean has(MongoClient mongod, OpTime entry) {
-    return first(oplog(mongod).find(Filters.gte("ts", Entries.timestamp(entry))))
+    return contains(oplog(mongod), entry);
+  }
+
+  /** Whether the mongod has an entry itself. */
+  public static boolean hasHere(MongoClient mongod, OpTime entry) {
+    return contains(oplog(mongod).withReadConcern(ReadConcern.LOCAL), entry);
+  }
+
+  private static boolean contains(MongoCollection<RawBsonDocument> oplog, OpTime entry) {
+    return first(oplog.find(Filters.gte("ts", Entries.timestamp(entry))))
         .equals(Optional.of(entry));
   }
 

@@ -9,14 +9,19 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import io.setkeeper.backup.oplog.OplogTail;
+import io.setkeeper.core.backup.FinalArchiveResult;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.CopyProgress;
+import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.BareMongod;
@@ -24,8 +29,10 @@ import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.bson.Document;
@@ -124,7 +132,40 @@ class OplogSourceIT {
       assertThat(catalog.backups().stretches().getLast().from())
           .as("the start of the new member's part of the archive")
           .isEqualTo(end);
+      assertCompletesAnArchiveAtShutdown(repository, added, end, write(primary, 1));
     }
+  }
+
+  /** Uses another set's name, whose archive still ends before the member's oplog begins. */
+  private void assertCompletesAnArchiveAtShutdown(
+      Repository repository, MongoClient member, OpTime end, OpTime last) throws Exception {
+    String set = "6b06ee4c1e690628ad44c896";
+    Path files = Files.createDirectory(folder.resolve("base"));
+    Files.writeString(files.resolve("data"), "data");
+    BaseBackup base = repository.save(files, set, end, Optional.empty());
+    SOON.until(() -> OplogTail.hasHere(member, last));
+
+    WriteStop.Result stop = new WriteStop.Result(last, Optional.of(Instant.now()));
+    Path spool = folder.resolve("final");
+    Supplier<MongoClient> silent =
+        () -> {
+          throw new MongoException("no answer");
+        };
+    MongodAddress address = new MongodAddress(settings(0).mongod(), "deleted.invalid");
+    Supplier<MongoClient> primary =
+        () -> DirectClient.openAt(address, MongodAccess.OPEN, "test", Duration.ofMinutes(1));
+
+    FinalArchiveResult alone =
+        new FinalArchive(member, List.of(silent), repository, set, spool).run(stop, Backups.NONE);
+    FinalArchiveResult result =
+        new FinalArchive(member, List.of(silent, primary), repository, set, spool)
+            .run(stop, Backups.NONE);
+
+    assertThat(alone.message()).contains("are missing", "no member that answers");
+    assertThat(result.isComplete()).as(result.message()).isTrue();
+    Backups backups = repository.list();
+    assertThat(backups.reach(base)).isEqualTo(last);
+    assertThat(backups.lastSecond(base)).isGreaterThanOrEqualTo(last.seconds());
   }
 
   /** The first connection fails. Choosing the member's own oplog then would record a gap. */

@@ -97,7 +97,7 @@ public final class ClientFactory {
   }
 
   /** The address, with the host name that the certificate must match. */
-  private static InetAddress addressOf(MongodAddress target) throws UnknownHostException {
+  static InetAddress addressOf(MongodAddress target) throws UnknownHostException {
     byte[] address = InetAddress.getByName(target.address().host()).getAddress();
     return InetAddress.getByAddress(target.name(), address);
   }

@@ -47,6 +47,20 @@ public final class DirectClient {
   }
 
   /**
+   * Opens a client of a mongod whose host name may not resolve.
+   *
+   * @param timeout the time to reach the mongod, and for each answer
+   */
+  public static MongoClient openAt(
+      MongodAddress mongod, MongodAccess access, String name, Duration timeout) {
+    return MongoClients.create(
+        settings(new HostPort(mongod.name(), mongod.address().port()), access, name, timeout)
+            .inetAddressResolver(_ -> List.of(ClientFactory.addressOf(mongod)))
+            .applyToSocketSettings(s -> s.readTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS))
+            .build());
+  }
+
+  /**
    * Opens a client that is not direct: it follows the primary of these members, or uses any of
    * these routers. A command may take any time, and TCP keepalive detects a dead server.
    */
