@@ -130,7 +130,8 @@ record MemberCertificates(ReferenceSet shop) {
   private Instant servedExpiry(Pod pod) {
     try (Mongods fresh = shop.members().mongods().copy()) {
       return fresh
-          .run(pod, new Document("serverStatus", 1))
+          .probe(pod)
+          .runCommand(new Document("serverStatus", 1))
           .get("security", Document.class)
           .getDate("SSLServerCertificateExpirationDate")
           .toInstant();

@@ -82,7 +82,8 @@ final class OldSidecar {
               how.accept(members);
               config.put("members", members);
               config.put("version", (int) Mongods.number(config, "version") + 1);
-              Document done = set.mongods().run(primary, new Document("replSetReconfig", config));
+              Document done =
+                  set.mongods().probe(primary).runCommand(new Document("replSetReconfig", config));
               return Mongods.number(done, "ok") == 1;
             });
   }
