@@ -255,13 +255,14 @@ class ManifestOptionTest {
   @Test
   void checkAcceptsAStorageClassThatOnlyTheClusterHas() throws IOException {
     shop.edit(FILE, it -> it.replaceFirst("( +)accessModes:", "$1storageClassName: fast\n$0"));
+    shop.replace("\"accessModes\"", "\"storageClassName\":\"fast\",\"accessModes\"");
     assertThat(shop.check().out()).contains("StorageClass fast", "[storage-class]");
 
     shop.api.with(
         "GET /apis/storage.k8s.io/v1/storageclasses",
         "{\"items\": [{\"metadata\": {\"name\": \"fast\"}}]}");
 
-    assertThat(shop.check().out()).doesNotContain("[storage-class]");
+    assertThat(shop.check().succeeded().out()).doesNotContain("[storage-class]");
   }
 
   @Test
