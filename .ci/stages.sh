@@ -11,9 +11,15 @@ mkdir -p target
 .ci/cpu "$SETKEEPER_TIMES" &
 sampler=$!
 
+# Linux divides the processors between sessions, and each container of a sandbox has its own. All tests, their clients and
+# their commands share this one, so it gets the weight of three until the run ends. Only root may raise it.
+session_nice=$(awk '{ print $NF }' /proc/self/autogroup 2>/dev/null) || true
+renice_session() { [ -z "$session_nice" ] || [ "$(id -u)" -ne 0 ] || echo "$1" >/proc/self/autogroup || true; }
+renice_session -5
+
 logs=$(mktemp -d)
 declare -A beside=()
-trap 'for job in "${beside[@]}"; do kill -- "-$job" 2>/dev/null || true; done; kill "$sampler" 2>/dev/null || true; rm -rf "$logs"' EXIT
+trap 'for job in "${beside[@]}"; do kill -- "-$job" 2>/dev/null || true; done; kill "$sampler" 2>/dev/null || true; rm -rf "$logs"; renice_session "$session_nice"' EXIT
 
 # stage COMMAND...: runs a command, and prints how long it took. If it fails, the run ends.
 stage() {

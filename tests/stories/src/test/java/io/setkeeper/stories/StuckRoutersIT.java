@@ -117,7 +117,9 @@ class StuckRoutersIT {
   }
 
   private String primaryOf(String set) {
-    String status = setkeeper.ok("status", "statefulset/" + set, "-o", "json");
+    String status =
+        setkeeper.awaitStatus(
+            it -> Json.parse(it).path("healthy").asBoolean(), "statefulset/" + set);
     return Json.text(Json.parse(status), "primary");
   }
 
