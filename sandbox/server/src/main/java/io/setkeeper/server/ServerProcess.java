@@ -196,9 +196,8 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
     }
     dist.training().ifPresent(folder -> command.addAll(List.of("--train", folder.toString())));
     try {
-      // Linux divides the processors between sessions, and each container has one. In the session
-      // of
-      // a busy build, the API server and the sidecars would get a fraction of one mongod's share.
+      // Linux divides the processors between sessions, and each container has one. In a busy
+      // build's session, the API server and the sidecars would get less than one mongod.
       return new ProcessBuilder(ProcessGroups.inOwnSession(command))
           .directory(state.path().toFile())
           .redirectErrorStream(true)

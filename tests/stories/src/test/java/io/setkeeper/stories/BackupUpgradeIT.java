@@ -25,7 +25,7 @@ class BackupUpgradeIT {
 
   @Test
   void theSecondsBeforeAnUpgradeCanBeReadAfterIt() {
-    MongoVersion former = MongodVersion.of(Need.FORMER_MONGOD);
+    MongoVersion former = InstalledVersion.of(Need.FORMER_MONGOD);
     Instant oldest = orderWithFeatures(former, new MongoVersion(former.major() - 1, 0), "oldest");
     Instant old = orderWithFeatures(former, former, "old");
 

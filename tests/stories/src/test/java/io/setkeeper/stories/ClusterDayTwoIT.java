@@ -53,7 +53,7 @@ class ClusterDayTwoIT {
             "--shards=1",
             "--replicas=1",
             "--routers=1",
-            "--mongodb=" + MongodVersion.of(Need.FORMER_MONGOD),
+            "--mongodb=" + InstalledVersion.of(Need.FORMER_MONGOD),
             "-o",
             files);
     setkeeper.ok("up", "-d", "--mongod", Need.FORMER_MONGOD.program().toString(), "-f", files);
@@ -81,7 +81,7 @@ class ClusterDayTwoIT {
   @Test
   @Order(1)
   void anUpgradeTurnsAroundGoesOnAndIsFinishedThroughARouter() {
-    String to = MongodVersion.of(Need.MONGOD).toString();
+    String to = InstalledVersion.of(Need.MONGOD).toString();
     String[] upgrade = {"upgrade", "--to", to, "--mongod", Cli.MONGOD, PATIENCE};
     assertThat(set.refused("upgrade", "shop-shard-0", "--finish").all())
         .contains("upgrade cluster/shop");

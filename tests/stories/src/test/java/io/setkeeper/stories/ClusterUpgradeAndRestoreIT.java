@@ -93,7 +93,7 @@ class ClusterUpgradeAndRestoreIT {
             "--shards=1",
             "--routers=1",
             "--replicas=" + members,
-            "--mongodb=" + MongodVersion.of(mongod),
+            "--mongodb=" + InstalledVersion.of(mongod),
             "-o",
             manifests);
     step(
@@ -120,7 +120,7 @@ class ClusterUpgradeAndRestoreIT {
 
   /** Upgrades the cluster, makes the transfer {@code after}, and returns the command's output. */
   private String upgrade(ConnectionString uri, String... options) {
-    String to = MongodVersion.of(Need.MONGOD).toString();
+    String to = InstalledVersion.of(Need.MONGOD).toString();
     String upgraded = step(words(options, "upgrade", "--to", to, "--mongod", Cli.MONGOD, TIMEOUT));
     assertThat(upgraded)
         .containsSubsequence(

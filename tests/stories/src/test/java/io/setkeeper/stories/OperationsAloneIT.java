@@ -46,8 +46,8 @@ class OperationsAloneIT {
 
   @Test
   void aCallerOfPlanAndStepUpgradesASetToTheEnd() {
-    MongoVersion former = MongodVersion.of(Need.FORMER_MONGOD);
-    MongoVersion next = MongodVersion.of(Need.MONGOD);
+    MongoVersion former = InstalledVersion.of(Need.FORMER_MONGOD);
+    MongoVersion next = InstalledVersion.of(Need.MONGOD);
     StateFolder state = new StateFolder(sandbox.cli().state());
     SandboxPlace place = new SandboxPlace(state, new Environment(Map.of()));
     UpgradeRequest request =

@@ -37,7 +37,7 @@ class SingleMemberIT {
   @BeforeAll
   static void up() {
     String files = set.folder().resolve("shop").toString();
-    String former = "--mongodb=" + MongodVersion.of(Need.FORMER_MONGOD);
+    String former = "--mongodb=" + InstalledVersion.of(Need.FORMER_MONGOD);
     setkeeper.bare().ok("create", "shop", "-n", "default", "--replicas=1", former, "-o", files);
     setkeeper.ok(
         "up", "--detach", "--timeout=180", "--mongod=" + Need.FORMER_MONGOD.program(), "-f", files);
@@ -47,16 +47,17 @@ class SingleMemberIT {
   @Order(0)
   void anUpgradeIsRolledBackRepeatedAndFinished() {
     String[] upgrade = {
-      "upgrade", "--to=" + MongodVersion.of(Need.MONGOD), "--mongod=" + Cli.MONGOD
+      "upgrade", "--to=" + InstalledVersion.of(Need.MONGOD), "--mongod=" + Cli.MONGOD
     };
     setkeeper.ok(upgrade);
 
     assertThat(setkeeper.ok("upgrade", "--back")).contains("again");
-    assertThat(setkeeper.ok("status")).contains("MongoDB " + MongodVersion.of(Need.FORMER_MONGOD));
+    assertThat(setkeeper.ok("status"))
+        .contains("MongoDB " + InstalledVersion.of(Need.FORMER_MONGOD));
 
     setkeeper.ok(upgrade);
     assertThat(setkeeper.ok("upgrade", "--finish")).contains("with all its features");
-    assertThat(setkeeper.ok("status")).contains("MongoDB " + MongodVersion.of(Need.MONGOD));
+    assertThat(setkeeper.ok("status")).contains("MongoDB " + InstalledVersion.of(Need.MONGOD));
   }
 
   @Test

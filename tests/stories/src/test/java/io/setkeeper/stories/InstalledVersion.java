@@ -5,8 +5,8 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.testkit.Need;
 
 /** The version of a real mongod that a test needs. */
-final class MongodVersion {
-  private MongodVersion() {}
+final class InstalledVersion {
+  private InstalledVersion() {}
 
   static MongoVersion of(Need mongod) {
     return Versions.release(mongod.program()).orElseThrow();
