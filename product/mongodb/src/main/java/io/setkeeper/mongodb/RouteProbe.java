@@ -6,6 +6,7 @@ import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Protection;
 import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.mongodb.connection.Replies;
 import io.setkeeper.mongodb.tls.CertificateReader;
 import io.setkeeper.mongodb.tls.TlsContext;
@@ -126,7 +127,7 @@ public record RouteProbe(TlsSettings tls, Duration timeout) {
   private Result hello(HostPort address, Optional<TlsSettings> settings) {
     MongodAccess access = new MongodAccess(Optional.empty(), settings, Optional.empty());
     try (MongoClient client =
-        DirectClient.openRemote(address, access, "setkeeper", timeout, timeout)) {
+        DirectClient.openRemote(MongodAddress.of(address), access, "setkeeper", timeout, timeout)) {
       BsonDocument hello =
           client
               .getDatabase("admin")

@@ -10,6 +10,7 @@ import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
@@ -94,7 +95,11 @@ public record Agent(BackupSettings settings, Path work) {
       Role role = new Role(mongods, settings.mongod(), foreign);
       BackupCatalog catalog = new BackupCatalog(reports, Optional.of(settings.keep().period()));
       OplogSource source =
-          new OplogSource(mongod, role::ahead, role::others, it -> remote(it, settings.access()));
+          new OplogSource(
+              mongod,
+              role::ahead,
+              role::others,
+              it -> remote(MongodAddress.of(it), settings.access()));
       Archiver archiver = new Archiver(source, role, repository, catalog, work.resolve("oplog"));
       RestoreVerifier verifier =
           new RestoreVerifier(
@@ -157,7 +162,7 @@ public record Agent(BackupSettings settings, Path work) {
   }
 
   /** Opens a client of another member. */
-  static MongoClient remote(HostPort member, MongodAccess access) {
+  static MongoClient remote(MongodAddress member, MongodAccess access) {
     try {
       return DirectClient.openRemote(member, access, "setkeeper-backup", CLIENT_TIMEOUT, SILENCE);
     } catch (IllegalArgumentException e) {

@@ -6,6 +6,7 @@ import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.BaseBackup;
@@ -68,7 +69,7 @@ record CopyAttempt(
     HostPort primary = begin();
     Optional<MongoVersion> features = Versions.features(mongod);
     OpTime at;
-    try (MongoClient remote = Agent.remote(primary, settings.access())) {
+    try (MongoClient remote = Agent.remote(MongodAddress.of(primary), settings.access())) {
       LockWatch watch =
           new LockWatch(
               remote,

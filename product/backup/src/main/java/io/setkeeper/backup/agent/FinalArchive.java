@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,9 +60,11 @@ record FinalArchive(
 
   private FinalArchiveResult run(WriteStop.Result stop, Backups known, String whyUnconfirmed)
       throws InterruptedException {
-    Backups backups = known;
+    // It has each segment that is uploaded, so that a failure names the archive's true end.
+    AtomicReference<Backups> stored = new AtomicReference<>(known);
     try {
-      backups = repository.list();
+      Backups backups = repository.list();
+      stored.set(backups);
       Optional<BaseBackup> base = backups.newest(set);
       if (base.isEmpty()) {
         return noBaseBackup();
@@ -76,7 +79,7 @@ record FinalArchive(
       }
       if (stop.stoppedAt().isPresent()) {
         long second = completeThrough(stop.newest(), stop.stoppedAt().get());
-        var _ = upload(backups, archived, stop.newest(), OptionalLong.of(second));
+        upload(stored, archived, stop.newest(), OptionalLong.of(second));
         // A restore refuses a target time in the future.
         var _ =
             Poll.of(Duration.ofMillis(100), OTHER_PARTS)
@@ -85,11 +88,11 @@ record FinalArchive(
       }
       OpTime committed = OplogTail.newest(mongod).orElse(OpTime.NONE);
       if (committed.compareTo(archived) > 0) {
-        backups = upload(backups, archived, committed, OptionalLong.empty());
+        upload(stored, archived, committed, OptionalLong.empty());
       }
-      return incomplete(backups, stop.newest(), whyUnconfirmed);
+      return incomplete(stored.get(), stop.newest(), whyUnconfirmed);
     } catch (BackupFailure | MongoException e) {
-      return incomplete(backups, stop.newest(), FailureReason.of(e));
+      return incomplete(stored.get(), stop.newest(), FailureReason.of(e));
     }
   }
 
@@ -118,9 +121,9 @@ record FinalArchive(
    * another member supplies the first part, but only as far as it is committed, because those
    * entries are equal on all members.
    */
-  private Backups upload(Backups before, OpTime from, OpTime to, OptionalLong completeThrough)
+  private void upload(
+      AtomicReference<Backups> stored, OpTime from, OpTime to, OptionalLong completeThrough)
       throws InterruptedException {
-    Backups backups = before;
     OpTime archived = from;
     for (Supplier<MongoClient> connect : others) {
       if (OplogTail.hasHere(mongod, archived)) {
@@ -129,20 +132,23 @@ record FinalArchive(
       try (MongoClient other = connect.get()) {
         if (OplogTail.has(other, archived)) {
           OpTime committed = Collections.min(List.of(OplogTail.newest(other).orElse(archived), to));
-          backups = uploadFrom(other, backups, archived, committed, OptionalLong.empty());
+          uploadFrom(other, stored, archived, committed, OptionalLong.empty());
           archived = committed;
         }
       } catch (MongoException e) {
         LOG.warn("The oplog of another member can't be read: {}", FailureReason.of(e));
       }
     }
-    return uploadFrom(mongod, backups, archived, to, completeThrough);
+    uploadFrom(mongod, stored, archived, to, completeThrough);
   }
 
-  private Backups uploadFrom(
-      MongoClient member, Backups before, OpTime from, OpTime to, OptionalLong completeThrough)
+  private void uploadFrom(
+      MongoClient member,
+      AtomicReference<Backups> stored,
+      OpTime from,
+      OpTime to,
+      OptionalLong completeThrough)
       throws InterruptedException {
-    Backups backups = before;
     try (Spool spool = new Spool(DataFiles.empty(folder), SetArchive.STRETCH_SIZE);
         OplogTail tail = OplogTail.openLocal(member, from)) {
       if (!tail.begin().equals(from)) {
@@ -156,16 +162,17 @@ record FinalArchive(
                       () -> new BackupFailure("mongod did not return the end of its oplog")));
         }
         Spool.Ready ready = spool.take();
-        backups =
-            backups.plus(
-                completeThrough.isPresent() && ready.to().equals(to)
-                    ? repository.saveFinal(
-                        ready.folder(), set, ready.from(), to, completeThrough.getAsLong())
-                    : repository.save(ready.folder(), set, ready.from(), ready.to()));
+        stored.set(
+            stored
+                .get()
+                .plus(
+                    completeThrough.isPresent() && ready.to().equals(to)
+                        ? repository.saveFinal(
+                            ready.folder(), set, ready.from(), to, completeThrough.getAsLong())
+                        : repository.save(ready.folder(), set, ready.from(), ready.to())));
         var _ = spool.saved(true);
       } while (spool.last().orElseThrow().compareTo(to) < 0);
     }
-    return backups;
   }
 
   static FinalArchiveResult noBaseBackup() {

@@ -7,7 +7,6 @@ import io.setkeeper.core.backup.SetShutdown;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.mongodb.Mongods;
-import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
@@ -140,8 +139,7 @@ record Termination(BackupSettings settings, MongoClient mongod, Repository repos
   }
 
   private Supplier<MongoClient> clientOf(MongodAddress member) {
-    return () ->
-        DirectClient.openAt(member, settings.access(), "setkeeper-backup", Agent.CLIENT_TIMEOUT);
+    return () -> Agent.remote(member, settings.access());
   }
 
   /**

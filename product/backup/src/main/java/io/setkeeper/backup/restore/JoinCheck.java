@@ -11,6 +11,7 @@ import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.connection.DirectClient;
+import io.setkeeper.mongodb.connection.MongodAddress;
 import java.time.Duration;
 import org.bson.BsonDocument;
 import org.bson.BsonObjectId;
@@ -45,7 +46,7 @@ record JoinCheck(Membership members) {
     boolean needsAnswer = members.settings().isRestored() || !members.isPinned();
     try (MongoClient first =
         DirectClient.openRemote(
-            members.hosts().getFirst(),
+            MongodAddress.of(members.hosts().getFirst()),
             members.settings().access(),
             "setkeeper-restore",
             needsAnswer ? TIMEOUT : BRIEFLY,

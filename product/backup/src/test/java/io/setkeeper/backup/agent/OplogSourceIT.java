@@ -15,7 +15,6 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.CopyProgress;
-import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.repository.BackupFailure;
@@ -152,8 +151,7 @@ class OplogSourceIT {
           throw new MongoException("no answer");
         };
     MongodAddress address = new MongodAddress(settings(0).mongod(), "deleted.invalid");
-    Supplier<MongoClient> primary =
-        () -> DirectClient.openAt(address, MongodAccess.OPEN, "test", Duration.ofMinutes(1));
+    Supplier<MongoClient> primary = () -> Agent.remote(address, MongodAccess.OPEN);
 
     FinalArchiveResult alone =
         new FinalArchive(member, List.of(silent), repository, set, spool).run(stop, Backups.NONE);
@@ -166,6 +164,19 @@ class OplogSourceIT {
     Backups backups = repository.list();
     assertThat(backups.reach(base)).isEqualTo(last);
     assertThat(backups.lastSecond(base)).isGreaterThanOrEqualTo(last.seconds());
+
+    // The member's own part fails after the primary's part, because its last entry does not exist.
+    String other = "6b06ee4c1e690628ad44c897";
+    BaseBackup otherBase = repository.save(files, other, end, Optional.empty());
+    OpTime missing = new OpTime(last.term(), last.seconds() + 3600, 1);
+    FinalArchiveResult partial =
+        new FinalArchive(member, List.of(primary), repository, other, spool)
+            .run(new WriteStop.Result(missing, stop.stoppedAt()), Backups.NONE);
+
+    backups = repository.list();
+    assertThat(backups.reach(otherBase)).isBetween(last, OplogTail.newest(member).orElseThrow());
+    assertThat(partial.message())
+        .contains("after " + Instant.ofEpochSecond(backups.lastSecond(otherBase)));
   }
 
   /** The first connection fails. Choosing the member's own oplog then would record a gap. */
@@ -233,7 +244,10 @@ class OplogSourceIT {
   private Archiver archiver(MongoClient member, Role role, Repository repository) {
     return new Archiver(
         new OplogSource(
-            member, role::ahead, role::others, it -> Agent.remote(it, MongodAccess.OPEN)),
+            member,
+            role::ahead,
+            role::others,
+            it -> Agent.remote(MongodAddress.of(it), MongodAccess.OPEN)),
         role,
         repository,
         catalog,

@@ -36,28 +36,19 @@ public final class DirectClient {
   /**
    * Opens a client of a mongod on another machine, which may die without closing its connections.
    *
+   * @param mongod its host name need not resolve if the address is another one
    * @param silence the time after which a command without an answer fails
    */
   public static MongoClient openRemote(
-      HostPort mongod, MongodAccess access, String name, Duration timeout, Duration silence) {
-    return MongoClients.create(
-        settings(mongod, access, name, timeout)
-            .applyToSocketSettings(s -> s.readTimeout(silence.toMillis(), TimeUnit.MILLISECONDS))
-            .build());
-  }
-
-  /**
-   * Opens a client of a mongod whose host name may not resolve.
-   *
-   * @param timeout the time to reach the mongod, and for each answer
-   */
-  public static MongoClient openAt(
-      MongodAddress mongod, MongodAccess access, String name, Duration timeout) {
-    return MongoClients.create(
-        settings(new HostPort(mongod.name(), mongod.address().port()), access, name, timeout)
-            .inetAddressResolver(_ -> List.of(ClientFactory.addressOf(mongod)))
-            .applyToSocketSettings(s -> s.readTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS))
-            .build());
+      MongodAddress mongod, MongodAccess access, String name, Duration timeout, Duration silence) {
+    HostPort named = new HostPort(mongod.name(), mongod.address().port());
+    MongoClientSettings.Builder settings =
+        settings(named, access, name, timeout)
+            .applyToSocketSettings(s -> s.readTimeout(silence.toMillis(), TimeUnit.MILLISECONDS));
+    if (!named.equals(mongod.address())) {
+      settings.inetAddressResolver(_ -> List.of(ClientFactory.addressOf(mongod)));
+    }
+    return MongoClients.create(settings.build());
   }
 
   /**
