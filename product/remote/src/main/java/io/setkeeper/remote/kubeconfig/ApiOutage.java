@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -33,6 +34,7 @@ public final class ApiOutage {
   private final InstantSource clock;
   private final Map<String, Boolean> wasAllowed = new HashMap<>();
   private Optional<Consumer<String>> notices = Optional.empty();
+  private BooleanSupplier canRecover = () -> true;
   private boolean hasAnswered;
   private Instant recoveredAt = Instant.MIN;
 
@@ -43,6 +45,11 @@ public final class ApiOutage {
   /** Enables the waiting. The consumer receives a line at the start of each outage. */
   public synchronized void rideOut(Consumer<String> out) {
     notices = Optional.of(out);
+  }
+
+  /** Waits only while a condition holds, such as that the server's process is running. */
+  public synchronized void waitOnlyWhile(BooleanSupplier condition) {
+    canRecover = condition;
   }
 
   /** Waits for the first answer too, because the address is known to be right. */
@@ -80,7 +87,7 @@ public final class ApiOutage {
     Duration waited = Duration.between(since, now());
     if (isUnavailable) {
       hasAnswered &= waited.compareTo(ShutdownSignal.received() ? PATIENCE_AT_EXIT : PATIENCE) < 0;
-      if (hasAnswered) {
+      if (hasAnswered && canRecover.getAsBoolean()) {
         announce(code);
         return true;
       }

@@ -58,6 +58,16 @@ class KubeOutageTest {
   }
 
   @Test
+  void aRequestFailsOnceTheServerIsKnownToBeGone() {
+    kube.create(SECRET, secret("YQ=="));
+    kube.outage().waitOnlyWhile(notices::isEmpty);
+    api.failNext(503, 503, 503);
+
+    assertThatThrownBy(() -> kube.find(SECRET)).isInstanceOf(ApiRefusal.class);
+    assertThat(api.requests()).hasSize(3);
+  }
+
+  @Test
   void aTimeoutIsRepeated() {
     kube.create(SECRET, secret("YQ=="));
     CompletableFuture<String> notice = new CompletableFuture<>();

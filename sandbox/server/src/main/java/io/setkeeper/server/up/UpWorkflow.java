@@ -72,9 +72,18 @@ public record UpWorkflow(
    *     members
    */
   Optional<String> untilHealthy() throws InterruptedException {
-    try (Kube kube = Kube.open(server.state().kubeconfig())) {
+    try (Kube kube = connect()) {
       return await(kube, created(kube), false);
     }
+  }
+
+  /** Opens a client that repeats a request which a busy server has not answered in time. */
+  private Kube connect() {
+    Kube kube = Kube.open(server.state().kubeconfig());
+    kube.outage().rideOut(out::println);
+    kube.outage().assumeReachable();
+    kube.outage().waitOnlyWhile(() -> server.isRunning() && !ShutdownSignal.received());
+    return kube;
   }
 
   private void mentionWebUi(PrintWriter to) {
@@ -96,7 +105,7 @@ public record UpWorkflow(
    */
   public void attached() throws InterruptedException {
     Runtime.getRuntime().addShutdownHook(new Thread(this::end, "end"));
-    try (Kube kube = Kube.open(server.state().kubeconfig())) {
+    try (Kube kube = connect()) {
       var _ = await(kube, created(kube), true);
       out.println(HOW_TO_END);
       server.process().onExit().join();
