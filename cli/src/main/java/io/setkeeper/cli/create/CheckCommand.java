@@ -89,7 +89,7 @@ public final class CheckCommand implements Callable<Integer> {
       live.fix().forEach(streams.err()::println);
     }
     Bundle objects = read(at.namespace());
-    return report(objects, live.findings(objects), live.storageClasses());
+    return report(objects, live.findings(objects), live.storageClasses(objects));
   }
 
   private Bundle read(String namespace) {

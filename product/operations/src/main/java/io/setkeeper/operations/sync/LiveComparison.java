@@ -8,6 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.rule.ClaimClasses;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
@@ -26,8 +27,17 @@ public record LiveComparison(KubeSession at, List<String> paths) {
     return new ApplyCheck(files, this::namespace, fix).findings();
   }
 
-  /** The names of the cluster's StorageClasses; none if the user may not list them. */
-  public Set<String> storageClasses() {
+  /**
+   * The names of the cluster's StorageClasses; none if the files ask for no class, or if the user
+   * may not list them.
+   */
+  public Set<String> storageClasses(Bundle files) {
+    if (files
+        .sets()
+        .flatMap(set -> set.claims().stream())
+        .allMatch(it -> ClaimClasses.of(it).isEmpty())) {
+      return Set.of();
+    }
     return at.kube().listIfAllowed(Kind.STORAGE_CLASS, "").orElse(List.of()).stream()
         .map(Json::name)
         .collect(Collectors.toSet());
