@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # The cache, which is built once: the programs of Kubernetes and the unpacked packages.
 cache=${SETKEEPER_KUBERNETES:-${XDG_CACHE_HOME:-$HOME/.cache}/setkeeper/kubernetes}
 # The state of the cluster. Inside the node, $state/var is /var and $state/run is /run/cluster.
-state=${SETKEEPER_CLUSTER:-${XDG_STATE_HOME:-$HOME/.local/state}/setkeeper/cluster}
+state=${SETKEEPER_CLUSTER:-${XDG_STATE_HOME:-$HOME/.local/state}/setkeeper-cluster}
 # The port of the API server on 127.0.0.1 of this machine.
 api_port=${SETKEEPER_CLUSTER_PORT:-16443}
 # The cgroup of all pods, below each of cgroup_roots. It has its own name, because the machine may run another kubelet.
