@@ -48,7 +48,7 @@ class ReadmeIT {
    */
   private static String script(List<String> commands) {
     String start = "set -eux\ntrap './setkeeper down --volumes || true' EXIT\n";
-    String up = UP + " &\nfor i in {1..150}; do ./setkeeper status && break; sleep 1; done";
+    String up = UP + " &\nfor i in {1..50}; do sleep 3; ./setkeeper status && break; done";
     return commands.stream()
         .filter(command -> !command.equals(VERIFY))
         .map(command -> command.equals(UP) ? up : command)

@@ -1,7 +1,6 @@
 package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
@@ -119,10 +118,7 @@ class DiagnosisIT {
   }
 
   private static ConditionFactory eventually() {
-    return await()
-        .atMost(Duration.ofMinutes(2))
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofSeconds(1));
+    return TestSet.patiently("the diagnosis").atMost(Duration.ofMinutes(2));
   }
 
   private void patch(String secret, Map<String, String> data) {

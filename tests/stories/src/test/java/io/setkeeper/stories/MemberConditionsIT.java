@@ -1,7 +1,6 @@
 package io.setkeeper.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
@@ -121,7 +120,7 @@ class MemberConditionsIT {
   }
 
   private static ConditionFactory eventually() {
-    return await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(1));
+    return TestSet.patiently("a record of the problem").atMost(Duration.ofMinutes(2));
   }
 
   private static Document admin(MongoClient client, Document command) {

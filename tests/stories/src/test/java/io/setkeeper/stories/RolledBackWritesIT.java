@@ -48,7 +48,9 @@ class RolledBackWritesIT {
     shell.follow(setkeeper.ok("status"), "cp -R");
     assertThat(shell.ok("grep -rao lost-order rollback-" + pod).lines()).hasSize(500);
     assertThat(setkeeper.ok("explain")).contains(LOSS);
-    await().atMost(TIMEOUT).until(() -> setkeeper.ok("history").contains(LOSS));
+    TestSet.patiently("the history")
+        .atMost(TIMEOUT)
+        .until(() -> setkeeper.ok("history").contains(LOSS));
 
     // The new pod knows of the rollback only from its volume.
     long before = Status.pid(Status.of(setkeeper), pod, "mongo");

@@ -55,7 +55,7 @@ class StuckRoutersIT {
       assertResumes("a frozen shard primary, client of both routers", both);
       assertResumes("a frozen shard primary, client of one router", last);
     }
-    await()
+    TestSet.patiently("the history")
         .atMost(Duration.ofMinutes(1))
         .until(
             () -> setkeeper.ok("history", CONFIG),
