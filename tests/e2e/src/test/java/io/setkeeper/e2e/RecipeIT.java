@@ -7,22 +7,28 @@ import io.setkeeper.fixture.Seen;
 import io.setkeeper.fixture.Status;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.fixture.Writes;
+import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Writer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The tests of the recipe's set of three members. The set is formed once. Then its pods are
- * deleted, restarted and wiped while a client writes.
+ * The tests of the recipe's set of three members. The set is formed once. The CLI describes it, and
+ * its pods are deleted, restarted and wiped while a client writes.
  */
 @Order(2)
 class RecipeIT {
@@ -62,19 +68,81 @@ class RecipeIT {
   }
 
   @Test
-  void theCommandReportsTheMembersTheirNamesAndTheSidecarsLog() {
-    Cli setkeeper = set.cli();
-
+  void statusExplainUriAndLogsDescribeTheSetAndChangeNothing() {
+    Cli setkeeper = set.clusterCli();
     JsonNode status = Status.pollUntilHealthy(setkeeper);
+    Seen before = set.awaitWhole(3, 3);
 
     assertThat(status.path("set").asString()).isEqualTo("rs0");
     assertThat(status.path("members").valueStream().map(m -> m.path("state").asString()))
         .containsExactlyInAnyOrder("PRIMARY", "SECONDARY", "SECONDARY");
+    assertThat(status.path("primary").asString()).isEqualTo(before.self());
     assertThat(status.path("keeper").path("writer")).isEqualTo(status.path("primary"));
-    assertThat(setkeeper.ok("uri", "--internal"))
-        .startsWith("mongodb://mongo-0.mongo.recipe.svc.cluster.local:27017,mongo-1.")
-        .endsWith("/?replicaSet=rs0");
+    assertThat(setkeeper.ok("explain"))
+        .contains("Nothing to do", "Config: unchanged.", "Nothing was changed.");
+    assertThat(List.of(setkeeper.ok("uri"), set.cli().ok("uri", "--internal")))
+        .containsOnly(
+            before.members().stream()
+                .map(Seen.Member::host)
+                .sorted()
+                .collect(Collectors.joining(",", "mongodb://", "/?replicaSet=rs0")));
     assertThat(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")).contains("mongo-0");
+    assertThat(set.awaitWhole(3, 3).version()).isEqualTo(before.version());
+  }
+
+  @Test
+  void thePageListsTheSetAndKnowsTheSyncSourcesOfItsMembers() {
+    try (Background ui = Background.start(set.clusterCli().builder("ui"))) {
+      String api =
+          TestSet.patiently("the page's address").until(ui::out, it -> it.endsWith("/\n")).strip()
+              + "api/";
+
+      TestSet.patiently("a healthy row")
+          .untilAsserted(
+              () -> {
+                JsonNode sets = get(api + "sets");
+                // The volumes are on this machine's disk, which may be nearly full.
+                boolean isFull =
+                    sets.findValuesAsString("reason").stream()
+                        .anyMatch(it -> it.startsWith("the disk of mongo-"));
+                assertThat(sets.findValuesAsString("condition"))
+                    .containsExactly(isFull ? "problem" : "healthy");
+              });
+      TestSet.patiently("two sync sources")
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          get(api + "set?name=mongo&namespace=" + set.namespace())
+                              .findValuesAsString("syncSource"))
+                      .hasSize(2)
+                      .contains(set.primary()));
+    }
+  }
+
+  private static JsonNode get(String address) throws IOException {
+    try (InputStream body = URI.create(address).toURL().openStream()) {
+      return JsonMapper.shared().readTree(body);
+    }
+  }
+
+  /**
+   * On a busy machine, a mongod answers its sidecar too late. So the history may have gaps, and may
+   * lack the moment without a primary.
+   */
+  @Test
+  void historyTellsWhyThePrimaryHasChanged() {
+    String former = set.primary();
+    set.kill(former, "mongo");
+
+    TestSet.patiently("the failover in the history")
+        .untilAsserted(
+            () ->
+                assertThat(set.clusterCli().ok("history", "--since", "1h"))
+                    .contains(
+                        former + "  mongod ended: it was killed (SIGKILL)",
+                        former + "  Unavailable for")
+                    .containsPattern("(?s)Elected primary.*Elected primary")
+                    .doesNotContain("so far"));
   }
 
   @Test

@@ -2,34 +2,27 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.client.utils.Serialization;
 import io.setkeeper.fixture.Route;
-import io.setkeeper.fixture.Seen;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.fixture.Writes;
-import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Writer;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/** The tests of the {@code ./setkeeper} verbs on a set in a cluster, run as a user does. */
+/** The CLI on a set in a cluster: its proxies, the kubectl plugin, and its refusals. */
+@Tag("long")
 class VerbsIT {
   private static final List<List<String>> VERBS =
       List.of(
@@ -51,83 +44,6 @@ class VerbsIT {
   }
 
   @Test
-  void statusExplainUriAndLogsDescribeTheSetAndChangeNothing() {
-    TestSet.patiently("status says that it is healthy")
-        .until(() -> setkeeper.run("status").exitCode() == 0);
-    Seen before = set.awaitWhole(3, 3);
-
-    Map<?, ?> status = Serialization.unmarshal(setkeeper.ok("status", "-o", "json"), Map.class);
-    assertThat(status.get("set")).isEqualTo("rs0");
-    assertThat(status.get("healthy")).isEqualTo(true);
-    assertThat(status.get("primary")).isEqualTo(before.self());
-    assertThat(status.get("members")).asInstanceOf(InstanceOfAssertFactories.LIST).hasSize(3);
-    assertThat(setkeeper.ok("explain"))
-        .contains("Nothing to do", "Config: unchanged.", "Nothing was changed.");
-    assertThat(setkeeper.ok("uri"))
-        .startsWith("mongodb://")
-        .contains(before.members().stream().map(Seen.Member::host).toList())
-        .endsWith("/?replicaSet=rs0");
-    assertThat(setkeeper.ok("logs", "mongo-0", "-c", "mongo-sidecar")).contains("mongo-0");
-    assertThat(set.awaitWhole(3, 3).version()).isEqualTo(before.version());
-  }
-
-  @Test
-  void thePageListsTheSetAndKnowsTheSyncSourcesOfItsMembers() {
-    try (Background ui = Background.start(setkeeper.builder("ui"))) {
-      String api =
-          TestSet.patiently("the page's address").until(ui::out, it -> it.endsWith("/\n")).strip()
-              + "api/";
-
-      TestSet.patiently("a healthy row")
-          .untilAsserted(
-              () -> {
-                JsonNode sets = get(api + "sets");
-                // The volumes are on this machine's disk, which may be nearly full.
-                boolean isFull =
-                    sets.findValuesAsString("reason").stream()
-                        .anyMatch(it -> it.startsWith("the disk of mongo-"));
-                assertThat(sets.findValuesAsString("condition"))
-                    .containsExactly(isFull ? "problem" : "healthy");
-              });
-      TestSet.patiently("two sync sources")
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          get(api + "set?name=mongo&namespace=" + set.namespace())
-                              .findValuesAsString("syncSource"))
-                      .hasSize(2)
-                      .contains(set.primary()));
-    }
-  }
-
-  private static JsonNode get(String address) throws IOException {
-    try (InputStream body = URI.create(address).toURL().openStream()) {
-      return JsonMapper.shared().readTree(body);
-    }
-  }
-
-  /**
-   * On a busy machine, a mongod answers its sidecar too late. So the history may have gaps, and may
-   * lack the moment without a primary.
-   */
-  @Test
-  void historyTellsWhyThePrimaryHasChanged() {
-    String former = set.primary();
-    set.kill(former, "mongo");
-
-    TestSet.patiently("the failover in the history")
-        .untilAsserted(
-            () ->
-                assertThat(setkeeper.ok("history", "--since", "1h"))
-                    .contains(
-                        former + "  mongod ended: it was killed (SIGKILL)",
-                        former + "  Unavailable for")
-                    .containsPattern("(?s)Elected primary.*Elected primary")
-                    .doesNotContain("so far"));
-  }
-
-  @Test
-  @Tag("long")
   void aDriverAtTheProxiesLosesNothingWhileThePrimaryIsDeletedAndTheSetIsScaled() throws Exception {
     try (Writer writer = Route.throughConnect(set).startWriter("proxies")) {
       set.deleteAndAwaitAnew(set.primary());
@@ -150,7 +66,6 @@ class VerbsIT {
   @Test
   @Tag("cluster")
   @ClusterNeeds(ClusterNeeds.Thing.KUBECTL)
-  @Tag("long")
   void itIsAPluginOfKubectl(@TempDir Path bin) throws IOException {
     Path link = bin.resolve("kubectl-setkeeper");
     Files.createSymbolicLink(link, set.target().checkout().resolve("setkeeper"));
@@ -164,7 +79,6 @@ class VerbsIT {
   }
 
   @Test
-  @Tag("long")
   void anotherNamespaceIsRefusedByEveryVerb() {
     for (List<String> verb : VERBS) {
       refused(Target.cli(set.target().kubeconfig(), "nowhere").run(verb), "nowhere");
@@ -174,7 +88,6 @@ class VerbsIT {
   @Test
   @Tag("cluster")
   @ClusterNeeds(ClusterNeeds.Thing.RIGHTS)
-  @Tag("long")
   void aUserWithoutRightsSeesWhichAreMissingAndNothingIsChanged(@TempDir Path folder)
       throws IOException {
     Cli stranger = Target.cli(Stranger.kubeconfig(set, folder), set.namespace());
