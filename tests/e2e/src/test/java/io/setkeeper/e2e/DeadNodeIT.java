@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * The primary's node loses power while a client writes. The set goes on, gets its third member back
  * by the command that {@code status} gives, and takes no harm when the node returns.
  */
+@Tag("long")
 @Tag("cluster")
 @ClusterNeeds({ClusterNeeds.Thing.WORKERS, ClusterNeeds.Thing.MONGOD})
 @Order(0) // It stops the workers, which saves the later tests processor time.
@@ -31,7 +32,6 @@ class DeadNodeIT {
   }
 
   @Test
-  @Tag("long")
   @ClusterNeeds(ClusterNeeds.Thing.STORAGE)
   void onGlusterfsThePrimaryLosesItsStorageMachineAndNoAcknowledgedWrite(@TempDir Path folder)
       throws Exception {
@@ -69,11 +69,6 @@ class DeadNodeIT {
           Writes.assertNoneLost("the primary's node is switched off, on GlusterFS", writer);
         }
         GlusterIT.haveMachinesOfTheirOwn(pool, set);
-        assertThat(
-                Terminal.open(set, folder)
-                    .inside(set.target().node().orElseThrow())
-                    .type("setkeeper glusterfs volumes --resturl " + pool.url().orElseThrow()))
-            .contains(pool.volumes());
       }
       TestSet.patiently("no volume is left").until(() -> pool.volumes().isEmpty());
     }

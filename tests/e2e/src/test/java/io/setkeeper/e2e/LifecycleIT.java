@@ -300,11 +300,17 @@ class LifecycleIT {
 
   @Test
   @Order(6)
-  void theKeyFileAndAllPasswordsAreRotatedInSpiteOfInterruptions() throws Exception {
+  void theApplicationsPasswordIsRotatedInSpiteOfInterruptions() throws Exception {
+    step("application's password", this::rotateTheApplicationsPassword);
+  }
+
+  @Test
+  @Tag("long")
+  @Order(7)
+  void theKeyFileAndTheSidecarsPasswordAreRotatedInSpiteOfInterruptions() throws Exception {
     restartingStep(
-        "key file and passwords",
+        "key file and password",
         () -> {
-          rotateTheApplicationsPassword();
           String key = shop.secret("shop-auth", "key");
           assertThat(interrupted(documented(ROTATION, "rotate key-file")))
               .contains("is already in progress", "with the new key");
@@ -355,7 +361,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void certificatesFromTheCommandAndTheCronJobAreLoadedWithoutARestartOfAMember() throws Exception {
     step(
         "certificate",
@@ -371,7 +377,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
-  @Order(8)
+  @Order(9)
   void theCaIsReplacedWithOneRestartOfTheApplication() throws Exception {
     restartingStep(
         "CA",
@@ -386,7 +392,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
-  @Order(9)
+  @Order(10)
   void aForeignCaInTheSecretIsNamedAndThePrintedCommandsUndoIt() throws Exception {
     restartingStep(
         "foreign CA",
@@ -417,7 +423,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void anInterruptedUpgradeResumesAndBackupsWorkWithTheNewVersion() throws Exception {
     restartingStep(
         "upgrade",
@@ -446,7 +452,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void aDroppedCollectionIsReadFromThePastAndRestored() throws Exception {
     restoringStep(
         "past data",
@@ -507,7 +513,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   void aDropAndADeleteManyAreFoundAndUndoneWithThePrintedCommands() throws Exception {
     restoringStep(
         "accidents",
@@ -537,7 +543,7 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(13)
+  @Order(14)
   void theNamespaceIsLostAndTheSetReturnsFromItsRepository() throws Exception {
     restoringStep(
         "lost namespace",
@@ -564,7 +570,8 @@ class LifecycleIT {
   }
 
   @Test
-  @Order(14)
+  @Tag("long")
+  @Order(15)
   void anInPlaceRestoreIsResumedAfterAKillAndKeepsTheConnectionSecret() throws Exception {
     restartingStep(
         "in-place restore",

@@ -13,6 +13,8 @@ import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.bson.Document;
@@ -105,6 +107,23 @@ class SingleMemberIT {
 
   @Test
   @Order(4)
+  void theMemberRestartsWithANewKeyFileAndAGivenPassword() throws IOException {
+    String key = set.secret("shop-auth", "key");
+    Path password = Files.writeString(set.folder().resolve("password"), "battery-staple\n");
+
+    assertThat(setkeeper.ok("rotate", "key-file")).contains("with the new key");
+    assertThat(setkeeper.reading(password).ok("rotate", "password", "--password-stdin"))
+        .contains("with the new password")
+        .doesNotContain("battery-staple");
+
+    assertThat(set.secret("shop-auth", "key")).doesNotContain(key);
+    try (MongoClient client = set.as("setkeeper:battery-staple").connect()) {
+      assertThat(client.listDatabaseNames()).contains("admin");
+    }
+  }
+
+  @Test
+  @Order(5)
   void tlsBecomesOptionalIsRequiredAgainAndIsDisabled() {
     setkeeper.ok("tls", "off", "--for-clients");
     assertThat(mongodCommand()).contains("preferTLS");
@@ -117,7 +136,7 @@ class SingleMemberIT {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void authenticationIsDisabledAndAClientWritesWithoutCredentials() {
     setkeeper.ok("auth", "off", "--accept-double-writes");
 
@@ -127,7 +146,7 @@ class SingleMemberIT {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void authenticationIsEnabledOnceTheRiskForWritesIsAccepted() {
     setkeeper.ok("auth", "off", "--accept-double-writes");
     set.kubectl().ok("delete", "secret", "shop-auth", "--ignore-not-found");
@@ -146,7 +165,7 @@ class SingleMemberIT {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void aCertificateForAnotherNameIsRefused() {
     Authority other = Authority.named("other");
     set.putSecret(
@@ -158,7 +177,7 @@ class SingleMemberIT {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void tlsIsEnabledWithANewCa() {
     setkeeper.ok("tls", "off");
     set.kubectl().ok("delete", "secret", "shop-tls", "shop-ca", "--ignore-not-found");
