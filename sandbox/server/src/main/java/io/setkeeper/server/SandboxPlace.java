@@ -69,7 +69,7 @@ public record SandboxPlace(StateFolder folder, Environment environment, Optional
     if (own.credentials().isPresent()) {
       return new MongodAccess(own.credentials(), tls, own.keyFile());
     }
-    try (Kube kube = Kube.open(folder.kubeconfig())) {
+    try (Kube kube = ServerProcess.connect(folder, _ -> {})) {
       SetLogin login = SetLogin.of(kube, set);
       return new MongodAccess(
           login.preferred(), tls, login.user().flatMap(_ -> new SidecarSecrets(kube).keyFile(set)));

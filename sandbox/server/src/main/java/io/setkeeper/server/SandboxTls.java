@@ -25,7 +25,7 @@ public record SandboxTls(StateFolder state, String namespace, PodTemplate templa
    * Secret.
    */
   public static Optional<TlsSettings> of(StateFolder state, MongoSet set) {
-    try (Kube kube = Kube.open(state.kubeconfig())) {
+    try (Kube kube = ServerProcess.connect(state, _ -> {})) {
       // After a scale-down to 0, the files of the remaining pods are about to be deleted.
       return kube.find(set.ref())
           .filter(_ -> set.replicas() > 0)

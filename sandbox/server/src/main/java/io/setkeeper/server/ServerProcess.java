@@ -2,6 +2,7 @@ package io.setkeeper.server;
 
 import io.setkeeper.remote.ErrorLog;
 import io.setkeeper.remote.Refusal;
+import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.kubeconfig.ClientWarmUp;
 import io.setkeeper.sandbox.node.ProcessGroups;
 import io.setkeeper.server.mongod.MongodProgram;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -67,6 +69,26 @@ public record ServerProcess(StateFolder state, ProcessHandle process) {
    */
   public static ServerProcess require(StateFolder state) {
     return find(state).orElseThrow(() -> notRunning(state));
+  }
+
+  /**
+   * Opens a client of a sandbox's API server. On a busy machine, the server may not answer in time.
+   * The client then repeats its request, unless the server or this process is stopping.
+   *
+   * @param notices receives a line when that happens
+   */
+  public static Kube connect(StateFolder state, Consumer<String> notices) {
+    Kube kube = Kube.open(state.kubeconfig());
+    kube.outage()
+        .rideOutTimeouts(
+            notices,
+            () ->
+                !ShutdownSignal.received()
+                    && pid(state)
+                        .flatMap(ProcessHandle::of)
+                        .filter(it -> !ProcessEnd.hasEnded(it))
+                        .isPresent());
+    return kube;
   }
 
   /** The refusal for a folder without a server. */

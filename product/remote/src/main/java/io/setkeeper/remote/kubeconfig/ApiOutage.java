@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * The decision whether a client waits for an API server that is unavailable. Thread-safe.
@@ -34,7 +35,7 @@ public final class ApiOutage {
   private final InstantSource clock;
   private final Map<String, Boolean> wasAllowed = new HashMap<>();
   private Optional<Consumer<String>> notices = Optional.empty();
-  private BooleanSupplier canRecover = () -> true;
+  private IntPredicate canRecover = _ -> true;
   private boolean hasAnswered;
   private Instant recoveredAt = Instant.MIN;
 
@@ -47,9 +48,14 @@ public final class ApiOutage {
     notices = Optional.of(out);
   }
 
-  /** Waits only while a condition holds, such as that the server's process is running. */
-  public synchronized void waitOnlyWhile(BooleanSupplier condition) {
-    canRecover = condition;
+  /**
+   * Enables the waiting for a server on this machine. Only a request without a response is
+   * repeated, and only while the server is running.
+   */
+  public synchronized void rideOutTimeouts(Consumer<String> out, BooleanSupplier isRunning) {
+    rideOut(out);
+    assumeReachable();
+    canRecover = code -> code == NO_RESPONSE && isRunning.getAsBoolean();
   }
 
   /** Waits for the first answer too, because the address is known to be right. */
@@ -87,7 +93,7 @@ public final class ApiOutage {
     Duration waited = Duration.between(since, now());
     if (isUnavailable) {
       hasAnswered &= waited.compareTo(ShutdownSignal.received() ? PATIENCE_AT_EXIT : PATIENCE) < 0;
-      if (hasAnswered && canRecover.getAsBoolean()) {
+      if (hasAnswered && canRecover.test(code)) {
         announce(code);
         return true;
       }

@@ -58,13 +58,16 @@ class KubeOutageTest {
   }
 
   @Test
-  void aRequestFailsOnceTheServerIsKnownToBeGone() {
-    kube.create(SECRET, secret("YQ=="));
-    kube.outage().waitOnlyWhile(notices::isEmpty);
-    api.failNext(503, 503, 503);
+  void aLocalServerIsAskedAgainOnlyWhileItRunsAndNotAfterAnError() {
+    kube.outage().rideOutTimeouts(notices::add, notices::isEmpty);
 
+    api.failNext(500);
     assertThatThrownBy(() -> kube.find(SECRET)).isInstanceOf(ApiRefusal.class);
-    assertThat(api.requests()).hasSize(3);
+    assertThat(notices).isEmpty();
+
+    api.close();
+    assertThatThrownBy(() -> kube.find(SECRET)).isInstanceOf(ApiRefusal.class);
+    assertThat(notices).singleElement().asString().contains("no response");
   }
 
   @Test

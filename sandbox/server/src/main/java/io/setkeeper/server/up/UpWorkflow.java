@@ -72,18 +72,9 @@ public record UpWorkflow(
    *     members
    */
   Optional<String> untilHealthy() throws InterruptedException {
-    try (Kube kube = connect()) {
+    try (Kube kube = ServerProcess.connect(server.state(), out::println)) {
       return await(kube, created(kube), false);
     }
-  }
-
-  /** Opens a client that repeats a request which a busy server has not answered in time. */
-  private Kube connect() {
-    Kube kube = Kube.open(server.state().kubeconfig());
-    kube.outage().rideOut(out::println);
-    kube.outage().assumeReachable();
-    kube.outage().waitOnlyWhile(() -> server.isRunning() && !ShutdownSignal.received());
-    return kube;
   }
 
   private void mentionWebUi(PrintWriter to) {
@@ -105,7 +96,7 @@ public record UpWorkflow(
    */
   public void attached() throws InterruptedException {
     Runtime.getRuntime().addShutdownHook(new Thread(this::end, "end"));
-    try (Kube kube = connect()) {
+    try (Kube kube = ServerProcess.connect(server.state(), out::println)) {
       var _ = await(kube, created(kube), true);
       out.println(HOW_TO_END);
       server.process().onExit().join();
