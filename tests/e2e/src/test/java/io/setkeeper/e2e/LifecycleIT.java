@@ -567,6 +567,7 @@ class LifecycleIT {
           application.awaitWrites();
           installation.takeOver();
         });
+    awaitArchive("any step after the lost namespace", lastStepFinished);
   }
 
   @Test

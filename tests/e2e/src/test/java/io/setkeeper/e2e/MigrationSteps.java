@@ -129,6 +129,7 @@ final class MigrationSteps implements AutoCloseable {
             terminal.command(command).killAt("Step: Return the votes");
             crash(
                 TestSet.patiently("a primary in the source")
+                    .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(100))
                     .until(this::primaryOfTheFirstPod, source.hosts()::contains));
           }

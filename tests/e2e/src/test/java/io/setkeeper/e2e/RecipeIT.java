@@ -132,17 +132,29 @@ class RecipeIT {
   @Test
   void historyTellsWhyThePrimaryHasChanged() {
     String former = set.primary();
+    // The first election may not be in the history yet.
+    long elections = Math.max(1, elections(history()));
     set.kill(former, "mongo");
 
     TestSet.patiently("the failover in the history")
         .untilAsserted(
-            () ->
-                assertThat(set.clusterCli().ok("history", "--since", "1h"))
-                    .contains(
-                        former + "  mongod ended: it was killed (SIGKILL)",
-                        former + "  Unavailable for")
-                    .containsPattern("(?s)Elected primary.*Elected primary")
-                    .doesNotContain("so far"));
+            () -> {
+              String history = history();
+              assertThat(elections(history)).as(history).isGreaterThan(elections);
+              assertThat(history)
+                  .contains(
+                      former + "  mongod ended: it was killed (SIGKILL)",
+                      former + "  Unavailable for")
+                  .doesNotContain("so far");
+            });
+  }
+
+  private static String history() {
+    return set.clusterCli().ok("history", "--since", "1h");
+  }
+
+  private static long elections(String history) {
+    return history.lines().filter(line -> line.contains("Elected primary")).count();
   }
 
   @Test

@@ -157,6 +157,7 @@ class ResizeIT {
             .start();
     try {
       TestSet.patiently("the StatefulSet is about to be replaced")
+          .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(10))
           .until(() -> isLeaving(set, former) || !process.isAlive());
       assertThat(process.isAlive()).as("the command is still at work").isTrue();

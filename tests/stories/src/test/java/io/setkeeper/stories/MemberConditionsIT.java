@@ -120,7 +120,7 @@ class MemberConditionsIT {
   }
 
   private static ConditionFactory eventually() {
-    return TestSet.patiently("a record of the problem").atMost(Duration.ofMinutes(2));
+    return TestSet.patiently("the problem in the history and Events").atMost(Duration.ofMinutes(2));
   }
 
   private static Document admin(MongoClient client, Document command) {

@@ -16,6 +16,7 @@ import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,10 +110,17 @@ class SingleMemberIT {
   @Order(4)
   void theMemberRestartsWithANewKeyFileAndAGivenPassword() throws IOException {
     String key = set.secret("shop-auth", "key");
+    List<String> pods = set.uids();
     Path password = Files.writeString(set.folder().resolve("password"), "battery-staple\n");
 
     assertThat(setkeeper.ok("rotate", "key-file")).contains("with the new key");
-    assertThat(setkeeper.reading(password).ok("rotate", "password", "--password-stdin"))
+    assertThat(set.uids()).hasSize(1).isNotEqualTo(pods);
+    assertThat(
+            setkeeper
+                .reading(password)
+                .run("rotate", "password", "--password-stdin")
+                .succeeded()
+                .all())
         .contains("with the new password")
         .doesNotContain("battery-staple");
 

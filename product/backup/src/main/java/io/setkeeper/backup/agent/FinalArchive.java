@@ -60,7 +60,7 @@ record FinalArchive(
 
   private FinalArchiveResult run(WriteStop.Result stop, Backups known, String whyUnconfirmed)
       throws InterruptedException {
-    // It has each segment that is uploaded, so that a failure names the archive's true end.
+    // Updated after each uploaded segment, so that a failure reports where the archive ends.
     AtomicReference<Backups> stored = new AtomicReference<>(known);
     try {
       Backups backups = repository.list();

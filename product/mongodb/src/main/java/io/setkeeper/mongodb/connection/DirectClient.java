@@ -36,7 +36,8 @@ public final class DirectClient {
   /**
    * Opens a client of a mongod on another machine, which may die without closing its connections.
    *
-   * @param mongod its host name need not resolve if the address is another one
+   * @param mongod the address to connect to, and the name in its certificate, which need not
+   *     resolve
    * @param silence the time after which a command without an answer fails
    */
   public static MongoClient openRemote(

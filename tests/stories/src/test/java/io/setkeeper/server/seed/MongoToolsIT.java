@@ -101,8 +101,8 @@ class MongoToolsIT {
     Path dump = Files.createTempDirectory(folder, "").resolve("dump");
     String compression = any.flag() ? "--gzip" : "--verbose=0";
     tool("mongodump", compression, (isArchive ? "--archive=" : "--out=") + dump);
-    // mongorestore misreads a name that mongodump has shortened: a plus sign becomes a space. Then
-    // the seed is compared with the original data.
+    // If mongodump has shortened a name, mongorestore takes its + and % for URL encoding. Then the
+    // seed is compared with the original data.
     if (isArchive || contents().stream().noneMatch(LONG_NAME_WITH_ESCAPE.asPredicate())) {
       dropAll();
       tool(
