@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
  * The adoption of a set that the old sidecar formed. Setkeeper's container takes the place of the
  * old one. This replaces each pod once, and changes nothing else.
  */
-@Tag("long")
 @Order(1)
 class AdoptionIT {
   private static final String ELSEWHERE = "elsewhere.example:27017";
@@ -25,7 +24,7 @@ class AdoptionIT {
   @Test
   @Tag("cluster")
   @ClusterNeeds(ClusterNeeds.Thing.ADDRESSES)
-  void aSetNamedByItsPodsNamesIsKeptAsItIs() throws Exception {
+  void aSetNamedByItsPodsNamesIsKeptAsItIsAndScalesToFiveAndBack() throws Exception {
     try (TestSet set = TestSet.in(Target.fromProperties(), "adoption", "mongo")) {
       Legacy legacy = Legacy.start(set, 3);
       OldSidecar.byNames(set).form(List.of(0, 3, 4));
@@ -35,18 +34,26 @@ class AdoptionIT {
       Seen after = legacy.adopt(Legacy.Swap.ORPHANED, now -> now.isWhole(3) && now.voters() == 3);
       assertThat(set.ids()).isEqualTo(ids);
       assertThat(after.setId()).isEqualTo(before.setId());
-      set.scale(5);
-      Seen grown = set.awaitWhole(5, 5);
-      assertThat(grown.members())
-          .extracting(Seen.Member::id)
-          .contains(0, 3, 4)
-          .doesNotHaveDuplicates();
+      try (ConfigWatch watch = ConfigWatch.start(set)) {
+        set.scale(5);
+        Seen grown = set.awaitWhole(5, 5);
+        assertThat(grown.members())
+            .extracting(Seen.Member::id)
+            .contains(0, 3, 4)
+            .doesNotHaveDuplicates();
+
+        set.scale(3);
+        watch.awaitAtRest(3, 3);
+        assertThat(watch.violations()).isEmpty();
+      }
+      assertThat(set.ids()).isEqualTo(ids);
     }
   }
 
   @Test
   @Tag("cluster")
   @ClusterNeeds(ClusterNeeds.Thing.ADDRESSES)
+  @Tag("long")
   void aSetNamedByItsPodsAddressesIsRenamedFirst() throws Exception {
     try (TestSet set = TestSet.in(Target.fromProperties(), "adoption-ip", "mongo")) {
       Legacy legacy = Legacy.start(set, 3);
@@ -70,6 +77,7 @@ class AdoptionIT {
    * not answer.
    */
   @Test
+  @Tag("long")
   void faultsAreCorrectedAndAnUnknownMemberIsKept() throws Exception {
     try (TestSet set = TestSet.in(Target.fromProperties(), "adoption-wrong", "mongo")) {
       Legacy legacy = Legacy.start(set, 8);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("cluster")
 @Needs({Need.HELM_3, Need.HELM_4})
-@ClusterNeeds({ClusterNeeds.Thing.NODE, ClusterNeeds.Thing.RELEASES})
+@ClusterNeeds(ClusterNeeds.Thing.NODE)
 class HelmReleaseIT {
   @Test
   void aReleaseIsInstalledUpgradedRolledBackAndTested() {
@@ -55,6 +55,7 @@ class HelmReleaseIT {
   @Tag("long")
   @EnumSource(names = {"HELM_3", "HELM_4"})
   @Execution(ExecutionMode.CONCURRENT)
+  @ClusterNeeds(ClusterNeeds.Thing.RELEASES)
   void noUpgradeAndNoRollbackUndoesAChangeOfTheSet(Need program) throws Exception {
     Target target = Target.fromProperties();
     List<String> images = target.releaseImages().reversed();

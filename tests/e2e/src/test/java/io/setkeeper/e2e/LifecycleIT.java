@@ -53,7 +53,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Needs({Need.PYMONGO, Need.RESTIC, Need.S3, Need.MONGODUMP, Need.HELM_3})
 @ClusterNeeds({
   ClusterNeeds.Thing.WORKERS,
-  ClusterNeeds.Thing.RELEASES,
+  ClusterNeeds.Thing.MONGOD,
   ClusterNeeds.Thing.BACKUPS,
   ClusterNeeds.Thing.POD_SECURITY
 })
@@ -79,7 +79,9 @@ class LifecycleIT {
 
   private final Target target = Target.fromProperties();
 
-  private String formerImage;
+  /** The version before the newest one, if the cluster has an image of it. */
+  private String firstImage;
+
   private Nodes nodes;
   private Bucket bucket;
   private ReferenceSet shop;
@@ -92,7 +94,8 @@ class LifecycleIT {
 
   @BeforeAll
   void install(@TempDir Path directory) throws Exception {
-    formerImage = target.releaseImages().reversed().get(1);
+    firstImage =
+        target.releaseImages().reversed().stream().skip(1).findFirst().orElse(target.mongodImage());
     nodes = Nodes.up();
     bucket = new Bucket(target.node().orElseThrow(), directory);
     shop =
@@ -116,7 +119,7 @@ class LifecycleIT {
       new ApplicationPod(set).loadImage(directory);
       migrateTo(files);
     } else {
-      installation.install(target.withMongod(formerImage));
+      installation.install(target.withMongod(firstImage));
       new ApplicationPod(set).loadImage(directory);
     }
     awaitHealthy();
@@ -183,6 +186,7 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("long")
   @Order(2)
   void itScalesToFiveAndBackAndTheRemainingMembersKeepTheirIds() throws Exception {
     step(
@@ -423,12 +427,14 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("long")
   @Order(11)
+  @ClusterNeeds(ClusterNeeds.Thing.RELEASES)
   void anInterruptedUpgradeResumesAndBackupsWorkWithTheNewVersion() throws Exception {
     restartingStep(
         "upgrade",
         () -> {
-          String former = formerImage.replaceFirst(".*:", "");
+          String former = firstImage.replaceFirst(".*:", "");
           String next = target.releaseImages().getLast().replaceFirst(".*:", "");
           String said =
               interrupted(

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * The tests with failures of the node and of the API server. They run only on {@code e2e/cluster},
  * which owns both.
  */
+@Tag("long")
 @Tag("cluster")
 @Isolated("it stops the API server")
 @ClusterNeeds(ClusterNeeds.Thing.NODE)
@@ -43,7 +44,6 @@ class NodeIT {
   }
 
   @Test
-  @Tag("long")
   void withoutAnApiServerForAMinuteTheSetTakesWritesAllTheTime() throws Exception {
     Seen before = set.awaitWhole(3, 3);
     try (Writer writer = set.startWriter("no-api")) {
@@ -65,7 +65,6 @@ class NodeIT {
   }
 
   @Test
-  @Tag("long")
   @ClusterNeeds({ClusterNeeds.Thing.NODE, ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.BACKUPS})
   void aRestoreFinishesAlthoughTheApiServerStopsForAMinute() throws Exception {
     Document order = new Document("_id", "order");
@@ -108,7 +107,6 @@ class NodeIT {
   }
 
   @Test
-  @Tag("long")
   void aKubeletThatIsRestartedChangesNothing() throws Exception {
     Seen before = set.awaitWhole(3, 3);
     List<String> uids = set.uids();
@@ -156,7 +154,6 @@ class NodeIT {
   }
 
   @Test
-  @Tag("long")
   void aKilledSidecarIsRestartedAndContinues() {
     String primary = set.primary();
     int restarts = set.restarts(primary, "mongo-sidecar");

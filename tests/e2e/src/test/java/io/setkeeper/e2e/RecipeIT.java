@@ -176,6 +176,25 @@ class RecipeIT {
     assertThat(set.ids()).isEqualTo(ids);
   }
 
+  /** {@link NodeIT} also cordons the node, for which it must run alone. */
+  @Test
+  @Tag("cluster")
+  void theBudgetAllowsOneEvictionAndNoWriteFails() throws Exception {
+    Story.underAWriter(
+        set,
+        "an eviction",
+        () -> {
+          List<Pod> pods = set.pods();
+          TestSet.patiently("the first eviction").until(() -> evict(pods.getFirst()));
+          assertThat(pods.subList(1, 3)).noneMatch(RecipeIT::evict);
+          awaitAllAnew(List.of(pods.getFirst().getMetadata().getUid()));
+        });
+  }
+
+  private static boolean evict(Pod pod) {
+    return set.client().pods().resource(pod).evict();
+  }
+
   @Test
   @Tag("long")
   void podsThatAreAllDeletedAtOnceComeBackAsTheSetThatTheyWere() throws Exception {

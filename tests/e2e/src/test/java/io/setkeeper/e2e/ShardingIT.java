@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A sharded cluster from {@code create}, with a login, TLS, and sets of one member. */
+@Tag("long")
 @Tag("cluster")
 @ClusterNeeds({
   ClusterNeeds.Thing.MONGOD,

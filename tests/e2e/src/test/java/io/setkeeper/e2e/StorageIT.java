@@ -88,10 +88,13 @@ class StorageIT {
 
   @Test
   @Order(1)
-  void aBaseBackupComesFromAVolumeSnapshotAndPassesItsRestoreTest() {
+  void aBaseBackupComesFromAVolumeSnapshotAndPassesItsRestoreTestBeforeAnUpgradeIsFinished() {
     TestSet.patiently("the first base backup").until(() -> set.backups().report().has("copied"));
 
-    assertThat(setkeeper.ok("backup", "now")).contains("found identical data");
+    set.runOnPrimary(Document.parse("{setFeatureCompatibilityVersion: '7.0', confirm: true}"));
+
+    assertThat(setkeeper.ok("upgrade", "--finish", "--backup-first"))
+        .containsSubsequence("found identical data", "with all its features");
 
     var report = set.backups().report();
     assertThat(report.has("snapshotFault")).as("%s", report).isFalse();

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1)
+@Tag("long")
 @Tag("upgrade")
 class UpgradeIT {
   private static final String NO_IMAGE = "localhost/setkeeper/no-such-mongod:";
@@ -69,7 +70,6 @@ class UpgradeIT {
   }
 
   @Test
-  @Tag("long")
   @Tag("cluster")
   @Order(1)
   @ClusterNeeds(ClusterNeeds.Thing.KUBELET)
@@ -88,7 +88,6 @@ class UpgradeIT {
   }
 
   @Test
-  @Tag("long")
   @Order(2)
   void anUpgradeThatWasInterruptedGoesOnAndKeepsTheFormerFeatures() throws Exception {
     Story.underAWriter(
@@ -102,7 +101,6 @@ class UpgradeIT {
   }
 
   @Test
-  @Tag("long")
   @Order(3)
   void theMembersGoBackToTheFormerReleaseInSpiteOfInterruptions() throws Exception {
     // This has nothing to do if the test before has run.
@@ -119,7 +117,6 @@ class UpgradeIT {
   }
 
   @Test
-  @Tag("long")
   @Order(4)
   void oneCommandLeadsThroughAllReleasesAndThenThereIsNoWayBack() throws Exception {
     List<String> names = releases.names();
@@ -140,7 +137,6 @@ class UpgradeIT {
 
   /** Only a sandbox has the image without a tag, and one for an exact version. */
   @Test
-  @Tag("long")
   @Tag("sandbox")
   @Order(5)
   @ClusterNeeds({ClusterNeeds.Thing.SANDBOX, ClusterNeeds.Thing.MONGOD})

@@ -75,10 +75,14 @@ class ConversionIT {
       addShard(routed);
       assertThat(setkeeper.ok("drain", "shard", "shop", "--dry-run"))
           .contains("1. Request the drain");
-      setkeeper.killAt("Draining shard", "drain", "shard", "shop");
-      String said = setkeeper.ok("drain", "shard", "shop", "--timeout=3m");
+      String[] hold = {"drain", "shard", "shop", "--no-remove", "--timeout=3m"};
+      setkeeper.killAt("Draining shard", hold);
+      Run held = setkeeper.run(hold);
+      assertThat(held.all()).contains("2 databases left", "its removal is on hold");
+      assertThat(held.exitCode()).isEqualTo(1);
+      String said = Shell.of(setkeeper).follow(held.all(), "setkeeper drain", "--remove");
 
-      assertThat(said).contains("2 databases left", "has left cluster/shop", "pvc/data-shop-0");
+      assertThat(said).contains("has left cluster/shop", "pvc/data-shop-0");
       Printed.commands(said, "kubectl delete").forEach(Shell.of(setkeeper)::ok);
       assertThat(set.kubectl().ok("get", "statefulsets,pvc", "-o=name").lines())
           .doesNotContain("statefulset.apps/shop", "persistentvolumeclaim/data-shop-0");
