@@ -670,6 +670,13 @@
       </build>
     </profile>
     <profile>
+      <!-- Of the tests named IT, only those of tests/stories run. That module resets the property. -->
+      <id>stories</id>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+    <profile>
       <!-- JaCoCo in the JVMs of the tests. All modules add to one file, which `mvn -Pcoverage jacoco:report` reads. -->
       <id>coverage</id>
       <activation>

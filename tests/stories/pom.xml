@@ -13,6 +13,11 @@
   <name>Setkeeper: stories</name>
   <description>The tests that need a sandbox.</description>
 
+  <properties>
+    <!-- The profile stories skips the tests named IT of all other modules. -->
+    <skipITs>false</skipITs>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.setkeeper</groupId>
