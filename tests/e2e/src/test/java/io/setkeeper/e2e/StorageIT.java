@@ -91,7 +91,7 @@ class StorageIT {
   void aBaseBackupComesFromAVolumeSnapshotAndPassesItsRestoreTestBeforeAnUpgradeIsFinished() {
     TestSet.patiently("the first base backup").until(() -> set.backups().report().has("copied"));
 
-    set.runOnPrimary(Document.parse("{setFeatureCompatibilityVersion: '7.0', confirm: true}"));
+    lowerTheFeatureCompatibilityVersion();
 
     assertThat(setkeeper.ok("upgrade", "--finish", "--backup-first"))
         .containsSubsequence("found identical data", "with all its features");
@@ -101,6 +101,15 @@ class StorageIT {
     assertThat(set.pods())
         .map(pod -> set.client().pods().resource(pod).inContainer("backup").getLog())
         .anyMatch(log -> log.matches("(?s).*The snapshot's pod: .*identical data.*"));
+  }
+
+  /** Leaves the set as an upgrade does before its last step. */
+  private void lowerTheFeatureCompatibilityVersion() {
+    List<Integer> version =
+        set.runOnPrimary(new Document("buildInfo", 1)).getList("versionArray", Integer.class);
+    int former = version.get(1) == 0 ? version.getFirst() - 1 : version.getFirst();
+    set.runOnPrimary(
+        new Document("setFeatureCompatibilityVersion", former + ".0").append("confirm", true));
   }
 
   @Test
