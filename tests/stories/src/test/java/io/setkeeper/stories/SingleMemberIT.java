@@ -16,7 +16,6 @@ import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
@@ -110,11 +109,11 @@ class SingleMemberIT {
   @Order(4)
   void theMemberRestartsWithANewKeyFileAndAGivenPassword() throws IOException {
     String key = set.secret("shop-auth", "key");
-    List<String> pods = set.uids();
+    String uid = set.pod("shop-0").getMetadata().getUid();
     Path password = Files.writeString(set.folder().resolve("password"), "battery-staple\n");
 
     assertThat(setkeeper.ok("rotate", "key-file")).contains("with the new key");
-    assertThat(set.uids()).hasSize(1).isNotEqualTo(pods);
+    assertThat(set.pod("shop-0").getMetadata().getUid()).isNotEqualTo(uid);
     assertThat(
             setkeeper
                 .reading(password)
