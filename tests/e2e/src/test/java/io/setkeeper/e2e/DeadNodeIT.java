@@ -69,6 +69,11 @@ class DeadNodeIT {
           Writes.assertNoneLost("the primary's node is switched off, on GlusterFS", writer);
         }
         GlusterIT.haveMachinesOfTheirOwn(pool, set);
+        assertThat(
+                Terminal.open(set, folder)
+                    .inside(set.target().node().orElseThrow())
+                    .type("setkeeper glusterfs volumes --resturl " + pool.url().orElseThrow()))
+            .contains(pool.volumes());
       }
       TestSet.patiently("no volume is left").until(() -> pool.volumes().isEmpty());
     }

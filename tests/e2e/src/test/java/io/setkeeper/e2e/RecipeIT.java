@@ -70,6 +70,8 @@ class RecipeIT {
   @Test
   void statusExplainUriAndLogsDescribeTheSetAndChangeNothing() {
     Cli setkeeper = set.clusterCli();
+    TestSet.patiently("status says that it is healthy")
+        .until(() -> setkeeper.run("status").exitCode() == 0);
     JsonNode status = Status.pollUntilHealthy(setkeeper);
     Seen before = set.awaitWhole(3, 3);
 
@@ -91,10 +93,10 @@ class RecipeIT {
   }
 
   @Test
-  void thePageListsTheSetAndKnowsTheSyncSourcesOfItsMembers() {
+  void theWebUiListsTheSetAndKnowsTheSyncSourcesOfItsMembers() {
     try (Background ui = Background.start(set.clusterCli().builder("ui"))) {
       String api =
-          TestSet.patiently("the page's address").until(ui::out, it -> it.endsWith("/\n")).strip()
+          TestSet.patiently("the web UI's address").until(ui::out, it -> it.endsWith("/\n")).strip()
               + "api/";
 
       TestSet.patiently("a healthy row")
