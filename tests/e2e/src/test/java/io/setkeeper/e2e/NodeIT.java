@@ -141,8 +141,7 @@ class NodeIT {
     try (Writer writer = set.startWriter("drain")) {
       cordon(client, nodeName, true);
       try {
-        List<Boolean> evicted =
-            set.pods().stream().map(pod -> client.pods().resource(pod).evict()).toList();
+        List<Boolean> evicted = set.pods().stream().map(set::evict).toList();
         assertThat(evicted).containsExactlyInAnyOrder(true, false, false);
         writer.awaitMore(100);
       } finally {

@@ -187,14 +187,10 @@ class RecipeIT {
         "an eviction",
         () -> {
           List<Pod> pods = set.pods();
-          TestSet.patiently("the first eviction").until(() -> evict(pods.getFirst()));
-          assertThat(pods.subList(1, 3)).noneMatch(RecipeIT::evict);
+          TestSet.patiently("the first eviction").until(() -> set.evict(pods.getFirst()));
+          assertThat(pods.subList(1, 3)).noneMatch(set::evict);
           awaitAllAnew(List.of(pods.getFirst().getMetadata().getUid()));
         });
-  }
-
-  private static boolean evict(Pod pod) {
-    return set.client().pods().resource(pod).evict();
   }
 
   @Test
