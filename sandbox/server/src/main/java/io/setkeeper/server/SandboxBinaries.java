@@ -37,7 +37,7 @@ public record SandboxBinaries(SandboxPlace sandbox, Optional<String> chosen, Con
   }
 
   private boolean hasRouters() {
-    try (Kube kube = Kube.open(sandbox.folder().kubeconfig())) {
+    try (Kube kube = ServerProcess.connect(sandbox.folder(), out)) {
       return kube.list(Kind.STATEFUL_SET, "").stream()
           .anyMatch(it -> MongoSet.template(kube, it).router().isPresent());
     }

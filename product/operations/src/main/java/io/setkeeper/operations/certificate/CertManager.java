@@ -5,14 +5,11 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -99,7 +96,7 @@ record CertManager(Kube kube, String namespace) {
     if (!(source instanceof CertificateSource.Issuer(String kind, String name))) {
       return Optional.empty();
     }
-    return ifAllowed(
+    return Kube.ifAllowed(
         () ->
             find(kind, name)
                 .orElseThrow(
@@ -108,18 +105,7 @@ record CertManager(Kube kube, String namespace) {
 
   /** Whether a Certificate is known to exist. */
   boolean hasCertificate(String name) {
-    return ifAllowed(() -> find(CERTIFICATE, name).isPresent()).orElse(false);
-  }
-
-  private static <T> Optional<T> ifAllowed(Supplier<T> request) {
-    try {
-      return Optional.of(request.get());
-    } catch (ApiRefusal e) {
-      if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
-        throw e;
-      }
-      return Optional.empty();
-    }
+    return Kube.ifAllowed(() -> find(CERTIFICATE, name).isPresent()).orElse(false);
   }
 
   void create(ObjectNode object) {

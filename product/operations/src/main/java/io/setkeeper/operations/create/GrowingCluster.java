@@ -9,12 +9,10 @@ import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import java.net.HttpURLConnection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,23 +46,12 @@ public record GrowingCluster(
   public static GrowingCluster of(Kube kube, ShardedCluster cluster) {
     return new GrowingCluster(
         cluster,
-        (kind, name) -> ifAllowed(kube, Ref.to(kind, cluster.namespace(), name)),
+        (kind, name) -> kube.findIfAllowed(Ref.to(kind, cluster.namespace(), name)),
         List.of(),
         Stream.of(Kind.STATEFUL_SET, Kind.PERSISTENT_VOLUME_CLAIM, Kind.CONFIG_MAP)
             .flatMap(kind -> kube.list(kind, cluster.namespace()).stream())
             .map(Json::name)
             .toList());
-  }
-
-  private static Optional<ObjectNode> ifAllowed(Kube kube, Ref ref) {
-    try {
-      return kube.find(ref);
-    } catch (ApiRefusal e) {
-      if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
-        throw e;
-      }
-      return Optional.empty();
-    }
   }
 
   /** The clusters in files. */

@@ -15,7 +15,6 @@ import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -75,14 +74,7 @@ public record LiveChecks(KubeContext context, Bundle files) {
   }
 
   private static boolean exists(Kube kube, String path) {
-    try {
-      return kube.findAt(path).isPresent();
-    } catch (ApiRefusal e) {
-      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
-        return false;
-      }
-      throw e;
-    }
+    return Kube.ifAllowed(() -> kube.findAt(path).isPresent()).orElse(false);
   }
 
   /**

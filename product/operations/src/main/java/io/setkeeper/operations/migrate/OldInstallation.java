@@ -16,7 +16,6 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.join.JoinAddress;
-import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,14 +52,14 @@ record OldInstallation(
 
   /** Empty also if the workload is gone, or if the user may not read it. */
   static Optional<OldInstallation> read(Kube kube, ObservedSet set) {
-    try {
-      return address(set)
-          .flatMap(
-              address ->
-                  kube.findAt(address.path()).map(workload -> read(kube, set, address, workload)));
-    } catch (ApiRefusal notAllowed) {
-      return Optional.empty();
-    }
+    return Kube.ifAllowed(
+            () ->
+                address(set)
+                    .flatMap(
+                        address ->
+                            kube.findAt(address.path())
+                                .map(workload -> read(kube, set, address, workload))))
+        .flatMap(it -> it);
   }
 
   private static OldInstallation read(

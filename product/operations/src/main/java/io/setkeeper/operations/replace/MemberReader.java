@@ -8,11 +8,9 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.rule.ClaimClasses;
 import io.setkeeper.operations.ObservedSet;
-import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.PodVolumes;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -85,13 +83,6 @@ record MemberReader(Kube kube, String namespace) {
   }
 
   private <T> Optional<T> ask(Kind kind, String name, Function<Optional<ObjectNode>, T> question) {
-    try {
-      return Optional.of(question.apply(kube.find(Ref.to(kind, "", name))));
-    } catch (ApiRefusal e) {
-      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return Kube.ifAllowed(() -> question.apply(kube.find(Ref.to(kind, "", name))));
   }
 }

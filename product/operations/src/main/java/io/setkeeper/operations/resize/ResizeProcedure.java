@@ -19,9 +19,8 @@ import io.setkeeper.operations.RollbackFilesReason;
 import io.setkeeper.operations.SetClient;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.StepResult;
-import io.setkeeper.remote.cluster.ApiRefusal;
+import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
-import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,14 +143,8 @@ public final class ResizeProcedure implements SetProcedure {
    * API server says whether a volume can grow.
    */
   private Optional<ObjectNode> storageClass(String name) {
-    try {
-      return target.kube().find(Ref.to(Kind.STORAGE_CLASS, "", name));
-    } catch (ApiRefusal e) {
-      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
-        return Optional.of(Json.object().put("allowVolumeExpansion", true));
-      }
-      throw e;
-    }
+    return Kube.ifAllowed(() -> target.kube().find(Ref.to(Kind.STORAGE_CLASS, "", name)))
+        .orElseGet(() -> Optional.of(Json.object().put("allowVolumeExpansion", true)));
   }
 
   @Override

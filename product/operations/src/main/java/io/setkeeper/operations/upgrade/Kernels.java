@@ -6,7 +6,6 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
-import io.setkeeper.remote.cluster.Ref;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -30,18 +29,14 @@ public record Kernels(List<String> versions) {
 
   /** Reads them with the caller's rights, which may end at the namespace. */
   static Kernels of(Kube kube, ObservedSet set) {
-    try {
-      return new Kernels(
-          set.podObjects().stream()
-              .map(pod -> Json.text(pod, "spec", "nodeName"))
-              .filter(node -> !node.isEmpty())
-              .distinct()
-              .flatMap(node -> kube.find(Ref.to(Kind.NODE, "", node)).stream())
-              .map(Kernels::version)
-              .toList());
-    } catch (ApiRefusal forbidden) {
-      return new Kernels(List.of());
-    }
+    return new Kernels(
+        set.podObjects().stream()
+            .map(pod -> Json.text(pod, "spec", "nodeName"))
+            .filter(node -> !node.isEmpty())
+            .distinct()
+            .flatMap(node -> kube.findIfAllowed(Kind.NODE, node).stream())
+            .map(Kernels::version)
+            .toList());
   }
 
   /** Reads those of all nodes, for a set that has no pods yet. */

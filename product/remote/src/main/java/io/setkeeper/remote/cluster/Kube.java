@@ -86,13 +86,31 @@ public final class Kube implements AutoCloseable {
     send(collection, "POST", object.toString());
   }
 
-  /** An object that belongs to no namespace; empty if it does not exist, or can't be read. */
-  public Optional<JsonNode> findIfAllowed(Kind kind, String name) {
+  /**
+   * Sends a request that the user may lack the permission for. Any other error is thrown, so that a
+   * failure of the API server is not taken for a missing object.
+   *
+   * @return empty if the request is forbidden
+   */
+  public static <T> Optional<T> ifAllowed(Supplier<T> request) {
     try {
-      return find(Ref.to(kind, "", name)).map(JsonNode.class::cast);
-    } catch (ApiRefusal notAllowed) {
-      return Optional.empty();
+      return Optional.of(request.get());
+    } catch (ApiRefusal e) {
+      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
+        return Optional.empty();
+      }
+      throw e;
     }
+  }
+
+  /** Reads an object; empty if it does not exist, or if the user lacks the permission. */
+  public Optional<ObjectNode> findIfAllowed(Ref ref) {
+    return ifAllowed(() -> find(ref)).flatMap(it -> it);
+  }
+
+  /** Does the same for an object that belongs to no namespace. */
+  public Optional<JsonNode> findIfAllowed(Kind kind, String name) {
+    return findIfAllowed(Ref.to(kind, "", name)).map(JsonNode.class::cast);
   }
 
   /** The objects of a kind in a namespace, sorted by name. */
@@ -115,14 +133,7 @@ public final class Kube implements AutoCloseable {
 
   /** The same; empty if the user lacks the permission. */
   public Optional<List<JsonNode>> listIfAllowed(Kind type, String namespace) {
-    try {
-      return Optional.of(list(type, namespace));
-    } catch (ApiRefusal e) {
-      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return ifAllowed(() -> list(type, namespace));
   }
 
   /** Creates an object. */

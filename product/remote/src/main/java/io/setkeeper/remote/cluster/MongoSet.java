@@ -89,11 +89,7 @@ public record MongoSet(
   }
 
   private static Optional<? extends JsonNode> configMap(Kube kube, String namespace, String name) {
-    try {
-      return kube.find(Ref.to(Kind.CONFIG_MAP, namespace, name));
-    } catch (ApiRefusal mayNotBeRead) {
-      return Optional.empty();
-    }
+    return kube.findIfAllowed(Ref.to(Kind.CONFIG_MAP, namespace, name));
   }
 
   /**

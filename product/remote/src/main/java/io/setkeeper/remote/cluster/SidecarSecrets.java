@@ -6,7 +6,6 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,19 +31,7 @@ public final class SidecarSecrets {
   /** The objects of a namespace that the caller may read. Each is read once. Used by one thread. */
   public static ContainerVariables.Sources readable(Kube kube, String namespace) {
     Map<Ref, Optional<ObjectNode>> read = new HashMap<>();
-    return (kind, name) ->
-        read.computeIfAbsent(Ref.to(kind, namespace, name), ref -> findIfAllowed(kube, ref));
-  }
-
-  private static Optional<ObjectNode> findIfAllowed(Kube kube, Ref ref) {
-    try {
-      return kube.find(ref);
-    } catch (ApiRefusal e) {
-      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return (kind, name) -> read.computeIfAbsent(Ref.to(kind, namespace, name), kube::findIfAllowed);
   }
 
   /** Adds what the mongods require and the user's settings lack. Nothing else is read. */
@@ -53,7 +40,7 @@ public final class SidecarSecrets {
         set.demandsLogin() && given.credentials().isEmpty() && given.keyFile().isEmpty();
     boolean lacksTls = set.demandsTls() && given.tls().isEmpty();
     Optional<ObjectNode> found =
-        lacksLogin || lacksTls ? findIfAllowed(kube, set.ref()) : Optional.empty();
+        lacksLogin || lacksTls ? kube.findIfAllowed(set.ref()) : Optional.empty();
     if (found.isEmpty()) {
       return given;
     }
@@ -73,7 +60,7 @@ public final class SidecarSecrets {
    * A copy of the key file. As for the sidecar, it is the login at a mongod that has no user yet.
    */
   public Optional<Path> keyFile(MongoSet set) {
-    return findIfAllowed(kube, set.ref())
+    return kube.findIfAllowed(set.ref())
         .flatMap(it -> keyFile(MongoSet.template(kube, it), readable(kube, set.namespace())));
   }
 

@@ -8,12 +8,10 @@ import io.setkeeper.kubernetes.Records;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /** The reader of a set's migration, for commands that query no mongod. */
@@ -29,15 +27,16 @@ public final class UnfinishedMigration {
     Ref state =
         Ref.to(
             Kind.CONFIG_MAP, statefulSet.namespace(), DeclaredSet.recordName(statefulSet.name()));
-    return unlessForbidden(
-        () ->
-            kube.find(state)
-                .map(UnfinishedMigration::recordedIn)
-                .orElseGet(() -> requested(kube, statefulSet, AnnotationSpec::joins)),
-        () ->
-            unlessForbidden(
-                () -> requested(kube, statefulSet, it -> it.join().phase().isPresent()),
-                Optional::empty));
+    return Kube.ifAllowed(
+            () ->
+                kube.find(state)
+                    .map(UnfinishedMigration::recordedIn)
+                    .orElseGet(() -> requested(kube, statefulSet, AnnotationSpec::joins)))
+        .or(
+            () ->
+                Kube.ifAllowed(
+                    () -> requested(kube, statefulSet, it -> it.join().phase().isPresent())))
+        .flatMap(it -> it);
   }
 
   /** The migration in a state ConfigMap; empty for any other ConfigMap. */
@@ -54,17 +53,5 @@ public final class UnfinishedMigration {
         .filter(counts)
         .map(AnnotationSpec::join)
         .map(it -> new Join(it.phase().orElse(Join.Phase.FOLLOW), it.seeds(), List.of(), Set.of()));
-  }
-
-  private static Optional<Join> unlessForbidden(
-      Supplier<Optional<Join>> read, Supplier<Optional<Join>> otherwise) {
-    try {
-      return read.get();
-    } catch (ApiRefusal e) {
-      if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
-        return otherwise.get();
-      }
-      throw e;
-    }
   }
 }

@@ -1,10 +1,12 @@
 package io.setkeeper.status.risk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
@@ -15,16 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NodeZonesTest {
   private static final String NODE_A = "GET /api/v1/nodes/a";
+  private static final String EAST =
+      "{\"metadata\": {\"labels\": {\"topology.kubernetes.io/zone\": \"east\"}}}";
 
   @Test
   void aPodGetsTheZoneOfItsNodeIfTheUserMayReadIt(@TempDir Path folder) throws IOException {
     try (FakeApi api = new FakeApi();
         Kube kube = Kube.open(api.kubeconfig(folder))) {
-      var _ =
-          api.with(
-                  NODE_A,
-                  "{\"metadata\": {\"labels\": {\"topology.kubernetes.io/zone\": \"east\"}}}")
-              .forbidding("GET /api/v1/nodes/b", "no");
+      var _ = api.with(NODE_A, EAST).forbidding("GET /api/v1/nodes/b", "no");
       NodeZones zones = new NodeZones(kube);
 
       assertThat(zones.addTo(on("a")).zone()).contains("east");
@@ -32,6 +32,20 @@ class NodeZonesTest {
       assertThat(zones.addTo(on("b")).zone()).isEmpty();
       assertThat(zones.addTo(on("b").in(Optional.of("west"))).zone()).contains("west");
       assertThat(api.requests()).filteredOn(it -> it.startsWith(NODE_A)).hasSize(1);
+    }
+  }
+
+  @Test
+  void aFailedRequestIsNotRememberedAsANodeWithoutAZone(@TempDir Path folder) throws IOException {
+    try (FakeApi api = new FakeApi();
+        Kube kube = Kube.open(api.kubeconfig(folder))) {
+      var _ = api.with(NODE_A, EAST);
+      NodeZones zones = new NodeZones(kube);
+
+      api.failNext(500);
+      assertThatThrownBy(() -> zones.addTo(on("a"))).isInstanceOf(ApiRefusal.class);
+
+      assertThat(zones.addTo(on("a")).zone()).contains("east");
     }
   }
 
