@@ -2,19 +2,14 @@ package io.setkeeper.operations.restore;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.restore.state.PodProtection;
 import io.setkeeper.operations.restore.state.RestoreState;
 import io.setkeeper.operations.restore.state.RestoreStore;
-import io.setkeeper.operations.restore.state.ResumeReason;
-import io.setkeeper.remote.cluster.ApiRefusal;
 import io.setkeeper.repository.RestoreProtocol;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -27,11 +22,7 @@ final class RestoreWatch {
   private final PodProtection protection;
   private final List<String> firstPods;
   private final Set<String> done = new HashSet<>();
-  private final Set<String> unreadable = new HashSet<>();
-
-  /** The number of lines that were passed on, for each run of a container. */
-  private final Map<String, Integer> logged = new HashMap<>();
-
+  private final RestoreLogs logs;
   private boolean isFinished;
   private volatile Optional<StepReason> otherData = Optional.empty();
 
@@ -39,6 +30,7 @@ final class RestoreWatch {
     this.restore = restore;
     this.isResumed = isResumed;
     this.protection = new PodProtection(restore.kube());
+    this.logs = new RestoreLogs(restore.kube());
     this.firstPods = restore.state().names(RestoreState.PODS);
   }
 
@@ -95,7 +87,7 @@ final class RestoreWatch {
     for (JsonNode object : readPods()) {
       RestoringPod pod = new RestoringPod(object);
       String name = Json.name(object);
-      if (!done.contains(name) && (pod.isRunning() || logged.containsKey(pod.run()))) {
+      if (!done.contains(name) && (pod.isRunning() || logs.isFollowing(pod))) {
         readLog(pod, name + ": ", out);
         if (pod.isDone()) {
           done.add(name);
@@ -118,34 +110,10 @@ final class RestoreWatch {
     return pods;
   }
 
-  /**
-   * Only the pod's status decides. A log is unavailable as long as the kubelet can't be reached.
-   */
   private void readLog(RestoringPod pod, String prefix, Consumer<StepReason> out) {
-    if (!pod.hasLog()) {
-      return;
-    }
-    String name = Json.name(pod.pod());
-    try {
-      List<String> log =
-          restore
-              .kube()
-              .logs(restore.ref(Kind.POD, name), RestoreManifests.RESTORE)
-              .lines()
-              .toList();
-      log.stream()
-          .skip(logged.getOrDefault(pod.run(), 0))
-          .forEach(it -> out.accept(RestoreReason.LOG.with(prefix + it)));
-      logged.merge(pod.run(), log.size(), Math::max);
-      unreadable.remove(name);
-      if (log.contains(RestoreProtocol.HAS_DATA)) {
-        // The program of an earlier version takes any data for its own.
-        otherData = Optional.of(restore.otherDataIn(name));
-      }
-    } catch (ApiRefusal e) {
-      if (unreadable.add(name)) {
-        out.accept(ResumeReason.NO_LOG.with(name, String.valueOf(e.getMessage())));
-      }
+    if (logs.follow(pod, prefix, out).contains(RestoreProtocol.HAS_DATA)) {
+      // The program of an earlier version takes any data for its own.
+      otherData = Optional.of(restore.otherDataIn(Json.name(pod.pod())));
     }
   }
 

@@ -1,6 +1,5 @@
 package io.setkeeper.operations.restore;
 
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
@@ -8,7 +7,6 @@ import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.StepResult;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -136,14 +134,5 @@ public record StagingJobs(
   /** Whether a pod has filled its volume, has failed, or waits. */
   public static StepResult result(JsonNode pod) {
     return new RestoringPod(pod).result();
-  }
-
-  /** Reads what a pod's restore has printed so far. */
-  public static List<String> log(Kube kube, JsonNode pod) {
-    return new RestoringPod(pod).hasLog()
-        ? kube.logs(Ref.to(Kind.POD, Json.namespace(pod), Json.name(pod)), RestoreManifests.RESTORE)
-            .lines()
-            .toList()
-        : List.of();
   }
 }

@@ -7,10 +7,12 @@ import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.StepResult;
+import io.setkeeper.operations.restore.RestoreLogs;
 import io.setkeeper.operations.restore.RestorePoint;
 import io.setkeeper.operations.restore.RestoreReason;
 import io.setkeeper.operations.restore.RestoreRequest;
 import io.setkeeper.operations.restore.RestoreSource;
+import io.setkeeper.operations.restore.RestoringPod;
 import io.setkeeper.operations.restore.StagingJobs;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Part;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Phase;
@@ -21,7 +23,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class Staging {
   private final InPlaceClient client;
   private final StagingJobs jobs;
   private final RestoreRequest request;
-  private final Map<String, Integer> logged = new HashMap<>();
+  private final RestoreLogs logs;
 
   Staging(
       MongoDeployment deployment,
@@ -48,6 +49,7 @@ final class Staging {
     this.deployment = deployment;
     this.client = client;
     this.request = request;
+    this.logs = new RestoreLogs(deployment.kube());
     this.jobs = new StagingJobs(source, request, clock.instant(), clock.getZone());
   }
 
@@ -153,7 +155,7 @@ final class Staging {
       for (String name : StagingSet.pods(set, state)) {
         JsonNode pod = Observed.named(seen.pods(), name).orElseGet(Json::object);
         String member = set.name() + name.substring(name.lastIndexOf('-'));
-        newLines(pod).forEach(line -> log.add(RestoreReason.LOG.with(member + ": " + line)));
+        var _ = logs.follow(new RestoringPod(pod), member + ": ", log::add);
         StepResult result = StagingJobs.result(pod);
         results.add(
             result instanceof StepResult.Waiting
@@ -193,13 +195,6 @@ final class Staging {
                     .filter(it -> !(it instanceof StepResult.Done))
                     .findFirst()
                     .map(_ -> new StepResult.Running(List.of(), POLL_INTERVAL)));
-  }
-
-  private List<String> newLines(JsonNode pod) {
-    List<String> lines = StagingJobs.log(deployment.kube(), pod);
-    int known = logged.getOrDefault(Json.uid(pod), 0);
-    logged.put(Json.uid(pod), lines.size());
-    return lines.stream().skip(known).toList();
   }
 
   private Step create(InPlaceState state, List<MongoSet> missing) {

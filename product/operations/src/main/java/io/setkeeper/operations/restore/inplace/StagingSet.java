@@ -108,7 +108,11 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
     replaceLabels(editor);
     editor.preventEviction();
     editor.annotations().remove("prometheus.io/scrape");
-    editor.spec().put("terminationGracePeriodSeconds", 2).remove("readinessGates");
+    // With the members' priority, the pods would preempt others.
+    editor
+        .spec()
+        .put("terminationGracePeriodSeconds", 2)
+        .remove(List.of("readinessGates", "priorityClassName", "priority"));
     return staging;
   }
 

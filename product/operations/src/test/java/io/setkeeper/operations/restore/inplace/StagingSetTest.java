@@ -55,6 +55,14 @@ class StagingSetTest {
   }
 
   @Test
+  void thePodsPreemptNoOthers() {
+    PodEditor.of(members).spec().put("priorityClassName", "critical").put("priority", 1000);
+
+    assertThat(PodEditor.of(statefulSet()).spec().propertyNames())
+        .doesNotContain("priorityClassName", "priority");
+  }
+
+  @Test
   void theVolumesOutliveTheStatefulSetWhateverTheMembersRetentionPolicyIs() {
     Json.with(members, "spec", "persistentVolumeClaimRetentionPolicy").put("whenDeleted", "Delete");
 
