@@ -7,6 +7,7 @@ import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.restore.UnfinishedRestore;
+import io.setkeeper.operations.unfinished.UnfinishedOperation;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.Refusal;
 import io.setkeeper.remote.cluster.Access;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -94,19 +96,25 @@ public final class StatusCommand implements Callable<Integer> {
                 DeploymentStatus::obstacle,
                 streams.err());
         List<UnfinishedRestore> restores = UnfinishedRestore.of(deployment);
-        List<String> restoring = restores.stream().flatMap(it -> it.lines().stream()).toList();
+        List<UnfinishedOperation> operations = UnfinishedOperation.of(deployment, reader, status);
+        List<String> unfinished =
+            Stream.concat(
+                    UnfinishedOperation.lines(operations).stream(),
+                    restores.stream().flatMap(it -> it.lines().stream()))
+                .toList();
         if (format.isJson()) {
           ObjectNode json = status.json();
+          operations.forEach(it -> Json.list(json, "operations").add(it.json()));
           restores.forEach(it -> Json.list(json, "restores").add(it.json()));
           print(json);
         } else if (watch) {
-          display.update(status, restoring);
+          display.update(status, unfinished);
         } else {
           List<String> advice =
               UserOutput.advice(
                   status.users(), deployment.namespace(), deployment.place().kubectlOptions());
           WatchDisplay.render(status, Colours.NONE, advice).forEach(streams::println);
-          restoring.forEach(streams::println);
+          unfinished.forEach(streams::println);
         }
       } while (repeatsAfter(pause));
       return exitCode(status.healthy(), status.warnings());

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.setkeeper.cli.Main;
 import io.setkeeper.cli.option.ExitCode;
+import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.mongodb.connection.MongodAccess;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The commands that only read, and the web UI's API, for deployments whose pods are pending. */
 class ReadCommandsTest {
@@ -148,6 +150,27 @@ class ReadCommandsTest {
     assertThat(transcript("status orders -o json") + transcript("explain db"))
         .contains("the set is stopped")
         .doesNotContain("not asked yet");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db, db, db", "orders-config, orders, cluster/orders"})
+  void statusNamesAnUnfinishedOperationAndItsCommand(String part, String name, String ref) {
+    for (int i = 0; i < sets.size(); i++) {
+      ObjectNode set = Json.parse(sets.get(i));
+      if (Json.name(set).equals(part)) {
+        set.withObject("/spec/template/metadata/annotations")
+            .put(UnfinishedPlans.KEY_FILE, "b-and-former");
+        sets.set(i, set.toString());
+        api.with(SETS + "/" + part, set.toString()).with(SETS, list(sets));
+      }
+    }
+    String resume = "setkeeper rotate key-file " + ref + " -n shop";
+
+    assertThat(transcript("status " + name))
+        .containsOnlyOnce("Unfinished operation: Rotation of the members' key")
+        .contains("If no command is running, continue with: " + resume);
+    assertThat(transcript("status -o json " + name))
+        .containsSubsequence("\"operations\"", "\"resume\" : \"" + resume);
   }
 
   @Test

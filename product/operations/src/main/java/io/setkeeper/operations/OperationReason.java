@@ -20,6 +20,7 @@ public enum OperationReason implements StepReason.Code {
   ONE_VOTER(""),
   TWO_VOTERS(""),
   SHORT_OPLOG("minutes"),
+  RESTORING_IN_PLACE("restored command"),
   MIGRATING("command"),
   SOURCE_HAS_PRIMARY("command"),
   REPLACE_JOINING_MEMBER("pod objects"),

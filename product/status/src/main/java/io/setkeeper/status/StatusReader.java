@@ -56,6 +56,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The reader of one replica set's status. Each call reads it again. */
 public final class StatusReader implements DeploymentReader {
@@ -72,6 +73,10 @@ public final class StatusReader implements DeploymentReader {
   private final IdentityReader identity;
   private final InstantSource clock;
   private Optional<Snapshot> last = Optional.empty();
+  private Optional<ApiObjects> objects = Optional.empty();
+
+  /** The Kubernetes objects of a set, as the API server has them. */
+  public record ApiObjects(ObjectNode statefulSet, List<JsonNode> pods, List<JsonNode> claims) {}
 
   /**
    * Opens a reader. It sends no request to the members yet.
@@ -110,11 +115,15 @@ public final class StatusReader implements DeploymentReader {
   public StatusSnapshot read() {
     List<JsonNode> own = set.pods(kube);
     List<PodInfo> pods = own.stream().map(PodInfo::of).sorted(PodInfo.BY_ORDINAL).toList();
-    Map<String, String> claims =
+    List<JsonNode> ownClaims =
         kube.list(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()).stream()
             .filter(claim -> set.ownsClaim(Json.name(claim)))
+            .toList();
+    Map<String, String> claims =
+        ownClaims.stream()
             .collect(toUnmodifiableMap(Json::name, c -> Json.text(c, "status", "phase")));
-    Optional<? extends JsonNode> statefulSet = kube.find(set.ref());
+    Optional<ObjectNode> statefulSet = kube.find(set.ref());
+    objects = statefulSet.map(it -> new ApiObjects(it, own, ownClaims));
     int wanted = statefulSet.map(it -> new StatefulSetObject(it).replicas()).orElse(0);
     Snapshot snapshot = reader.requireSnapshot();
     last = Optional.of(snapshot);
@@ -170,6 +179,11 @@ public final class StatusReader implements DeploymentReader {
   /** What the members reported when the state was read last. */
   public Snapshot snapshot() {
     return last.orElseGet(reader::requireSnapshot);
+  }
+
+  /** The objects of the last read; empty before the first one, or if the StatefulSet is gone. */
+  public Optional<ApiObjects> objects() {
+    return objects;
   }
 
   /**

@@ -1,8 +1,6 @@
 package io.setkeeper.web;
 
 import io.setkeeper.core.history.History;
-import io.setkeeper.core.state.Compatibility;
-import io.setkeeper.core.state.Mongod;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
@@ -136,18 +134,12 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
     MongodAccess access = connections.cluster().access(first, () -> at.access(first));
     ClusterStatusReader reader = connections.cluster().orOpen(() -> at.open(cluster));
     ClusterStatus status = reader.diagnose();
-    Optional<Compatibility> versions =
-        status
-            .config()
-            .map(it -> reader.reader(it.set()).snapshot().ownMongod())
-            .flatMap(it -> it instanceof Mongod.InSet in ? in.compatibility() : Optional.empty());
     MongoDeployment deployment = new MongoDeployment.Sharded(at.kube(), at.place(), cluster);
     SetHistory history = history(at, deployment, status.at());
     ObjectNode json =
         WebJson.detail(
             new ClusterDetail(at.place(), status, history, access.credentials()),
-            UnfinishedClusterOperations.of(
-                status.cluster(), at.kube().list(Kind.POD, name.namespace()), versions));
+            UnfinishedClusterOperations.read(at.kube(), reader, status));
     return WebJson.withRestores(json, UnfinishedRestore.of(deployment));
   }
 

@@ -5,7 +5,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.mongodb.ClusterRegistry;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.ClusterReason;
-import io.setkeeper.operations.MigrationGuard;
+import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.remote.cluster.ShardedCluster;
@@ -26,7 +26,7 @@ public record DeploymentTarget(OperationTarget first, Optional<ClusterTarget> cl
   /** The target of a command for a replica set. A part of a sharded cluster is refused. */
   public static DeploymentTarget of(OperationTarget set, String command) {
     ClusterTarget.refusePart(set, ClusterReason.ONLY_TOGETHER, command);
-    MigrationGuard.of(set).requireFinished(command);
+    OperationGuard.of(set).requireNoMigration(command);
     return new DeploymentTarget(set, Optional.empty());
   }
 

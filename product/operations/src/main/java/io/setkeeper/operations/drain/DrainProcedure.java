@@ -23,6 +23,7 @@ import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
@@ -72,7 +73,11 @@ public final class DrainProcedure implements SetProcedure {
 
   /** The operation for the target, which is a shard of this cluster. */
   public static Operation of(OperationTarget target, ShardedCluster cluster, DrainRequest request) {
-    return new Operation(() -> new DrainProcedure(target, cluster, request));
+    return new Operation(
+        () -> {
+          OperationGuard.of(target).requireNoInPlaceRestore("drain shard");
+          return new DrainProcedure(target, cluster, request);
+        });
   }
 
   /** The drain that a set's StatefulSet orders. Only the routers know how far it has come. */

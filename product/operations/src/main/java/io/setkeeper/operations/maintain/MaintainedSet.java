@@ -132,10 +132,7 @@ record MaintainedSet(
       return Optional.of(RunReason.MIGRATION.with());
     }
     return UnfinishedOperations.of(set, claims, replaced).stream()
-        .filter(
-            it ->
-                it.steps().stream()
-                    .anyMatch(step -> step.state() == OperationProgress.State.CURRENT))
+        .filter(OperationProgress::isRunning)
         .map(OperationProgress::what)
         .filter(it -> it.code() != ProgressReason.GROWTH)
         .findFirst();

@@ -50,6 +50,11 @@ public record OperationProgress(
         what, List.copyOf(all), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
+  /** Whether the set is in the middle of a step. Otherwise the operation waits for a command. */
+  public boolean isRunning() {
+    return steps.stream().anyMatch(it -> it.state() == State.CURRENT);
+  }
+
   /** The same, with a command for the StatefulSet. */
   public OperationProgress continuedBy(String verb, String... options) {
     return continuedBy(

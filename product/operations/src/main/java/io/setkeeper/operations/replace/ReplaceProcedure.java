@@ -10,9 +10,9 @@ import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
@@ -59,7 +59,7 @@ public final class ReplaceProcedure implements SetProcedure {
   public static Operation of(OperationTarget target, ReplaceRequest request) {
     return new Operation(
         () -> {
-          MigrationGuard.of(target).requireTakeOverToReplace(request.ordinal());
+          OperationGuard.of(target).requireTakeOverToReplace(request.ordinal());
           return new ReplaceProcedure(
               ReplaceClient.of(target.openAsUser(target.access())),
               target.patches(),

@@ -9,9 +9,9 @@ import io.setkeeper.core.plan.storage.ResizeStep;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
@@ -51,7 +51,7 @@ public final class ResizeProcedure implements SetProcedure {
     return new Operation(
         () -> {
           if (request.anew()) {
-            MigrationGuard.of(target).requireTakeOver("resize --new-volumes");
+            OperationGuard.of(target).requireTakeOver("resize --new-volumes");
           }
           return new ResizeProcedure(target, request);
         });

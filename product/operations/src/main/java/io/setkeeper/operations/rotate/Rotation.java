@@ -5,8 +5,8 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ClusterReason;
-import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.SetProcedure;
 import io.setkeeper.operations.certificate.SetNames;
@@ -26,7 +26,7 @@ public final class Rotation {
           ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, verb(request));
           if (request instanceof RotationRequest.KeyFile
               || request instanceof RotationRequest.Password) {
-            MigrationGuard.of(target).requireFinished(verb(request));
+            OperationGuard.of(target).requireNoMigration(verb(request));
           }
           return open(new RotationScope(target, Optional.empty()), request);
         });
@@ -53,7 +53,10 @@ public final class Rotation {
   private static SetProcedure open(RotationScope scope, RotationRequest request) {
     return switch (request) {
       case RotationRequest.KeyFile(var key) -> keyFile(scope, key.map(NewKey::of));
-      case RotationRequest.Password(var password) -> password(scope, password.map(NewPassword::of));
+      case RotationRequest.Password(var password) -> {
+        OperationGuard.of(scope.target()).requireNoInPlaceRestore(verb(request));
+        yield password(scope, password.map(NewPassword::of));
+      }
       case RotationRequest.Certificates given -> certificates(scope, given);
       case RotationRequest.OwnCertificates(boolean newCa) -> renewal(scope, newCa);
     };
@@ -118,7 +121,7 @@ public final class Rotation {
         it -> CertificateEntries.of(files.kube(), files.namespace(), it).both(), true);
     CertificateEntries.Read present = files.read();
     if (!ca.text().equals(present.ca().text())) {
-      MigrationGuard.of(target).requireFinished("rotate certificates with another CA");
+      OperationGuard.of(target).requireNoMigration("rotate certificates with another CA");
     }
     certificate.ifPresent(
         it ->

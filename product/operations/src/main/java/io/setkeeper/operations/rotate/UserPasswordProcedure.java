@@ -13,9 +13,9 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.mongodb.PasswordCheck;
 import io.setkeeper.operations.BlockedException;
 import io.setkeeper.operations.ClusterReason;
-import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.SetClient;
@@ -63,7 +63,7 @@ public final class UserPasswordProcedure implements SetProcedure {
     return new Operation(
         () -> {
           ClusterTarget.refusePart(target, ClusterReason.ONLY_TOGETHER, "rotate password");
-          MigrationGuard.of(target).requireFinished("rotate password");
+          OperationGuard.of(target).requireNoMigration("rotate password");
           return new UserPasswordProcedure(target, Optional.empty(), request);
         });
   }

@@ -12,9 +12,9 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.ShardCommands;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.ObservedSet;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.OperationReason;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.Plan;
@@ -23,7 +23,7 @@ import io.setkeeper.operations.StepResult;
 import io.setkeeper.operations.progress.ConversionProgress;
 import io.setkeeper.operations.progress.ConversionReason;
 import io.setkeeper.operations.progress.OperationProgress;
-import io.setkeeper.operations.progress.ProgressReason;
+import io.setkeeper.operations.unfinished.UnfinishedOperation;
 import io.setkeeper.operations.unfinished.UnfinishedOperations;
 import io.setkeeper.status.ClusterStatus;
 import java.util.ArrayList;
@@ -50,7 +50,8 @@ public final class ConversionProcedure implements SetProcedure {
   public static Operation of(OperationTarget target, ConversionRequest request) {
     return new Operation(
         () -> {
-          MigrationGuard.of(target).requireFinished("shard");
+          OperationGuard.of(target).requireNoMigration("shard");
+          OperationGuard.of(target).requireNoInPlaceRestore("shard");
           return new ConversionProcedure(target, request);
         });
   }
@@ -143,12 +144,9 @@ public final class ConversionProcedure implements SetProcedure {
       return found;
     }
     UnfinishedOperations.read(target.kube(), target.set(), set.snapshot(), set.status()).stream()
+        .filter(UnfinishedOperation::isOperation)
         .map(OperationProgress::what)
-        .filter(
-            it ->
-                it.code() != ConversionReason.UNDER_WAY
-                    && it.code() != ProgressReason.UNEQUAL_VOLUMES
-                    && it.code() != ProgressReason.ROLLOUT)
+        .filter(it -> it.code() != ConversionReason.UNDER_WAY)
         .forEach(it -> found.add(ConversionReason.OTHER_OPERATION.with(it)));
     if (set.primary().isPresent()) {
       client

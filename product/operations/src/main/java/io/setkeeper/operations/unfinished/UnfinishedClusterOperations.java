@@ -2,11 +2,16 @@ package io.setkeeper.operations.unfinished;
 
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.progress.ClusterChange;
 import io.setkeeper.operations.progress.OperationProgress;
 import io.setkeeper.operations.rotate.ClusterRotationUnderWay;
 import io.setkeeper.operations.upgrade.ClusterUpgradeUnderWay;
+import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.ClusterStatus;
+import io.setkeeper.status.ClusterStatusReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,6 +20,17 @@ import tools.jackson.databind.JsonNode;
 /** The upgrade and the rotations that are under way on a sharded cluster. It reads no Secret. */
 public final class UnfinishedClusterOperations {
   private UnfinishedClusterOperations() {}
+
+  /** Reads the pods, and takes the versions from what the reader has just read. */
+  public static List<OperationProgress> read(
+      Kube kube, ClusterStatusReader reader, ClusterStatus status) {
+    Optional<Compatibility> versions =
+        status
+            .config()
+            .map(it -> reader.reader(it.set()).snapshot().ownMongod())
+            .flatMap(it -> it instanceof Mongod.InSet in ? in.compatibility() : Optional.empty());
+    return of(status.cluster(), kube.list(Kind.POD, status.cluster().namespace()), versions);
+  }
 
   /**
    * The operations that the StatefulSets and the pods show. Pure.

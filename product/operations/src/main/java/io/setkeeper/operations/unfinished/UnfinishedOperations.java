@@ -72,10 +72,7 @@ public final class UnfinishedOperations {
                 RotationUnderWay.of(change).stream().filter(_ -> isAlone))
             .flatMap(Function.identity())
             .collect(Collectors.toCollection(ArrayList::new));
-    if (change.isRollingOut()
-        && all.stream()
-            .flatMap(it -> it.steps().stream())
-            .noneMatch(it -> it.state() == OperationProgress.State.CURRENT)) {
+    if (change.isRollingOut() && all.stream().noneMatch(OperationProgress::isRunning)) {
       // That command may not be the next one: the last old pod is gone, and with it the direction.
       all.replaceAll(
           it ->

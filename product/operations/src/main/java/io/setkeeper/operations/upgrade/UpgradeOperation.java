@@ -1,7 +1,7 @@
 package io.setkeeper.operations.upgrade;
 
-import io.setkeeper.operations.MigrationGuard;
 import io.setkeeper.operations.Operation;
+import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.OperationTarget;
 import io.setkeeper.operations.cluster.ClusterTarget;
 import java.util.Optional;
@@ -14,14 +14,19 @@ public final class UpgradeOperation {
   public static Operation of(OperationTarget target, UpgradeRequest request) {
     return new Operation(
         () -> {
-          MigrationGuard.of(target).requireFinished("upgrade");
+          OperationGuard.of(target).requireNoMigration("upgrade");
+          OperationGuard.of(target).requireNoInPlaceRestore("upgrade");
           return new UpgradeProcedure(UpgradeClient.open(target), request);
         });
   }
 
   /** Upgrades a sharded cluster. */
   public static Operation of(ClusterTarget target, UpgradeRequest request) {
-    return new Operation(() -> new ClusterUpgradeProcedure(target, request));
+    return new Operation(
+        () -> {
+          OperationGuard.of(target.any()).requireNoInPlaceRestore("upgrade");
+          return new ClusterUpgradeProcedure(target, request);
+        });
   }
 
   /**

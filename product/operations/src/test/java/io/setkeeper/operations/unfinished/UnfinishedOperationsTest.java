@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -93,6 +94,41 @@ class UnfinishedOperationsTest {
                                         "pod", facts.get("verb") + "" + facts.get("flags")))
                         .orElse(""))
         .collect(Collectors.joining("; "));
+  }
+
+  private boolean preventsRestore() {
+    return UnfinishedOperations.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), claims)
+        .stream()
+        .filter(UnfinishedOperation::isOperation)
+        .anyMatch(UnfinishedOperation::preventsRestore);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--tlsMode allowTLS", "--keyFile /key --transitionToAuth"})
+  void tlsAndAuthenticationPreventAnInPlaceRestoreOnlyDuringARollout(String options) {
+    rollOutOptions(options);
+    assertThat(preventsRestore()).isTrue();
+
+    endRollout();
+    assertThat(underWay()).contains("HALFWAY");
+    assertThat(preventsRestore()).isFalse();
+  }
+
+  @Test
+  void anUpgradePreventsAnInPlaceRestoreButAnotherRolloutDoesNot() {
+    rollOutOptions("--quiet");
+    assertThat(preventsRestore()).isFalse();
+
+    rollOut("/spec/containers/0").put("image", "mongo:6.0");
+    assertThat(preventsRestore()).isTrue();
+  }
+
+  @Test
+  void aKeyRotationPreventsAnInPlaceRestoreBetweenItsRollouts() {
+    rollOut("/metadata/annotations").put(UnfinishedPlans.KEY_FILE, "b-and-former");
+    endRollout();
+
+    assertThat(preventsRestore()).isTrue();
   }
 
   @Test

@@ -18,13 +18,26 @@ public final class InPlaceSwitch {
 
   private InPlaceSwitch() {}
 
+  /**
+   * What is restored together with a StatefulSet: {@code statefulset/shop} or {@code cluster/shop}.
+   */
+  public static String restored(StatefulSetObject set) {
+    return set.cluster().map("cluster/"::concat).orElse("statefulset/" + set.name());
+  }
+
+  /** The ConfigMap that exists while its in-place restore is unfinished. */
+  public static Ref state(String namespace, String restored) {
+    return Ref.to(
+        Kind.CONFIG_MAP,
+        namespace,
+        "setkeeper-restore-in-place-" + restored.substring(restored.indexOf('/') + 1));
+  }
+
   /** The problem; empty if no switch is in progress, or if the user may not read its state. */
   static Optional<Problem> read(Kube kube, StatefulSetObject set, Commands commands) {
-    String name = set.cluster().orElse(set.name());
-    String object = (set.cluster().isPresent() ? "cluster/" : "statefulset/") + name;
+    String object = restored(set);
     try {
-      return kube.find(
-              Ref.to(Kind.CONFIG_MAP, commands.namespace(), "setkeeper-restore-in-place-" + name))
+      return kube.find(state(commands.namespace(), object))
           .map(it -> Json.text(it, "data", KEY))
           .filter(it -> !it.isEmpty())
           .map(it -> problem(object, it.equals("previous"), commands));

@@ -5,7 +5,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.MigrationGuard;
+import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.restore.ObjectCopies;
 import io.setkeeper.operations.restore.Original;
@@ -54,7 +54,7 @@ record CollectionPlanner(
     if (!source.isSharded() && original.template().role().isPresent()) {
       throw new BlockedException(CollectionReason.PART_OF_CLUSTER.with());
     }
-    new MigrationGuard(deployment.kube(), source.set()).requireTakeOver("restore --collection");
+    new OperationGuard(deployment.kube(), source.set()).requireTakeOver("restore --collection");
     CollectionSelection selection = request.selection();
     CollectionName target = selection.target();
     List<String> taken =

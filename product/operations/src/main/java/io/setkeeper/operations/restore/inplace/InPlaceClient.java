@@ -62,7 +62,7 @@ final class InPlaceClient {
   }
 
   private Ref stateRef() {
-    return restoreState(Instant.EPOCH, "", Map.of()).ref();
+    return InPlaceSwitch.state(deployment.namespace(), deployment.ref());
   }
 
   /** Reads the state. The next {@link Write.Save} fails if it has changed since. */

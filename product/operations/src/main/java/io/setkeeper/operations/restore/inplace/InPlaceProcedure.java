@@ -2,14 +2,12 @@ package io.setkeeper.operations.restore.inplace;
 
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.core.plan.UnfinishedPlans;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.BlockedException;
-import io.setkeeper.operations.MigrationGuard;
+import io.setkeeper.operations.OperationGuard;
 import io.setkeeper.operations.Plan;
 import io.setkeeper.operations.Procedure;
 import io.setkeeper.operations.RollbackFilesReason;
@@ -23,6 +21,7 @@ import io.setkeeper.operations.restore.RestoreTarget;
 import io.setkeeper.operations.restore.inplace.InPlacePlan.Task;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Phase;
 import io.setkeeper.operations.restore.inplace.InPlaceState.Side;
+import io.setkeeper.operations.unfinished.UnfinishedOperation;
 import io.setkeeper.operations.wording.Wording;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -35,7 +34,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -205,10 +203,10 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
       throw new BlockedException(InPlaceReason.NO_PERMISSION.with(missing));
     }
     if (task == Task.STAGE && state.isEmpty()) {
-      new MigrationGuard(deployment.kube(), deployment.users())
-          .requireFinished("restore --in-place");
+      new OperationGuard(deployment.kube(), deployment.users())
+          .requireNoMigration("restore --in-place");
       staging.check();
-      checkAlone(client.observe(List.of()));
+      checkAlone();
     }
     if (state.isPresent() && InPlacePlan.needsHealth(request, state.get())) {
       DeploymentStatus status = servers.status();
@@ -234,18 +232,10 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
                     && Json.name(it).startsWith(set + "-restore-"));
   }
 
-  /** Without a primary, another operation can't be finished, and must not prevent the restore. */
-  private void checkAlone(Observed seen) {
-    for (MongoSet set : seen.sets()) {
-      StatefulSetObject object = seen.statefulSet(set);
-      Set<String> others =
-          UnfinishedPlans.of(
-              Fields.strings(object.tree(), "metadata", "annotations").keySet(),
-              object.podAnnotation(UnfinishedPlans.KEY_FILE));
-      if (!others.isEmpty() && servers.hasPrimary(set)) {
-        throw new BlockedException(
-            InPlaceReason.OTHER_OPERATION.with(set.name(), others.stream().sorted().toList()));
-      }
+  private void checkAlone() {
+    Optional<UnfinishedOperation> other = servers.otherOperation();
+    if (other.isPresent()) {
+      throw new BlockedException(InPlaceReason.OTHER_OPERATION.with(other.get().progress().what()));
     }
     List<StepReason> unmanaged = servers.unmanagedParts();
     if (!unmanaged.isEmpty()) {
@@ -331,7 +321,7 @@ public final class InPlaceProcedure implements Procedure<InPlaceProcedure.Readin
               .toList());
     }
     if (!state.phase().isMovingVolumes()) {
-      checkAlone(seen);
+      checkAlone();
     }
     Epoch required = Epoch.afterSwitch(servers.epoch(), state);
     return perform(new VolumeSwitch(state, seen).begin(goal(), required), warnings);

@@ -60,7 +60,7 @@ public enum InPlaceReason implements StepReason.Code {
   NO_PERMISSION("permissions"),
   OTHER_STAGED("time"),
   OTHER_SWITCHED("time"),
-  OTHER_OPERATION("name commands"),
+  OTHER_OPERATION("operation"),
   OTHER_COMMAND(""),
   SHARDS_MISSING("shards"),
   PARTS_CHANGED("then now"),

@@ -8,6 +8,7 @@ import io.setkeeper.core.state.Pod;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.cluster.UnmanagedParts;
+import io.setkeeper.operations.unfinished.UnfinishedOperation;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.SidecarSecrets;
@@ -49,8 +50,13 @@ final class Servers implements AutoCloseable {
     return health.orElseThrow().read();
   }
 
-  boolean hasPrimary(MongoSet set) {
-    return primary(set).isPresent();
+  /** Without a primary, another operation can't be finished, and must not prevent the restore. */
+  Optional<UnfinishedOperation> otherOperation() {
+    DeploymentStatus status = status();
+    return UnfinishedOperation.of(deployment, health.orElseThrow(), status).stream()
+        .filter(it -> UnfinishedOperation.preventsRestore(it.progress()))
+        .filter(it -> it.sets().stream().allMatch(set -> primary(set).isPresent()))
+        .findFirst();
   }
 
   /** The epoch of the replica set or of the config servers; empty without a primary. */

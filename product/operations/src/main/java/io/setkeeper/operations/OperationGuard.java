@@ -2,22 +2,37 @@ package io.setkeeper.operations;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Join;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.UnfinishedMigration;
+import io.setkeeper.status.problem.InPlaceSwitch;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The checks that refuse an operation during a migration. They throw a {@link BlockedException}.
+ * The checks that refuse an operation during a migration or an in-place restore. They throw a
+ * {@link BlockedException}.
  */
-public record MigrationGuard(Kube kube, MongoSet set) {
-  public static MigrationGuard of(OperationTarget target) {
-    return new MigrationGuard(target.kube(), target.set());
+public record OperationGuard(Kube kube, MongoSet set) {
+  public static OperationGuard of(OperationTarget target) {
+    return new OperationGuard(target.kube(), target.set());
+  }
+
+  /**
+   * Refuses a change that is stored with the data. An in-place restore keeps a second set of
+   * volumes until it is finished. These would miss the change, and might not work after a switch.
+   */
+  public void requireNoInPlaceRestore(String command) {
+    kube.find(set.ref())
+        .map(StatefulSetObject::new)
+        .map(InPlaceSwitch::restored)
+        .filter(it -> kube.findIfAllowed(InPlaceSwitch.state(set.namespace(), it)).isPresent())
+        .ifPresent(it -> refuse(Optional.of(OperationReason.RESTORING_IN_PLACE.with(it, command))));
   }
 
   /** Refuses a change that the source's members would have to make too. */
-  public void requireFinished(String command) {
+  public void requireNoMigration(String command) {
     refuse(join().map(_ -> OperationReason.MIGRATING.with(command)));
   }
 

@@ -2,12 +2,12 @@ package io.setkeeper.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.manifests.model.Kind;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The StatefulSet keeps its seeds in every phase, as it does if they stay in Git. */
-class MigrationGuardTest {
+class OperationGuardTest {
   @AutoClose private final Trial trial = new Trial();
 
   @ParameterizedTest
@@ -21,13 +21,32 @@ class MigrationGuardTest {
   void theRecordedPhaseDecidesWhatIsRefused(
       String phase, String voters, String upgrade, String replace) {
     migrating(phase, voters);
-    MigrationGuard guard =
-        new MigrationGuard(trial.kube(), FakeSet.described("db", "rs0", 3, "data"));
+    OperationGuard guard =
+        new OperationGuard(trial.kube(), FakeSet.described("db", "rs0", 3, "data"));
 
-    assertThat(result(() -> guard.requireFinished("upgrade"))).isEqualTo(upgrade);
+    assertThat(result(() -> guard.requireNoMigration("upgrade"))).isEqualTo(upgrade);
     assertThat(result(() -> guard.requireTakeOverToReplace(1))).isEqualTo(replace);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'', db, RESTORING_IN_PLACE",
+    "orders, orders, RESTORING_IN_PLACE",
+    "'', other, allowed"
+  })
+  void anInPlaceRestoreOfTheSetOrOfItsShardedClusterRefusesAChangeOfTheData(
+      String cluster, String restored, String expected) {
+    FakeSet set = new FakeSet(trial, "db", 3);
+    if (!cluster.isEmpty()) {
+      set.statefulSet.withObject("/metadata/labels").put("setkeeper.io/cluster", cluster);
+    }
+    trial.create(Kind.CONFIG_MAP, "shop", "setkeeper-restore-in-place-" + restored, "{}");
+    OperationGuard guard = new OperationGuard(trial.kube(), FakeSet.described("db", "rs0", 3));
+
+    assertThat(result(() -> guard.requireNoInPlaceRestore("upgrade"))).isEqualTo(expected);
+  }
+
+  /** The StatefulSet keeps its seeds in every phase, as it does if they stay in Git. */
   private void migrating(String phase, String voters) {
     new FakeSet(trial, "db", 3).annotations().put("join.setkeeper.io/seeds", "old:27017");
     if (!phase.isEmpty()) {
